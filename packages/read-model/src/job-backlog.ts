@@ -14,7 +14,7 @@ export type JobsWithBacklog = Omit<OpenJobs, 'backingOff' | 'byElement'> & Pick<
 
 const NO_POLICY = { policy: null, isExhausted: false };
 
-/** How many more activations one field of a policy allows now. */
+/** The number of further activations that one restriction of a policy (its pause, limit or rate) currently allows. */
 interface Allowance extends ListedJobPolicy {
   readonly reason: JobBacklog['reason'];
   free: number;
@@ -66,7 +66,10 @@ function* allowancesOf(listed: ListedJobPolicy, nowMs: number): Generator<Allowa
   };
 }
 
-/** The oldest jobs use up the allowances, and the other jobs wait for the tightest allowance that governs them. */
+/**
+ * Splits the backlog of a restricted job type by reason. The oldest jobs use up the allowances, and the others wait for the
+ * tightest allowance that governs them.
+ */
 function restrictedBacklog(
   jobType: string,
   byElement: NonNullable<OpenJobs['byElement']>,
@@ -89,7 +92,7 @@ function restrictedBacklog(
   });
   const parts = shares.map(({ governing, waiting, oldestMs, ready, holder }): readonly JobBacklog[] => {
     const oldestDate = dateOf(oldestMs);
-    // If a policy blocks jobs, it is the reason why the oldest job is old, so that age must not suggest a need for more workers.
+    // The oldest job's age is omitted if a policy blocks jobs, because it would wrongly suggest that more workers are needed.
     const isQueued = governing.some((each) => holders.has(each));
     return [
       { reason: 'WORKER', ...NO_POLICY, count: ready, oldestDate: isQueued ? null : oldestDate },

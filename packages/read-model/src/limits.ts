@@ -12,7 +12,7 @@ export const DEFAULT_AUDIT_RETENTION_MS = 30 * 86_400_000;
  */
 export const MAX_REJECTED_INSTRUCTIONS_LENGTH = 512;
 
-/** Shorter strings and numbers of masked variables are not looked for in other texts, where they appear by chance. */
+/** The minimum length of a masked string or number that is also hidden in other texts. Shorter values appear there by chance. */
 export const MIN_MASKED_VALUE_LENGTH = 3;
 
 /** Up to this length, a masked value is recognized in other texts only as a whole word. */
@@ -24,10 +24,15 @@ export const MAX_MASKED_WORD_LENGTH = 5;
  */
 export const MASKED_PREFIX_LENGTH = 16;
 
-/** A longer string under a masked name in a connector's error stays hidden. */
+/**
+ * The maximum length of an error sentence that is shown under a masked name in a connector's error. Longer strings stay hidden.
+ */
 export const MAX_SHOWN_SENTENCE_LENGTH = 1000;
 
-/** The sentences of an instance's errors stay hidden if their number times that of its masked values is larger. */
+/**
+ * The maximum product of an instance's error sentences and its masked values. Beyond it they are not compared, and the sentences
+ * stay hidden.
+ */
 export const MAX_COMPARED_SENTENCE_VALUES = 100_000;
 
 /** A search pattern with more `?` wildcards than this matches no text that has a hidden part. */
@@ -71,7 +76,7 @@ export const WRITE_PAUSE_MS = 50;
  */
 export const MAX_WRITES_FOR_POSITION = 20;
 
-/** Milliseconds that a change waits for others before it is announced. Every query after that sees the change. */
+/** The milliseconds for which changes are collected before they are announced to readers. Every later query sees them. */
 export const ANNOUNCEMENT_PAUSE_MS = 50;
 
 /**
@@ -82,8 +87,8 @@ export const MAX_ANNOUNCEMENT_PAUSES = 10;
 export const FEW_ROWS = 50;
 
 /**
- * A partition counts as idle when this many pauses have passed since its last record. Under load, records arrive about once per
- * pause.
+ * A partition counts as idle when this many announcement pauses have passed since its last record. Under load, records arrive
+ * about once per pause.
  */
 export const IDLE_ANNOUNCEMENT_PAUSES = 3;
 
@@ -118,8 +123,8 @@ export const MAX_CACHED_FLOW_GRAPHS = 1_000;
 export const SCOPES_PER_DEADLOCK_SCAN = 2_000;
 
 /**
- * The number of batch operations whose type and sender stay in memory for the audit log. It covers all that one write can
- * contain.
+ * The number of batch operations whose type and sender stay in memory for the audit log. It suffices for all operations of one
+ * write.
  */
 export const MAX_CACHED_BATCH_OPERATIONS = MAX_UNWRITTEN_ROWS;
 
@@ -178,8 +183,8 @@ export const SCRUBBED_ROWS_PER_STEP = 500;
 export const SCRUBBED_ENTRIES_PER_STEP = 4_000;
 
 /**
- * The number of keys that share a checksum in the scrub. After a write to one of them, all their rows are looked up. Stored scrub
- * positions depend on this number.
+ * The number of keys that share one checksum in the scrub, which is the background check of the file. After a write to one of
+ * these keys, all their rows are looked up. Stored scrub positions depend on this number.
  */
 export const KEYS_PER_SCRUB_BUCKET = 8_192;
 
@@ -189,7 +194,10 @@ export const MAX_KEPT_STATEMENTS = 200;
 /** The number of conditions on business values that a connection keeps compiled. */
 export const MAX_KEPT_VALUE_MATCHES = 100;
 
-/** An instance with more user tasks keeps each overwritten large value, without checking whether a task has ended with it. */
+/**
+ * The maximum number of an instance's user tasks that are checked for whether one has ended with an overwritten large value. With
+ * more tasks, every such value is kept.
+ */
 export const MAX_CHECKED_TASKS = 1_000;
 
 /** The number of characters of a value that are stored in the variable's row. A longer value is stored in a separate table. */
@@ -201,7 +209,10 @@ export const INDEXED_VALUE_LENGTH = 64;
 /** The minimum number of variables in a block of the value indexes. The pages of such a block still fit into the cache. */
 export const VARIABLES_PER_BLOCK = 130_000;
 
-/** A new block begins when the variables written with a lag of at least `BLOCK_LAG_RECORDS` outnumber the others by this many. */
+/**
+ * A new index block begins when the variables that were written with a lag of at least `BLOCK_LAG_RECORDS` records outnumber the
+ * others by this many.
+ */
 export const LATE_VARIABLES_PER_BLOCK = 20_000;
 export const BLOCK_LAG_RECORDS = 1_000;
 
@@ -214,7 +225,10 @@ export const MAX_REINDEXED_VARIABLES = 200_000;
  */
 export const MAX_COUNTED_ROWS = 10_000;
 
-/** The number of background totals that are cached, and the limits for the searches that wait for such a count. */
+/**
+ * The number of background totals that are cached. The next two constants limit the number and size of the searches that wait for
+ * a count.
+ */
 export const MAX_KNOWN_TOTALS = 1_000;
 export const MAX_WAITING_COUNTS = 100;
 export const MAX_WAITING_COUNT_BYTES = 8 * 1024 * 1024;
@@ -267,8 +281,8 @@ export const MAX_QUERY_THREAD_SETS = 4;
 export const THREAD_CHECK_INTERVAL_MS = 250;
 
 /**
- * The shares of the heap for the queries that wait at one read model, for one result, and for all results that are being
- * assembled.
+ * The shares of the heap that may be used by the queries that wait at one read model, by one result, and by all results that are
+ * being assembled.
  */
 export const WAITING_QUERIES_HEAP_SHARE = 1 / 8;
 export const RESULT_HEAP_SHARE = 1 / 8;
@@ -330,8 +344,8 @@ export const MAX_TRIED_ROWS = 5_000;
 export const FEW_LOOKED_UP_ROWS = 128;
 
 /**
- * If a period or another selective condition leaves at most this many rows, the search checks each of them instead of reading
- * other periods.
+ * If a time range or another selective condition leaves at most this many rows, the search checks each of them instead of reading
+ * rows outside that range.
  */
 export const MAX_FEW_CANDIDATES = 20_000;
 
@@ -354,8 +368,8 @@ export const MAX_OPTIONAL_TOTAL = 1_000;
 export const MAX_ROWS_WITHOUT_SCAN = 2_000_000;
 
 /**
- * If very many instances have the variable in a filter, a search tries this many rows before it finds the page through the
- * variables instead.
+ * If a filter names a variable that very many instances have, a search scans this many rows before it switches to the index of
+ * variables.
  */
 export const FEW_TRIED_ROWS = 500;
 
@@ -364,7 +378,7 @@ export const FEW_TRIED_ROWS = 500;
  */
 export const MAX_ROWS_COUNTED_BY_VARIABLE = 30_000;
 
-/** The maximum number of instances with a frequent variable that are examined for one page. */
+/** The maximum number of instances that are examined for one page if the filter names a frequent variable. */
 export const MAX_LISTED_OWNERS = 20_000;
 
 /** The number of variables that are sampled for each of the `MAX_LISTED_OWNERS` instances, to find the candidates. */
@@ -414,7 +428,7 @@ export const ROWS_PER_CLEANUP = 5_000;
 /** The number of rows that one cleanup step checks in a table whose expired rows no index finds. Each may cost a disk read. */
 export const CHECKED_ROWS_PER_CLEANUP = 100;
 
-/** The cleanup runs twice within the shortest retention, as far as these bounds allow. */
+/** The bounds for the period of the cleanup. Within them, the cleanup runs twice per shortest retention. */
 export const MIN_CLEANUP_PERIOD_MS = 1_000;
 export const MAX_CLEANUP_PERIOD_MS = 60_000;
 
@@ -425,8 +439,8 @@ export const MIN_RELEASED_PAGES = 64;
 export const MAX_FREE_PAGE_SHARE = 0.1;
 
 /**
- * The maximum number of free pages in an idle file (256 MiB). A broker that has stopped because its disk is full does not reuse
- * them.
+ * The maximum number of free pages in an idle file (256 MiB). They are returned because a broker that has stopped for lack of
+ * disk space would not reuse them.
  */
 export const MAX_FREE_PAGES = 65_536;
 
@@ -437,10 +451,10 @@ export const MAX_FREE_PAGES = 65_536;
 export const RECORDS_PER_KEPT_PAGE = 16;
 export const LOAD_WINDOW_MS = 5_000;
 
-/** A sweep begins every hour, or once within the shortest retention. */
+/** The maximum period of the sweep, which removes unused names and deleted resources. A shorter retention shortens the period. */
 export const MAX_SWEEP_PERIOD_MS = 3_600_000;
 
-/** A sweep works for this long at a time. */
+/** The milliseconds for which one step of a sweep may run. */
 export const SWEEP_STEP_MS = 10;
 
 /** The number of names or deleted resources that a sweep removes in one transaction. */
@@ -507,10 +521,12 @@ export const MAX_ERASED_INSTANCES = 100_000;
 /** How long the deletion of a removed instance's documents is tried, for example while their store is down. */
 export const RELEASED_REFERENCE_RETENTION_MS = 7 * 86_400_000;
 
-/** The deletion of released documents is also tried for at least this long while the server runs, which allows several sweeps. */
+/** The minimum server uptime for which the deletion of released documents is tried, so that several sweeps can run. */
 export const RELEASED_REFERENCE_GRACE_MS = { wallClock: 30 * 60_000, controlledClock: 10_000 } as const;
 
-/** How long to wait for the read model before a resource's history is selected, or until it shows a batch operation. */
+/**
+ * How long to wait for the read model to catch up, before a resource's history is selected or until a batch operation is visible.
+ */
 export const SELECTION_WAIT_MS = 10_000;
 
 /**
@@ -525,13 +541,13 @@ export const MAX_CACHED_DEADLINES = 100_000;
  */
 export const RETRIED_JOB_SAMPLE = { atEachEnd: 20, followingJobs: 100 } as const;
 
-/** The latest completions of a job type from which the list of problems judges its pace and its timeouts. */
+/** The number of a job type's latest completions from which the list of problems judges its pace and its timeouts. */
 export const COMPLETED_JOB_SAMPLE = 200;
 
 /** The number of a type's latest finished jobs that the list of problems searches for a job of a worker that may be hung. */
 export const FINISHED_JOB_SAMPLE = 20_000;
 
-/** The latest timeouts whose job types the list of problems examines. */
+/** The number of latest job timeouts whose job types the list of problems examines. */
 export const JOB_TIMEOUT_SAMPLE = 1_000;
 
 /** Pause between two checks whether every partition shows a new or changed batch operation, in ms. */
@@ -555,19 +571,19 @@ export const MAX_STEPS_OF_REQUEST = 20;
 /** The number of active element instances that are read to find the current steps of a request. */
 export const MAX_ELEMENTS_OF_REQUEST = 1_000;
 
-/** The latest past steps that the timeline of a request lists. */
+/** The maximum number of past steps that the timeline of a request lists. It lists the latest ones. */
 export const MAX_PAST_STEPS_OF_REQUEST = 200;
 
-/** The events of an instance that one page lists. */
+/** The maximum number of an instance's events that one page lists. */
 export const MAX_EVENTS_PER_PAGE = 500;
 
-/** The called instances whose events are listed with those of their caller. Each has a list of its own too. */
+/** The maximum number of called instances whose events are listed with the events of their caller. */
 export const MAX_CALLS_WITH_EVENTS = 1_000;
 
-/** The innermost loop items and call activities that an event names. */
+/** The maximum number of enclosing loop items and call activities that an event names. It names the innermost ones. */
 export const MAX_SCOPES_OF_EVENT = 5;
 
-/** The activated elements that the event of a modification names. */
+/** The maximum number of activated elements that the event of a modification names. */
 export const MAX_TARGETS_OF_EVENT = 100;
 
 /**
@@ -579,8 +595,8 @@ export const MAX_MESSAGES_OF_ADDRESS = 100;
 export const MAX_SUBSCRIPTIONS_WITH_EVENTS = 200;
 
 /**
- * The number of a scope's last elements that are searched for the end event that is the instance's outcome. It bounds the cost of
- * a list.
+ * The number of a scope's last elements that are searched for the end event that gives the instance's outcome. It bounds the cost
+ * of listing instances.
  */
 export const MAX_ELEMENTS_AFTER_OUTCOME = 1_000;
 
@@ -590,13 +606,10 @@ export const MAX_ELEMENTS_AFTER_OUTCOME = 1_000;
  */
 export const MAX_EXPLAINED_CALLS = 20;
 
-/**
- * The maximum number of variables that one event lists. `MAX_EVENT_VALUES_LENGTH` limits the characters of all values of one
- * page. Further variables are only counted.
- */
+/** The maximum number of variables that one event lists. Further variables are only counted. */
 export const MAX_VARIABLES_OF_EVENT = 50;
 
-/** An event shows an overwritten list as a whole if more of its parts than these have changed. */
+/** If more parts of an overwritten list than this have changed, an event shows the whole list as changed. */
 export const MAX_CHANGED_PARTS_OF_LIST = 10;
 export const MAX_EVENT_VALUES_LENGTH = 500_000;
 
@@ -635,7 +648,9 @@ export const MAX_QUICKLY_SEARCHED_CASES = 4 * CASES_PER_READ;
 export const MATCH_CONTEXT_LENGTH = 40;
 export const MAX_MATCH_PATH_LENGTH = 200;
 
-/** One step of a change feed ends with the write that reaches one of these numbers. */
+/**
+ * One step of a change feed ends with the write at which it reaches this many keys, or the number of writes or deletions below.
+ */
 export const FEED_KEYS_PER_STEP = 20_000;
 export const FEED_WRITES_PER_STEP = 1_000;
 export const FEED_DELETIONS_PER_STEP = 1_000;
@@ -659,7 +674,7 @@ export const EXPORTED_CHARACTERS_PER_SNAPSHOT = 8_000_000;
  */
 export const MAX_EXPORTED_MESSAGE_LENGTH = 32_768;
 
-/** The distinct states of one version's instances that a read model lists. */
+/** The maximum number of distinct states that a read model lists for the instances of one process version. */
 export const MAX_INSTANCE_STATES = 10_000;
 
 /** The maximum number of items in each list of an instance's next step. The result indicates if there are more. */
@@ -678,5 +693,8 @@ export const FAST_LOOP = {
 /** The maximum number of active elements with which a canceled instance can be restarted. Elements inside a loop do not count. */
 export const MAX_RESTARTED_ELEMENTS = 5_000;
 
-/** The instances of activities that a restart reads to restore compensations. With more, the operator has to accept their loss. */
+/**
+ * The maximum number of activity instances that a restart reads to restore compensations. With more, the operator has to accept
+ * that the compensations are lost.
+ */
 export const MAX_RESTARTED_STEPS = 10_000;

@@ -13,12 +13,12 @@ import {
 import { hasTag } from '../search/tags.js';
 import { ACTIVE } from '../storage/states.js';
 
-/** A value of the process definition that a column refers to. */
+/** Returns a source that reads a value from the process definition that `column` refers to. */
 export function ofDefinition(column: string, source: Source): Source {
   return refer(column, 'definitions', 'key', source);
 }
 
-/** A value of the process that the column `process` refers to. */
+/** Returns a source that reads a value from the process that the column `process` refers to. */
 export function ofProcess(source: Source): Source {
   return refer('process', 'processes', 'id', source);
 }
@@ -26,7 +26,7 @@ export function ofProcess(source: Source): Source {
 export const PROCESS_ID = ofProcess('processId');
 export const TENANT_ID = ofProcess('tenantId');
 
-/** A value of the process instance that a row belongs to. */
+/** Returns a source that reads a value from the process instance that a row belongs to. */
 export function ofInstance(source: Source): Source {
   return refer('instance', 'processInstances', 'key', source);
 }
@@ -43,8 +43,8 @@ export const TENANT_OF_ELEMENT = ofElement(ofDefinition('definition', TENANT_ID)
 export const PROCESS_OF_ELEMENT = ofElement(ofDefinition('definition', PROCESS_ID));
 
 /**
- * A field with the key of an element instance or a process instance. Its condition also names the process instance, which is
- * indexed.
+ * Returns a field for the key of an element instance or a process instance. Its condition also names the process instance, which
+ * is indexed.
  */
 export function scopeKey(expression: string): Field {
   return {
@@ -56,7 +56,9 @@ export function scopeKey(expression: string): Field {
   };
 }
 
-/** The root of the call tree. A root instance stores null as its root, and the indexes cover only the plain columns. */
+/**
+ * The field for the root of the call tree. A root instance stores null as its root, and the indexes cover only the plain columns.
+ */
 export const ROOT = rootKey('coalesce(root, key)');
 export const ROOT_OF_INSTANCE = rootKey(ofInstance(ROOT.source));
 

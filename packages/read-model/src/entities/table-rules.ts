@@ -18,7 +18,8 @@ const SHARED_RETENTION: TableRules<SharedTables> = {
     unused: {
       id: 'id',
       condition: 'true',
-      // An update moves an actor from `variables` to `formerValues`, so a scan in the opposite order could miss it.
+      // `variables` must be scanned before `formerValues`: an update moves an actor from the first to the second, so it could be
+      // missed otherwise.
       references: ['commands', 'auditLog', 'variables', 'formerValues'].map((table) => [table, 'actor']),
     },
   },

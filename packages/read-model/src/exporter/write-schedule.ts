@@ -82,7 +82,10 @@ export class WriteSchedule {
     return this.#awaitedPosition > this.#publishedPosition;
   }
 
-  /** Under load, announcements are rarer, because each lets the next query cause a transaction. */
+  /**
+   * Schedules the next announcement of changes. Under load it is postponed, because each announcement lets a query trigger a
+   * transaction.
+   */
   #planAnnouncement(pause: number): void {
     this.#announcement = this.#after(ANNOUNCEMENT_PAUSE_MS, () => {
       this.#announcement = undefined;

@@ -16,7 +16,7 @@ export class WrittenFile {
   readonly #projections = new Set<Projection>();
 
   /**
-   * Gives a partition its projection, until it calls `leave`.
+   * Opens the file for a partition, and returns the partition's projection, which is valid until the partition calls `leave`.
    * @throws {Error} when the file cannot be opened or read
    */
   static join(

@@ -25,7 +25,7 @@ export interface Awaited {
   readonly position: number;
 }
 
-/** Carries `Announced` and `Written` to the readers. */
+/** Opens the channel that carries `Announced` and `Written` messages to the readers. */
 export function writtenChannel(file: string): BroadcastChannel {
   return channel(`grevy-read-model ${file}`);
 }
@@ -35,7 +35,7 @@ export function awaitedChannel(file: string): BroadcastChannel {
   return channel(`grevy-read-model awaited ${file}`);
 }
 
-/** The channel reaches all threads, and does not keep the process alive. */
+/** Opens a channel that reaches all threads and does not keep the process alive. */
 function channel(name: string): BroadcastChannel {
   const opened = new BroadcastChannel(name);
   opened.unref();

@@ -7,7 +7,10 @@ export class ImagePages {
   readonly #slots: Uint32Array;
   #preservedCount = 0;
 
-  /** @param descriptor the file descriptor of the database file */
+  /**
+   * Creates the scratch file for the preserved pages.
+   * @param descriptor the file descriptor of the database file
+   */
   constructor(
     file: string,
     private readonly descriptor: number,

@@ -26,7 +26,7 @@ interface LogEnd extends FrameCounts {
 export class PinnedFile {
   readonly #pin: Database;
   readonly #lock: Database;
-  /** SQLite runs no checkpoint on a connection that is in a transaction. */
+  /** A separate connection for checkpoints, because SQLite runs no checkpoint on a connection that is in a transaction. */
   readonly #checkpointer: Database;
   readonly #pageBytes: number;
   readonly #images = new Map<number, ImagePages>();
@@ -37,7 +37,10 @@ export class PinnedFile {
    */
   #preserved = { frames: 0, pageCount: 0 };
 
-  /** @param descriptor an open file descriptor of `file` */
+  /**
+   * Opens the connections for the pin, the write lock and the checkpoints.
+   * @param descriptor an open file descriptor of `file`
+   */
   constructor(
     private readonly file: string,
     private readonly descriptor: number,
@@ -149,7 +152,7 @@ export class PinnedFile {
 
   #preserve(end: LogEnd): void {
     const frames = pendingFrames(this.file, this.#pageBytes, this.#unpreservedFrames(end));
-    // A disk reads faster in the order of the file.
+    // Sort the pages, because reading them in file order is faster.
     const pages = Uint32Array.from(frames, ({ page }) => page).sort();
     const { pageCount } = this.#preserved;
     for (const image of this.#images.values()) {
@@ -170,7 +173,7 @@ export class PinnedFile {
     return counts !== undefined && counts.log >= 0 ? counts : undefined;
   }
 
-  /** The caller must hold the write lock. */
+  /** Returns the current end of the write-ahead log. The caller must hold the write lock. */
   #logEnd(): LogEnd | undefined {
     const counts = this.#runCheckpoint('NOOP');
     return counts && { ...counts, pageCount: pragma(this.#lock, 'page_count') };

@@ -8,7 +8,7 @@ export interface EntityMasking<Item = Row, Name extends string = string> {
   maskRows(rows: readonly Item[], masking: Masking): Promise<readonly Item[]>;
   /** The filter fields whose text a worker or an expression may have made from variables. */
   readonly searchedTexts: readonly Name[];
-  /** Whether `$eq` and `$in` find such a text although it is hidden. */
+  /** Whether exact searches (`$eq` and `$in`) still find a row by a text that is hidden. */
   readonly findsExactTexts?: true;
   /** Returns the value of the key field, for rows that do not include that field. */
   keyOf?(row: Item): string;
@@ -31,7 +31,7 @@ export const WITHOUT_VALUES = {
   unsortable: [],
 } as const;
 
-/** A `maskRows` that hides the masked values of each row's own process instance. */
+/** Implements `maskRows` by hiding the masked values of each row's own process instance. */
 export function maskByInstance<Item extends { readonly processInstanceKey: string | null }>(
   rows: readonly Item[],
   masking: Masking,

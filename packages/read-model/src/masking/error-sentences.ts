@@ -15,7 +15,7 @@ const CONNECTOR_ERROR = '"type":"io.camunda.connector.api.error.';
 const LIST_OF_ERRORS = /error|violation|modelstate/i;
 const WORD = /[\p{L}\p{N}]+/gu;
 
-/** A sentence as it is stored, and as it is shown. Both are strings of JSON. */
+/** An error sentence in its stored form and in its masked form. Both are JSON strings. */
 export type ShownSentence = readonly [stored: string, shown: string];
 
 export function isConnectorError(json: string): boolean {
@@ -28,7 +28,7 @@ export function splitAtSentences(
   names: MaskedNames,
 ): { readonly sentences: readonly string[]; readonly rest: string } {
   const sentences: string[] = [];
-  // For each open object or list, the place of its current value.
+  // The stack of open objects and lists, each with the location of its current value.
   const open: Place[] = [];
   const rest = json.replace(STRUCTURE_TOKEN, (token, escaped?: string, colon?: string) => {
     if (isStructure(token)) open.push({ ...(open.at(-1) ?? ROOT), isInList: token === '[' });
@@ -59,7 +59,7 @@ interface Place {
 const ROOT: Place = { isInBody: false, isMasked: false, isBelowErrors: false, isInList: false };
 
 function placeIn(outer: Place, name: string, names: MaskedNames): Place {
-  // A mask on `response` or `body` itself is meant to hide all of it.
+  // If `response` or `body` itself is masked, all of it stays hidden, including its sentences.
   if (!outer.isInBody)
     return {
       ...ROOT,
@@ -137,7 +137,9 @@ function spansIn(text: string, values: readonly string[]): readonly (readonly [n
   return spans.sort((one, other) => one[0] - other[0]);
 }
 
-/** A connector's error without its masked fields. A field with a sentence keeps its structure, and loses its other values. */
+/**
+ * Hides the masked fields of a connector's error, except for their error sentences. A field with a sentence keeps its structure.
+ */
 export function withSentences(json: string, names: MaskedNames, shown: ReadonlyMap<string, string>): string {
   const own = new Set(splitAtSentences(json, names).sentences.filter((each) => shown.has(each)));
   const { fields, around } = splitAtFields(json, (name) => names.has(name));

@@ -1,6 +1,6 @@
 /**
- * Decides which values a form may be opened with. A form sends whole objects back, and the server can preserve only the values in
- * them that are masked by name.
+ * Decides which masked values a form may be opened with. A form submits whole objects, and the server can put a hidden value back
+ * only if it was masked by name.
  */
 import { hasPlaceholder } from '@grevy/protocol/masked-placeholder';
 import { splitAtFields } from './json-tokens.js';

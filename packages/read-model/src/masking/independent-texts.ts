@@ -41,7 +41,7 @@ export function independentTextsIn(
         return texts().filter((text) => isOrdinary(text) && !wholeValues.isIn(text));
       case 'process':
         return computedNames.has(name) && ORDINARY_NUMBER.test(value) ? texts() : [];
-      // A restart copies a value without its origin.
+      // A restart copies values without their origin, so they may be copies of masked values.
       case 'restart':
       case 'unknown':
         return [];

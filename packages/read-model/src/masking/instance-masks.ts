@@ -73,7 +73,8 @@ const PEOPLE = `${TREE} SELECT username AS name FROM instanceStarters WHERE inst
 /** Reads the masks for one query. It caches what it has read, so it must not outlive the query's snapshot. */
 export class InstanceMasks {
   readonly #values = remembering((key) => {
-    // The mask is kept with the object that is built from it, whose private fields `estimatedBytes` cannot see.
+    // Return the mask too, so that `estimatedBytes` counts it. It cannot see the private fields of the object that is built from
+    // the mask.
     const mask = this.of(key, false);
     // If the independent texts are too large, every repetition is hidden.
     const built = new MaskedValues(mask.values, () => this.of(key).independentTexts ?? [], mask.sentences);
@@ -95,7 +96,7 @@ export class InstanceMasks {
     for (let from = 0; from < items.length; from += INSTANCE_MASKS_PER_READ) {
       const batch = items.slice(from, from + INSTANCE_MASKS_PER_READ);
       const keys = [...new Set(batch.map(instanceOf))];
-      // A single instance is not read ahead, or its many tasks would cause all its variables to be read again for each batch.
+      // Do not read ahead for a single instance. If it has many tasks, all its variables would be read again for each batch.
       this.#plainValues = keys.length > 1 ? plainValuesOf(this.database, this.names, keys) : new Map();
       yield* batch;
     }
@@ -139,7 +140,8 @@ export class InstanceMasks {
       .flatMap((each) => each.written)
       .filter(({ value }) => finder.mayBeIn(value) || value.includes('\\'));
     const ofVariables = independentTextsIn(written, this.names, values, new Set(computedNames));
-    // A constant that the model itself puts into a masked variable is meant to be hidden.
+    // Only masked values from outside the model are checked against its constants. A constant that the model itself masks must
+    // stay hidden.
     const fromOutside = finderOf(
       distinctValues(masked.filter(({ origin }) => origin !== 'process' && origin !== 'restart')),
     );
@@ -206,7 +208,7 @@ export class InstanceMasks {
       .prepare<{ key: number; callingModel: number | null }>(TERMINATED_CALLS)
       .all(root);
     if (terminated.length === 0) return [];
-    // A model or a caller that has been deleted may have read the error.
+    // If a calling model is unknown because it was deleted, assume that it has read the error.
     const mayBeRead = terminated.some(
       ({ callingModel }) => callingModel === null || this.#model(callingModel)?.readsCaughtErrors !== false,
     );

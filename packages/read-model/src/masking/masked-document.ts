@@ -9,7 +9,7 @@ export function maskedDocument(variables: JsonDocument, maskedVariables: readonl
   const names = new MaskedNames(maskedVariables);
   const entries = documentEntries(variables);
   const masked = entries.flatMap(([name, json]) => names.valuesIn(name, json));
-  // The document does not say who has written a value, and the writer may have read the masked ones, as a worker has.
+  // The writers of the values are unknown, so they are treated like workers, which may have read the masked values.
   const written = entries.map(([name, value]) => ({ name, value, origin: 'worker', isInitial: 0 }) as const);
   const values = new MaskedValues(masked, () => independentTextsIn(written, names, masked));
   return documentFromEntries(

@@ -21,7 +21,9 @@ export class MaskedNames {
     return new MaskedNames([], new RegExp(source, 'i'));
   }
 
-  /** Every masked name contains one of these texts, which consist of ASCII letters, digits and underscores, or are empty. */
+  /**
+   * For each masked name, the longest run of ASCII letters, digits and underscores that every match contains. It may be empty.
+   */
   get plainParts(): readonly string[] {
     return this.pattern.source.split('|').map((name) =>
       name
@@ -49,7 +51,10 @@ export class MaskedNames {
     return !this.pattern.source.startsWith('^(?:(');
   }
 
-  /** The values whose repetitions are hidden: the whole value of a masked variable, or else those of its masked fields. */
+  /**
+   * Returns the values whose repetitions are hidden: the whole value of a masked variable, or else the values of its masked
+   * fields.
+   */
   valuesIn(name: string, json: string): readonly string[] {
     return valuesUnder(name, json, (each) => this.hidesRepetitions(each));
   }

@@ -23,11 +23,12 @@ import { searchableText } from './searchable-text.js';
 
 /** Describes the rows that have the texts which a condition searches. */
 interface SearchedTexts {
-  /** Identifies the rows that a condition must skip. */
+  /** The key field by which the changed condition excludes rows. */
   readonly keyField: string;
   readonly within: NonNullable<EntityMasking['textsWithin']>;
   /**
-   * Whether the texts are variables, among which the process instance's own variable shadows local variables of the same name.
+   * Whether the texts are variables, for which the process instance's own variable takes precedence over local ones of the same
+   * name.
    */
   readonly prefersOwnVariable?: boolean;
   readonly neededFor?: NonNullable<Query['neededFor']>;
@@ -171,7 +172,7 @@ async function keysMatchedByHiddenText(
   });
   if (isExact(comparison.operator) && items.length > MAX_CHECKED_EXACT_MATCHES) return [];
   const shown = await masking.ofEach(items, (row) => row.processInstanceKey);
-  // A condition on a list is met by any of its items.
+  // For a list field, all items are checked, because any of them can meet the condition.
   const shownField = ENTITIES[kind].lists?.[field] ?? field;
   const textsOf = (row: Row | undefined) => [row?.[shownField] ?? null].flat();
   const matches = inMemoryFilter(condition('text', comparison));
@@ -186,7 +187,7 @@ async function keysMatchedByHiddenText(
   const keyOf = (row: Row) => ENTITIES[kind].masking.keyOf?.(row) ?? String(row[keyField]);
   const keys = new Set(shown.map(keyOf));
   for (const row of shown.filter(stillMatches)) keys.delete(keyOf(row));
-  // A local copy that visibly matches must not reveal that the variable of the process instance matches by hidden text.
+  // Exclude the instance if its own variable matches only by hidden text, even if a local variable matches visibly.
   const isHiddenOwn = (row: Row, index: number) =>
     row.scopeKey === row[keyField] && !stillMatches(row, index);
   if (prefersOwnVariable) for (const row of shown.filter(isHiddenOwn)) keys.add(keyOf(row));

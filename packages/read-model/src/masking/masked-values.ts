@@ -24,6 +24,7 @@ export class MaskedValues {
   #structures: ReturnType<typeof structuresAmong> | undefined;
 
   /**
+   * Creates the matcher for the masked values of one instance.
    * @param jsonTexts the masked values, which may be truncated
    * @param readIndependentTexts returns the texts that contain a masked value without being a copy of it (ADR 149). They are slow
    * to read, so they are read only when a text contains a masked value.
@@ -40,7 +41,7 @@ export class MaskedValues {
     this.#readIndependentTexts = readIndependentTexts;
   }
 
-  /** The text with a placeholder wherever it repeats one of the values. */
+  /** Returns the text with a placeholder wherever it repeats a masked value. */
   hideIn(text: string): string {
     let hidden = '';
     let copiedUntil = 0;
@@ -57,7 +58,7 @@ export class MaskedValues {
     return !this.#masked.isEmpty && (this.#areInScalars(json) || this.#areInNames(json));
   }
 
-  /** A JSON text without its masked fields, and with a placeholder wherever the rest repeats one of the values. */
+  /** Returns a JSON text with its masked fields hidden, and with a placeholder wherever the rest repeats a masked value. */
   hideInJson(json: string, names: MaskedNames): string {
     const hasSentences = this.#sentences.size > 0 && isConnectorError(json);
     const rest = hasSentences ? withSentences(json, names, this.#sentences) : names.hideFieldsIn(json);

@@ -47,7 +47,7 @@ export class Masking {
     readonly names: MaskedNames,
   ) {}
 
-  /** Each item without the masked values of its own process instance. */
+  /** Hides in each item the masked values of the item's own process instance. */
   async ofEach<Item>(items: readonly Item[], instanceOf: (item: Item) => unknown): Promise<readonly Item[]> {
     // Few items contain a masked value, and only their instances need the independent texts.
     const repeated = new Set<MaskedValues>();
@@ -64,7 +64,7 @@ export class Masking {
     });
   }
 
-  /** A result without the masked values of any of these process instances. */
+  /** Hides in a result the masked values of all the given process instances. */
   async ofInstances<Result>(result: Result, processInstanceKeys: readonly unknown[]): Promise<Result> {
     const found = await this.#valuesOf(processInstanceKeys);
     if (found.some(({ isTooLarge }) => isTooLarge)) return this.#without(result, UNKNOWN_VALUES);

@@ -73,7 +73,10 @@ function valuesOfNames({ plainParts }: MaskedNames): string {
   );
 }
 
-/** The distinct masked values of each plain instance and its callers, as JSON text. Other instances are left out. */
+/**
+ * Returns the distinct masked values of each plain instance (see the file header) and its callers, as JSON text. Other instances
+ * are left out.
+ */
 export function plainValuesOf(
   database: Database,
   names: MaskedNames,

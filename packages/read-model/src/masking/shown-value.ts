@@ -8,7 +8,9 @@ import { InstanceMasks } from './instance-masks.js';
 import { HIDDEN, MaskedNames } from './masked-names.js';
 import { searchableText } from './searchable-text.js';
 
-/** Each new condition gets a higher number, which tells the SQL function that the rows it remembers may be outdated. */
+/**
+ * The number of the last condition that was built. A higher number tells the SQL function that its cached rows may be outdated.
+ */
 let lastCondition = 0;
 
 /** Registers the SQL function that `isShownMatch` uses on a connection. */

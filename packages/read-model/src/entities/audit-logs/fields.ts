@@ -37,7 +37,7 @@ export const ACTOR_TYPE = `CASE WHEN name = '' THEN 'ANONYMOUS' WHEN kind = ${AC
 
 const ofActor = (source: Source): Source => referOptionally('actor', 'actors', 'id', source);
 
-/** The API has the entity key as a string, because a filter may name anything and a rejected command may have no key. */
+/** The entity key is a string in the API, because a filter may contain any text, and a rejected command may have no key. */
 const ENTITY_KEY: Field = {
   source: 'entityKey',
   toSql: (value) => storedEntityKey(String(value)),
@@ -69,7 +69,10 @@ const ROOT = `coalesce((SELECT coalesce(i.root, i.key) FROM processInstances i W
 const ofToolCall = (value: string): string =>
   `(SELECT ${value} FROM auditedToolCalls WHERE entry = auditLog.key)`;
 
-/** The entry of a rejected command may lack the instance of its entity. */
+/**
+ * Returns a field for the key of an audited entity. It also searches the entries without an instance, because the entry of a
+ * rejected command may lack it.
+ */
 const ofEntity = (source: string, owner: string): Field =>
   referringKey(source, {
     owner,
@@ -136,7 +139,10 @@ export const AUDIT_LOG_FIELDS = searchableOf('audit-logs', {
   },
 });
 
-/** The entries of the processes whose instances the caller may read, and those of the user tasks that it may read (spec 32 §4). */
+/**
+ * Returns the condition for the entries that the caller may read: entries of readable process instances and user tasks (spec 32
+ * §4).
+ */
 function ofReadableProcesses(permissions: GrantedPermissions, database: Database): Condition {
   const ofProcessesWith = (permission: Permission): Condition => {
     const ids = permittedIds(permissions, permission);

@@ -44,7 +44,7 @@ export class ForeignTerminations {
     const { tables } = this;
     const subjects = new Map<number, Subject>();
     for (const { elementInstanceKey: key } of event.value.terminateInstructions) {
-      // The key may also be that of a whole process instance.
+      // A terminate instruction may also name a whole process instance, which has no row among the element instances.
       const element = tables.elementInstances.find(key);
       const instance = element?.instance ?? key;
       const until = (element ?? tables.processInstances.find(key))?.until ?? null;

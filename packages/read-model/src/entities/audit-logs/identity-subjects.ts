@@ -61,7 +61,10 @@ export function entityKeyOfId(id: string): number | string | null {
   return id === '' ? null : storedEntityKey(id);
 }
 
-/** A filter does not say whether it names a key or an id, so an id that reads like a key is stored as that key. */
+/**
+ * Converts an entity key or id to its stored form. An id that looks like a key is stored as that key, because a filter does not
+ * say which of the two it names.
+ */
 export function storedEntityKey(text: string): number | string {
   const key = keyFromText(text);
   return key !== undefined && keyToText(key) === text ? key : text;

@@ -15,7 +15,10 @@ import type { Subject } from './subjects.js';
 /** The actor of these entries. */
 const SETTINGS = { kind: 'client', name: 'initial data' } as const;
 
-/** @param value the value of an IDENTITY_SETUP ADDED event */
+/**
+ * Returns the subject of the audit entry for an added identity item.
+ * @param value the value of an IDENTITY_SETUP ADDED event
+ */
 export function subjectOfInitialEntry(tables: Tables, { entries }: IdentitySetupValue): Subject | undefined {
   const entity = entries[0]?.entity ?? undefined;
   if (entity === undefined) return undefined;

@@ -1,4 +1,4 @@
-/** The description and the assignee of an audit entry may repeat the value of a variable. */
+/** Masks audit entries, whose description and assignee may contain the value of a variable. */
 import { maskByInstance, type MaskingOf } from '../../masking/entity-masking.js';
 
 export const AUDIT_LOG_MASKING: MaskingOf<'audit-logs'> = {

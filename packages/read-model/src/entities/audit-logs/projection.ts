@@ -44,7 +44,10 @@ interface OpenEntry {
 
 const USER_TASK = AUDITED_ENTITIES.indexOf('USER_TASK');
 
-/** The events that begin a client's change of a user task, and the records that come before the outcome of that change. */
+/**
+ * The events that begin a client's change of a user task. The next set has the records that can precede the outcome of that
+ * change.
+ */
 const BEGINS_TASK_CHANGE: ReadonlySet<string> = new Set(['ASSIGNING', 'CLAIMING', 'UPDATING', 'COMPLETING']);
 const CONTINUES_TASK_CHANGE: ReadonlySet<string> = new Set([
   'COMPLETE_TASK_LISTENER',
@@ -63,7 +66,7 @@ export class AuditLog {
   readonly #open = new Map<number, OpenEntry>();
   /** The entries that wait for task listeners, by the key of the user task. */
   readonly #waiting = new Map<number, OpenEntry>();
-  /** Commands of workers without a result, by their positions. */
+  /** The routine commands of workers that have no result yet, by log position. */
   readonly #routine = new Map<number, AnyRecord>();
   readonly #batchItems: AuditedBatchItems;
   readonly #foreignTerminations: ForeignTerminations;
@@ -125,7 +128,10 @@ export class AuditLog {
     }
   }
 
-  /** Commands are processed in the order of the log, so the commands before the source of this record will get no result. */
+  /**
+   * Forgets the routine worker commands that the log has passed, and audits one that was rejected for naming another tenant's
+   * entity.
+   */
   #endRoutine(record: AnyRecord): void {
     for (const [position, command] of this.#routine) {
       if (position > record.sourceRecordPosition) return;

@@ -8,9 +8,8 @@ import type { ProcessInstanceRow } from '../process-instances/row.js';
 import type { AuditRow } from './row.js';
 
 /**
- * Inserts rows of `auditedInstances`. A deleted instance gets a row even without entries, because the entry of a batch
- * operation's item is still to come. Its `lastMs` is the time of the deletion, because replicas write at different times and so
- * differ in which later entries they already have.
+ * Inserts rows of `auditedInstances`. A deleted instance gets a row even without entries, because a batch item's entry may
+ * follow. Its `lastMs` is the time of the deletion, so that all replicas store the same value.
  */
 const INSERTION = `
   INSERT OR REPLACE INTO auditedInstances (instance, process, definition, root, lastMs)

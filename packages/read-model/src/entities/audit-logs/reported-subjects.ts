@@ -42,7 +42,9 @@ export function subjectOfReport(tables: Tables, report: Report): Subject {
   };
 }
 
-/** The process and the instance of the entity, unless they belong to a tenant that is not the sender's. */
+/**
+ * Returns the process and the instance of the reported entity, unless they belong to a tenant that the sender has no access to.
+ */
 function placeOfEntity(tables: Tables, report: Report, entityKey: number | string): Subject {
   const { entityType, operationType, description, tenantId } = report.value;
   const { kind } = parseAuditDescription(description);

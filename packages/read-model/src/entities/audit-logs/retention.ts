@@ -1,4 +1,7 @@
-/** No deletion removes an audit entry. The entries of a process instance expire together, as `removed-instances.ts` describes. */
+/**
+ * The retention of audit entries. Deleting history never removes them; the entries of a process instance expire together, as
+ * `removed-instances.ts` describes.
+ */
 import { IN_INSTANCES, partitionOf, type TableRules } from '../../retention/table-rule.js';
 import { type AuditLogTables, AuditResult } from './row.js';
 import { valueErasure } from './value-erasure.js';

@@ -29,8 +29,8 @@ export type Subject = Partial<AuditRow>;
 const DECISION = AUDITED_ENTITIES.indexOf('DECISION');
 
 /**
- * Finds the subject from the command alone, while the tables still show the entity that it changes. Nothing of a foreign tenant is
- * named.
+ * Returns the subject of a command's audit entry. It runs while the tables still show the entity that the command changes, and it
+ * names nothing that belongs to another tenant.
  */
 export function subjectOfCommand(tables: Tables, command: AnyRecord): Subject {
   const { valueType, value, key, authorizedTenants } = command;
@@ -170,7 +170,7 @@ export function withinInstance(tables: Tables, instance: number | null, entityKe
   return { instance, definition, elementInstance };
 }
 
-/** The columns that the event of a command's own value type adds to the command's entry. */
+/** Returns the columns that a command's audit entry gets from the resulting event of the same value type. */
 export function subjectOfOutcome({ valueType, intent, key, value }: AnyRecord): Subject {
   switch (valueType) {
     case 'DEPLOYMENT':

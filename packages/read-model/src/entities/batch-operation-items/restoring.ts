@@ -1,4 +1,7 @@
-/** Takes the ended items from an older file. The outcome of its open items would be a guess. */
+/**
+ * Restores the ended batch items from an older file. Items that are open in that file are left out, because their outcome is
+ * unknown.
+ */
 import type { Restoring } from '../../restoring/restoring.js';
 import type { BatchItemTables } from './row.js';
 

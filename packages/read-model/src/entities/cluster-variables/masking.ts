@@ -1,4 +1,4 @@
-/** A cluster variable or a field of it is hidden if its name is masked. */
+/** Masks cluster variables: a variable or one of its fields is hidden if its name is masked. */
 import type { MaskingOf } from '../../masking/entity-masking.js';
 import { clusterVariableId } from './fields.js';
 

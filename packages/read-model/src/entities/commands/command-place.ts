@@ -29,7 +29,7 @@ export function placeOf(tables: Tables, command: AnyRecord): CommandPlace {
   if (command.valueType === 'RESOURCE_DELETION') {
     const { resourceKey } = command.value;
     const owner = tenantBy(tables, TENANT_OF_RESOURCE, resourceKey);
-    // The copy for another partition has the key of its distribution, and does not carry the tenants of the sender.
+    // A command that was distributed from another partition has its distribution's key, and does not carry the sender's tenants.
     const isCopy = command.key > 0 && command.key !== resourceKey;
     const isOwn = isCopy || (owner !== null && authorizedTenants.includes(owner));
     return isOwn ? { instance: null, tenantId: owner, isKnown: owner !== null } : unknown;
@@ -59,7 +59,7 @@ export function tenantOfInstance(tables: Tables, instance: number | null): strin
   return tenantId ?? tenantBy(tables, TENANT_OF_PROCESS, process);
 }
 
-/** The process instance that a record names, directly or by one of its parts. */
+/** Returns the process instance that a record names, directly or through an element instance, job or other part. */
 export function instanceOf(tables: Tables, { key, value, valueType }: AnyRecord): number | null {
   if ('processInstanceKey' in value && value.processInstanceKey > 0) return value.processInstanceKey;
   // Jobs are looked up first, because workers send many commands and each lookup in a table without the key costs a query.
@@ -69,7 +69,7 @@ export function instanceOf(tables: Tables, { key, value, valueType }: AnyRecord)
   );
 }
 
-/** The process instance that has this key, or that has a part with this key. */
+/** Returns the process instance that has this key, or whose element instance, incident, job, timer or user task has it. */
 export function instanceOfKey(tables: Tables, named: number): number | null {
   const { incidents, jobs, userTasks, processInstances, elementInstances } = tables;
   if (named <= 0) return null;

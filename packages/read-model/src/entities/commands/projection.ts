@@ -26,7 +26,7 @@ const COMMANDS_OF_PEOPLE = new Map<ValueType, readonly string[]>([
 
 const DISTRIBUTED: ReadonlySet<string> = new Set(['DEPLOYMENT', 'RESOURCE_DELETION', 'SIGNAL']);
 
-/** Only a batch operation writes follow-up commands with these intents, and it processes each of them at once. */
+/** The intents of the commands for batch operation items. As follow-up commands, they are written only by batch operations. */
 const INTENTS_OF_BATCH_ITEMS: ReadonlySet<string> = new Set([
   'CANCEL',
   'SUSPEND',
@@ -57,7 +57,7 @@ function isOfPeople(record: AnyRecord): boolean {
   return COMMANDS_OF_PEOPLE.get(record.valueType)?.includes(intentOf(record)) === true;
 }
 
-/** A command that concerns all partitions is listed once. Its copies have a key of the partition that received it. */
+/** Whether this is a distributed copy of a command, whose key comes from another partition. Only the original is listed. */
 function isCopy({ key, partitionId, valueType }: AnyRecord): boolean {
   return DISTRIBUTED.has(valueType) && key > 0 && partitionOfKey(key) !== partitionId;
 }

@@ -1,4 +1,7 @@
-/** The commands of a gap can be restored only from an older file. */
+/**
+ * Restores the command log after a gap in the history. Commands are not in the engine's state, so they can come only from an
+ * older file.
+ */
 import { HISTORY, ONLY_HISTORY, type Restoring } from '../../restoring/restoring.js';
 import type { CommandTables } from './row.js';
 

@@ -12,7 +12,7 @@ export interface CommandRow {
   readonly sentMs: number;
   readonly valueType: string;
   readonly intent: string;
-  /** The key of the command. */
+  /** The key in the command's record, which names the entity that the command acts on. */
   readonly target: number | null;
   readonly instance: number | null;
   readonly tenantId: string | null;

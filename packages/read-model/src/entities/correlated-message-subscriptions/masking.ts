@@ -1,4 +1,4 @@
-/** An expression may take the message name and the correlation key of a correlation from variables. */
+/** Masks correlations, whose message name and correlation key may have been computed from variables. */
 import { maskByInstance, type MaskingOf } from '../../masking/entity-masking.js';
 
 export const CORRELATION_MASKING: MaskingOf<'correlated-message-subscriptions'> = {

@@ -1,4 +1,6 @@
-/** The correlations of a gap can be restored only from an older file. */
+/**
+ * Restores correlations after a gap in the history. They are not in the engine's state, so they can come only from an older file.
+ */
 import { HISTORY, ONLY_HISTORY, type Restoring } from '../../restoring/restoring.js';
 import type { CorrelationTables } from './row.js';
 

@@ -1,4 +1,7 @@
-/** Leaves out the deadlocks of scopes whose rows do not show all tokens, or that are ending anyway. */
+/**
+ * Selects the deadlocks that are certain. It leaves out scopes that may have tokens without a row, and scopes that are ending
+ * anyway.
+ */
 import { ERROR_TYPES, JOB_LISTENER_EVENT_TYPES } from '@grevy/protocol';
 import { ACTIVE } from '../../storage/states.js';
 import { IS_OPEN_JOB } from '../jobs/row.js';

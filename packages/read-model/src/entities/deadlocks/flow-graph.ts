@@ -11,7 +11,7 @@ import { groupBy } from '@grevy/protocol/group-by';
 import type { XmlElement } from '@grevy/xml';
 import { processIn } from '../process-definitions/model-description.js';
 
-/** The nodes by their IDs. */
+/** Builds the flow graph of a process in a BPMN file, and returns its nodes by element ID. */
 export function flowGraphOf(file: Uint8Array, processId: string): ReadonlyMap<string, GraphNode> {
   const nodes = new Map<string, GraphNode>();
   const process = processIn(file, processId);

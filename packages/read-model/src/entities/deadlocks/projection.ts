@@ -53,7 +53,8 @@ export class DeadlockProjection {
       return;
     const { flowScopeKey, processInstanceKey: instance } = record.value;
     const scopes = [flowScopeKey, record.key].filter((key) => key > 0);
-    // A join rejects a token without changing a row, and a restart may have lost its pending command.
+    // Check the scope after every rejection: a token that waits at a join changes no row, and a restart may have lost its pending
+    // command.
     if (record.recordType === 'COMMAND_REJECTION') this.#settled.push(flowScopeKey);
     else if (instance > 0) this.#pending.set(record.position, { scopes, instance });
   }
@@ -73,7 +74,7 @@ export class DeadlockProjection {
     this.#settled = [];
   }
 
-  /** Returns the keys of the changed scopes, each with the elements of those changed children that are active. */
+  /** Returns the keys of the changed scopes, each with the elements of its children that have changed and are active. */
   #changedScopes(): Map<number, number[]> {
     const { processInstances, elementInstances } = this.tables;
     const keys = [...this.#settled, ...processInstances.unwrittenKeys()];

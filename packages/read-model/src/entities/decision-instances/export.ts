@@ -17,7 +17,7 @@ import { DECISION_STATES } from './row.js';
 type Inputs = NonNullable<DecisionParts['evaluatedInputs']>;
 type Rules = NonNullable<DecisionParts['matchedRules']>;
 
-/** Caches the exposure of each decision by its key. The cache lives as long as the export context, which lasts for one page. */
+/** Caches, by decision key, which parts of a decision may show masked variables. The cache lasts for one page of the export. */
 const exposures = new WeakMap<ExportContext, Map<string, Exposure>>();
 
 export const DECISION_INSTANCE_EXPORT = {
@@ -69,7 +69,7 @@ export const DECISION_INSTANCE_EXPORT = {
       row.inputs = JSON.stringify(masked.evaluatedInputs, hideValues);
       row.matched_rules = JSON.stringify(masked.matchedRules, hideValues);
     },
-    // The read model has each value as a string of JSON, and analysts get the value itself.
+    // Converts the values from JSON strings, as the read model stores them, to plain JSON values for the export.
     finish(row) {
       const inputs = (JSON.parse(String(row.inputs)) as Inputs).map((input) =>
         namedValue(input.inputId, input.inputName, input.inputValue),

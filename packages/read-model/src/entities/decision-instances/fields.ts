@@ -38,7 +38,7 @@ export const DECISION_INSTANCE_FIELDS = searchableOf('decision-instances', {
     decisionDefinitionVersion: { ...integer('version'), isRequired: true },
     decisionDefinitionType: {
       ...text('type'),
-      // The API knows only two kinds of logic.
+      // The API knows only two kinds of decision logic, so any other kind is shown as UNKNOWN.
       shown: "CASE WHEN type IN ('DECISION_TABLE', 'LITERAL_EXPRESSION') THEN type ELSE 'UNKNOWN' END",
     },
     rootDecisionDefinitionKey: { ...key('rootDecision'), isRequired: true },

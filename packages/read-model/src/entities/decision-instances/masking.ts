@@ -70,7 +70,9 @@ interface MaskedFile {
   readonly hiddenNames: ReadonlySet<string>;
 }
 
-/** A decision may pass on the result of another one, in any order of the file. Each name is followed once. */
+/**
+ * Finds the decisions of a DMN file whose results must be hidden, because they use a masked variable or another hidden result.
+ */
 function maskedFileOf(xml: string, masked: MaskedNames): MaskedFile {
   const decisions = decisionExpressions(xml);
   const hiddenResults = new Set<DecisionExpressions>();
@@ -119,7 +121,8 @@ export function maskedDecision<Row extends DecisionParts>(
   const hasMaskedProperty = (json: string | null): boolean =>
     typeof json === 'string' && propertyNamesIn(json).some((name) => masked.has(name));
   const isResultHidden = exposure.hasResult || hasMaskedProperty(row.result);
-  // Within a process instance the masked values are known, so only they are hidden in the message.
+  // Only a standalone evaluation hides its whole failure message. In a process instance, the masked values are known and hidden
+  // one by one.
   const isFailureHidden =
     exposure.hasFailure && row.evaluationFailure !== null && row.processInstanceKey === null;
   const evaluatedInputs = row.evaluatedInputs?.map((input, index) =>

@@ -1,4 +1,7 @@
-/** The evaluated decisions of a gap can be restored only from an older file. */
+/**
+ * Restores evaluated decisions after a gap in the history. They are not in the engine's state, so they can come only from an
+ * older file.
+ */
 import { ONLY_HISTORY, type Restoring } from '../../restoring/restoring.js';
 import type { DecisionInstanceTables } from './row.js';
 

@@ -1,4 +1,4 @@
-/** A decision requirements graph consists of ids and names from its model, so it repeats no variable. */
+/** Decision requirements graphs need no masking, because they contain only ids and names from their model. */
 import { type MaskingOf, WITHOUT_VALUES } from '../../masking/entity-masking.js';
 
 export const DECISION_REQUIREMENTS_MASKING: MaskingOf<'decision-requirements'> = WITHOUT_VALUES;

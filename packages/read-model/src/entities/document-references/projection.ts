@@ -17,7 +17,10 @@ export const RENEW_REFERENCE =
 
 export const INSERT_REFERENCE = `INSERT ${INTO_REFERENCES} VALUES (?, ?, ?, ?, ?, ?) ${RENEW_REFERENCE}`;
 
-/** Variables also come from imports and from the engine's state, so `applyVariable` notes their documents. */
+/**
+ * Projects the document references of published messages. `applyVariable` handles those of variables, because variables also come
+ * from imports and from the engine's state.
+ */
 export function projectDocumentReferences(tables: Tables): Projector<never> {
   return {
     everyRecord: ({ valueType, intent, key, value }) => {

@@ -12,7 +12,7 @@ export function digestOf(text: string): string {
 export function referencesIn(json: string): readonly Pick<DocumentReferenceRow, 'document' | 'proof'>[] {
   if (!json.includes(TYPE_FIELD)) return [];
   const references = [];
-  // Users' data may be nested more deeply than the stack allows.
+  // Use a loop instead of recursion, because user data may be nested more deeply than the call stack allows.
   for (const pending = [parsed(json)]; pending.length > 0;) {
     const value = pending.pop();
     if (typeof value !== 'object' || value === null) continue;

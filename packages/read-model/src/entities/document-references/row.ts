@@ -5,7 +5,10 @@ export interface DocumentReferenceTables {
   readonly documentScans: DocumentScanRow;
 }
 
-/** A row outlives its holder so that the document can be deleted afterwards. It therefore has digests instead of values. */
+/**
+ * A reference from a process instance or message (its holder) to a document. The row outlives its holder, so that the document
+ * can be deleted afterwards, and therefore contains digests instead of values.
+ */
 export interface DocumentReferenceRow {
   /** The key of the process instance or the message. */
   readonly holder: number;
@@ -22,7 +25,7 @@ export interface DocumentReferenceRow {
   readonly isErased: number;
 }
 
-/** Stands for all documents whose metadata name the holder as their process instance. */
+/** The value of `document` that stands for all documents whose metadata name the holder as their process instance. */
 export const UPLOADED_FOR_HOLDER = '';
 
 /** The position up to which `documentReferences` is complete. */

@@ -15,7 +15,10 @@ const IS_OLD = `holder = ?1 AND releasedMs IS NULL AND writtenMs < ?2 AND writte
   SELECT coalesce(min(former.changedMs), ?2) FROM variables v CROSS JOIN formerValues former ON former.variable = v.key
   WHERE instance = ?1)`;
 
-/** The caller keeps the references of a called instance that is trimmed, so that an erasure of the case finds their documents. */
+/**
+ * Copies the document references of a trimmed called instance to its caller, so that an erasure of the case still finds the
+ * documents.
+ */
 export function inheritReferences({ statements }: Tables, caller: number, called: number): void {
   statements.add(INHERIT, caller, called);
 }

@@ -8,7 +8,7 @@ import type { ElementInstanceRow } from './row.js';
 
 const BODY = BPMN_ELEMENT_TYPES.indexOf('MULTI_INSTANCE_BODY');
 
-/** A multi-instance body is not counted, because its inner instances are. */
+/** Whether an element instance is counted. A multi-instance body is not, because its inner instances are. */
 export function isCounted(element: { readonly type: number }): boolean {
   return element.type !== BODY;
 }

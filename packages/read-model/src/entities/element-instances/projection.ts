@@ -36,7 +36,7 @@ function applyElementInstance(tables: Tables, event: Event): void {
   }
 }
 
-/** The row of an event's element instance. An element instance that began before the kept history gets its row here. */
+/** Returns the row of an event's element instance, and creates it if the element began before the kept history. */
 export function elementOf(tables: Tables, event: Event): ElementInstanceRow {
   return tables.elementInstances.find(event.key) ?? startElement(tables, event, 0);
 }

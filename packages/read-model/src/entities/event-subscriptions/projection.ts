@@ -11,7 +11,7 @@ export type EventSubscriptionEvents =
 export function projectEventSubscriptions(tables: Tables): Projector<EventSubscriptionEvents> {
   return {
     TIMER: (event) => applyTimer(tables, event),
-    // Paused schedules are listed by the partition and have no rows here, but open web pages have to query them again.
+    // A paused schedule changes no row, but a change is still reported, so that open web pages query the schedules again.
     SCHEDULE: () => tables.changes.touchAll(),
     SIGNAL_SUBSCRIPTION: (event) => applySignalSubscription(tables, event),
     CONDITIONAL_SUBSCRIPTION: (event) => applyConditionalSubscription(tables, event),

@@ -133,7 +133,7 @@ class PastRows {
       )
       .get(value.processDefinitionKey);
     if (definition?.process !== tables.processes.idOf(value.bpmnProcessId, value.tenantId)) return;
-    // The end gets the record's position, from which a restore from a backup can tell that the instance belongs to a gap.
+    // The instance's end gets this record's position, so that a later restore from a backup can tell whether it lies in a gap.
     const event = { ...this.#endOf(entry), position: this.#record.position };
     const row = instanceOf(tables, event);
     changeInstance(tables, row, { ...endOf(event), startedMs });

@@ -81,7 +81,7 @@ function projectElement(rows: ImportedRows, entry: ImportedElementInstance): voi
   const event = rows.eventOf<'PROCESS_INSTANCE'>(entry, 'ELEMENT_ACTIVATED');
   const startedMs = event.timestamp;
   rows.elements.set(key, entry);
-  // The start is a fixed column, which is written only with the whole row.
+  // The start time is a column that updates do not write, so the whole row is written again.
   if (value.bpmnElementType === 'PROCESS') {
     const row = instanceOf(tables, event);
     changeInstance(tables, row, { startedMs });

@@ -1,4 +1,4 @@
-/** The message of an incident may repeat the value of a variable. */
+/** Masks incidents, whose message may contain the value of a variable. */
 import { maskByInstance, type MaskingOf } from '../../masking/entity-masking.js';
 
 export const INCIDENT_MASKING: MaskingOf<'incidents'> = {

@@ -117,7 +117,10 @@ function elementOf(tables: Tables, { value }: ProjectedEvent<'INCIDENT'>): numbe
   return tables.elements.idOf(value.processDefinitionKey, elementIdOf(tables, value));
 }
 
-/** The cause is looked up in the transaction that writes the incident, because retention removes causes without incidents. */
+/**
+ * Writes an incident with its cause. The cause is looked up in the same transaction, because retention removes causes without
+ * incidents.
+ */
 function putWithCause(tables: Tables, incident: IncidentRow, { value }: ProjectedEvent<'INCIDENT'>): void {
   const { key, element, errorType, message } = incident;
   const text = causeOf(message);

@@ -33,8 +33,8 @@ class Signals {
   readonly #commands = new Map<number, RecordOf<'SIGNAL'>>();
   #current: RecordOf<'SIGNAL'> | undefined;
   /**
-   * The triggers with which the batch began, if its command is unknown. A projection that has restarted behind the command of a
-   * signal from another partition learns that signal only from the event after these triggers.
+   * The triggers at the start of a batch whose command is unknown. If the projection has restarted after the command of a
+   * distributed signal, only the event that follows these triggers names the signal.
    */
   #firstTriggers: RecordOf<'PROCESS_EVENT'>[] | undefined;
   #source = 0;

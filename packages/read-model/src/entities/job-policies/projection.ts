@@ -12,7 +12,7 @@ export function projectJobPolicies(tables: Tables): Projector<JobPolicyEvents> {
       if (intent === 'CONFIGURED') return;
       if (intent === 'DELETED') deleteJobPolicy(tables, partitionId, value);
       else putJobPolicy(tables, partitionId, value);
-      // The waiting reasons of any instance may have changed.
+      // Report all instances as changed, because a policy may change the reason why any of them is waiting.
       tables.changes.touchAll();
     },
     JOB_PERMIT: ({ intent, value }) => {

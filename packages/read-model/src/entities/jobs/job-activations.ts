@@ -4,7 +4,10 @@ import type { Database, Statement } from '../../storage/sqlite.js';
 /** Caches the last name, because most activations have the same job type and tenant as the previous activation. */
 let last: { readonly type: string; readonly tenantId: string; readonly name: string } | undefined;
 
-/** Activations are noted twice: under the job type for all tenants, and under this name for the tenant of the job. */
+/**
+ * Returns the name under which a job type's activations are recorded for one tenant. They are also recorded under the plain job
+ * type.
+ */
 export function typeWithinTenant(type: string, tenantId: string): string {
   if (last?.type !== type || last.tenantId !== tenantId)
     last = { type, tenantId, name: JSON.stringify([tenantId, type]) };

@@ -1,4 +1,4 @@
-/** A worker may repeat the value of a variable in an error or in the reason of a denial. */
+/** Masks jobs, because a worker may put the value of a variable into an error message or the reason for a denial. */
 import { maskByInstance, type MaskingOf } from '../../masking/entity-masking.js';
 
 export const JOB_MASKING: MaskingOf<'jobs'> = {

@@ -185,7 +185,9 @@ function createJob(tables: Tables, { key, value, timestamp }: ProjectedEvent<'JO
   return job;
 }
 
-/** The element id of a job or an incident. After an uncaught error, the record has a placeholder instead of the id. */
+/**
+ * Returns the element id of a job or an incident. After an uncaught error, the record has a placeholder, so the id is looked up.
+ */
 export function elementIdOf(
   tables: Tables,
   { elementId, elementInstanceKey }: ValueOf<'JOB' | 'INCIDENT'>,

@@ -14,7 +14,10 @@ import { IS_OPEN_JOB, JOB_STATES, JobPhase, type JobTables } from './row.js';
 
 const CANCELED = JOB_STATES.indexOf('CANCELED');
 
-/** The engine's state does not have the last event of a job. The older file has that event if the job is unchanged since. */
+/**
+ * The condition that a job restored from the engine's state, which lacks the job's last event, can take that event from the older
+ * file.
+ */
 const LACKS_LAST_EVENT = `n.state = ${JOB_STATES.indexOf('CREATED')} AND n.updatedMs <= o.updatedMs
   AND n.phase = o.phase AND n.retries = o.retries`;
 const LAST_EVENT = 'state = o.state, updatedMs = o.updatedMs, errorCode = o.errorCode';

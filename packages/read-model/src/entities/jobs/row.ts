@@ -27,7 +27,7 @@ export const JOB_STATES = [
 
 export type JobState = (typeof JOB_STATES)[number];
 
-/** The phase says what a job waits for. The state of a job only names its last event. */
+/** The phases of a job, which say what it waits for. Its state, in contrast, only names its last event. */
 export const JobPhase = { WAITING: 0, ACTIVATED: 1, BACKING_OFF: 2, BLOCKED: 3, ENDED: 4 } as const;
 
 /** The condition of the partial indexes of open jobs. */
@@ -132,7 +132,7 @@ export interface UncaughtErrorRow {
   readonly message: string;
 }
 
-/** A job without a row has the priority 0. */
+/** The priority of a job. A job without such a row has the priority 0. */
 export interface JobPriorityRow {
   readonly job: number;
   readonly priority: number;

@@ -44,7 +44,8 @@ export const MESSAGE_SUBSCRIPTION_FIELDS = searchableOf('message-subscriptions',
     messageName: text('messageName'),
     correlationKey: {
       ...text('correlationKey'),
-      // The condition includes the loose key, because only the index for near misses covers the correlation key.
+      // The condition also compares the normalized key, because the only index on correlation keys is the normalized one for near
+      // misses.
       equals: (value) => ({
         sql: `(${looseKey('correlationKey')} = ${looseKey('?')} AND correlationKey = ?)`,
         parameters: [value, value],
@@ -65,6 +66,9 @@ export const MESSAGE_SUBSCRIPTION_FIELDS = searchableOf('message-subscriptions',
     extensionProperties: TOOL_PROPERTIES,
     inboundConnectorType: text(ofInboundElement('connectorType')),
   },
-  /** The state names only the last event. The subscription of a non-interrupting event stays open after it is correlated. */
+  /**
+   * `isOpen` is needed because the state names only the last event: a non-interrupting subscription stays open after it is
+   * correlated.
+   */
   hidden: { isOpen: boolean('isOpen = 1') },
 });

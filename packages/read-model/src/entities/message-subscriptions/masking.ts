@@ -1,4 +1,4 @@
-/** An expression may take the message name and the correlation key of a subscription from variables. */
+/** Masks message subscriptions, whose message name and correlation key may have been computed from variables. */
 import { maskByInstance, type MaskingOf } from '../../masking/entity-masking.js';
 
 export const MESSAGE_SUBSCRIPTION_MASKING: MaskingOf<'message-subscriptions'> = {

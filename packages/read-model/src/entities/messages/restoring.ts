@@ -1,4 +1,4 @@
-/** The messages of a gap can be restored only from an older file. */
+/** Restores published messages after a gap in the history. They can come only from an older file. */
 import { HISTORY, type Restoring } from '../../restoring/restoring.js';
 import type { MessageTables } from './row.js';
 

@@ -4,7 +4,7 @@ import { IN_INSTANCES, partitionOf, type TableRules } from '../../retention/tabl
 import { KEYS_PER_PARTITION } from '../../storage/column-values.js';
 import type { MessageTables } from './row.js';
 
-/** The keys of the process instances `?1` as the API writes them, and as the receivers of a message have them. */
+/** Selects the keys of the process instances `?1` in the API's text format, which the `receivers` of a message use. */
 const KEY_TEXTS = `SELECT CAST(((value / ${KEYS_PER_PARTITION}) << 51) + value % ${KEYS_PER_PARTITION} AS TEXT) FROM json_each(?1)`;
 
 const OTHER_RECEIVERS = `json_each(receivers) WHERE json_extract(value, '$.processInstanceKey') NOT IN (${KEY_TEXTS})`;
@@ -36,9 +36,8 @@ export const MESSAGE_RETENTION: TableRules<MessageTables> = {
 };
 
 /**
- * Detaches the messages that are still buffered from an erased instance, because an erasure may keep them for another case. Such
- * a message must not be removed with its last receiver, because its row keeps its documents. The messages that the erasure does
- * remove are separate items of the erasure.
+ * Removes an erased instance from the receivers of messages that are still buffered. Such a message may be kept for another case,
+ * and its row keeps its documents, so it must not be removed with its last receiver.
  */
 export function detachBufferedMessages({ statements }: Tables, instance: number, erasedMs = 0): void {
   const isDetached = `expiryMs > ?2 AND NOT EXISTS (SELECT 1 FROM ${OTHER_RECEIVERS})`;

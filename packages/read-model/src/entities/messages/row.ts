@@ -40,6 +40,6 @@ export const MESSAGES_TABLE: TableDescription<MessageRow> = {
     'publisher',
   ],
   changing: ['receivers'],
-  // The deletion of an instance changes the receivers in the file, so they must not be kept in memory.
+  // A row with receivers is not cached, because the deletion of an instance changes the receivers directly in the file.
   isFinished: ({ receivers }) => receivers !== null,
 };

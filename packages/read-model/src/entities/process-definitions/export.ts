@@ -2,7 +2,10 @@
 import { keyText, tableExport } from '../../change-feed/table-export.js';
 import { EXPORTED_MODELS_PER_PAGE } from '../../limits.js';
 
-/** A definition that was deleted with its history has no file any more (ADR 125). */
+/**
+ * Returns the SQL condition that a definition still has its file. A definition that was deleted with its history has none (ADR
+ * 125).
+ */
 const hasFile = (key: string): string => `EXISTS (SELECT 1 FROM resources WHERE key = ${key})`;
 
 export const PROCESS_DEFINITION_EXPORT = {

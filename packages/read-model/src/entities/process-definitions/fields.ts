@@ -10,7 +10,7 @@ export const IS_DRAINING = '(definitions.key IN (SELECT definition FROM draining
 export const PROCESS_DEFINITION_FIELDS = searchableOf('process-definitions', {
   table: 'definitions',
   tenantId: TENANT_ID,
-  // A definition that was deleted with its history has no file any more (ADR 125).
+  // Hide a definition that was deleted with its history, which is recognized by its missing file (ADR 125).
   only: '(isDeleted = 0 OR EXISTS (SELECT 1 FROM resources WHERE resources.key = definitions.key))',
   permission: { name: READ_DEFINITIONS, resourceId: PROCESS_ID },
   keyField: 'processDefinitionKey',

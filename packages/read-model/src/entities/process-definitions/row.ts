@@ -8,7 +8,7 @@ export interface ProcessDefinitionTables {
   readonly drainingDefinitions: DrainingDefinitionRow;
 }
 
-/** All versions of a process share this row. */
+/** A process id within a tenant. All versions of the process share this row. */
 export interface ProcessRow {
   readonly id: number;
   readonly processId: string;
@@ -49,7 +49,9 @@ export interface InboundElementRow {
   readonly toolProperties: string;
 }
 
-/** A definition that has such a row is marked as deleted too. */
+/**
+ * A deleted definition that still has running instances on a partition. Its row in `definitions` is already marked as deleted.
+ */
 export interface DrainingDefinitionRow {
   readonly definition: number;
   /**

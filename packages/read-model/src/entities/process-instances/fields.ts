@@ -29,8 +29,8 @@ import {
 const COMPLETE_SINCE = `(SELECT completeSinceMs FROM partitions WHERE id = processInstances.key / ${2 ** 45})`;
 
 /**
- * Looks up an element id within one definition, if the filters ask for active elements of that definition. Ended elements may
- * belong to the definition from before a migration.
+ * Returns an element id field that searches only one definition, if the filters ask for active elements of that definition. It
+ * does not apply to ended elements, which may belong to the definition from before a migration.
  */
 function elementIdWithinDefinition(filters: readonly Filter[]): Field | undefined {
   const valueOf = (name: string) =>
@@ -137,7 +137,7 @@ export const PROCESS_INSTANCE_FIELDS = searchableOf('process-instances', {
     hasRetriesLeft: {
       ...OF_JOBS,
       only: { sql: IS_OPEN_JOB, parameters: [] },
-      // A job has failed and will be tried again.
+      // Matches a job that has failed and will be retried.
       field: boolean(`state = ${JOB_STATES.indexOf('FAILED')} AND retries > 0`),
     },
     batchOperationKey: {

@@ -1,4 +1,4 @@
-/** A process instance repeats no variable, but a filter can search the messages of its active incidents. */
+/** Process instances contain no variable values, but filters on the messages of their active incidents must be masked. */
 import { type MaskingOf, WITHOUT_VALUES } from '../../masking/entity-masking.js';
 
 export const PROCESS_INSTANCE_MASKING: MaskingOf<'process-instances'> = {

@@ -6,7 +6,7 @@ import { COMPLETED } from '../../storage/states.js';
 const typeOf = (name: (typeof BPMN_ELEMENT_TYPES)[number]) => BPMN_ELEMENT_TYPES.indexOf(name);
 const IS_REACHED_END = `type = ${typeOf('END_EVENT')} AND state = ${COMPLETED}`;
 
-/** The index has the children of a scope in the order of their keys, so SQLite stops at the first one that matches. */
+/** Returns SQL for the last children of a scope. The index has them in key order, so SQLite can stop at the first match. */
 const lastChildren = (instance: string, scope: string) => `
   SELECT key, type, state FROM elementInstances INDEXED BY elementInstancesByScope
   WHERE instance = ${instance} AND scope IS ${scope} ORDER BY key DESC LIMIT ${MAX_ELEMENTS_AFTER_OUTCOME}`;

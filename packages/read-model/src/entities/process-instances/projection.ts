@@ -44,7 +44,7 @@ function applyProcessInstance(tables: Tables, event: Event): void {
   }
 }
 
-/** The row of an event's process instance. An instance that began before the kept history gets its row here. */
+/** Returns the row of an event's process instance, and creates it if the instance began before the kept history. */
 export function instanceOf(tables: Tables, event: Event): ProcessInstanceRow {
   return tables.processInstances.find(event.key) ?? startInstance(tables, event, 0);
 }
@@ -151,7 +151,7 @@ function beginTermination({ statements }: Tables, { key, sourceRecordPosition = 
 function endInstance(tables: Tables, event: Event): void {
   const row = instanceOf(tables, event);
   changeInstance(tables, row, endOf(event));
-  // A suspended instance cannot complete.
+  // Only a terminated instance can still have a suspension, because a suspended instance cannot complete.
   if (event.intent === 'ELEMENT_TERMINATED') forgetSuspension(tables, row.key);
   tables.finishedCounts.add(row.process, Math.floor(event.timestamp / HOUR_MS));
 }

@@ -66,7 +66,7 @@ export interface BusinessIdAssignmentRow {
   readonly instance: number;
   /** The key of the event. */
   readonly assignment: number;
-  /** This and `assignedMs` are 0 if the assignment is before the kept history. */
+  /** The position of the assignment. This field and `assignedMs` are 0 if the assignment is before the kept history. */
   readonly since: number;
   readonly assignedMs: number;
 }

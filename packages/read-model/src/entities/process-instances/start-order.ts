@@ -52,8 +52,8 @@ export class StartOrder {
         this.#backMs = Math.max(this.#backMs, this.#latestMs - startedMs);
         this.#highestKey = key;
       } else {
-        // This instance lies between others in key order. If it is out of order with a neighbour, the bound may grow by that
-        // difference.
+        // This instance has neighbours on both sides in key order. The bound grows by the time by which it is out of order with
+        // them.
         const before = this.#before.get(key, this.#range[0])?.startedMs ?? startedMs;
         const behind = this.#behind.get(key, this.#range[1])?.startedMs ?? startedMs;
         this.#backMs += Math.max(0, before - startedMs) + Math.max(0, startedMs - behind);

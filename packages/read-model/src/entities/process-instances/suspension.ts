@@ -39,7 +39,9 @@ const CONDITIONS: Readonly<Record<State, string>> = {
 
 const numberOf = (state: State) => PROCESS_INSTANCE_STATES.indexOf(state);
 
-/** The index in `PROCESS_INSTANCE_STATES`, for a row of instances or of their counters. */
+/**
+ * Returns SQL for the index of a row's state in `PROCESS_INSTANCE_STATES`. The row may be an instance or a counter of instances.
+ */
 function stateNumber(isSuspended: string): string {
   return `CASE WHEN state = ${COMPLETED} THEN ${numberOf('COMPLETED')} WHEN state = ${TERMINATED} THEN ${numberOf('TERMINATED')}
     WHEN ${isSuspended} THEN ${numberOf('SUSPENDED')} ELSE ${numberOf('ACTIVE')} END`;

@@ -1,4 +1,4 @@
-/** A search shows only the id and the names of an RPA script, so it repeats no variable. */
+/** RPA scripts need no masking, because a search shows only their ids and names. */
 import { type MaskingOf, WITHOUT_VALUES } from '../../masking/entity-masking.js';
 
 export const RESOURCE_MASKING: MaskingOf<'resources'> = WITHOUT_VALUES;

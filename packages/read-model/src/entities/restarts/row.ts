@@ -32,7 +32,7 @@ export interface InstanceRestartRow {
   readonly notice: string | null;
 }
 
-/** Root instances, user tasks and scopes with tokens at joins get this row when their termination begins. */
+/** Records the beginning of a termination, for root instances, user tasks, and scopes with tokens at joins. */
 export interface TerminatingElementRow {
   readonly key: number;
   readonly instance: number;

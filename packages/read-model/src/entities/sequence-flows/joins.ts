@@ -19,9 +19,8 @@ export function tokenDeleted(tables: Tables, scopeKey: number, flow: number): vo
 }
 
 /**
- * Removes the tokens that an activated gateway consumes: one from each flow that has any. A parallel gateway that a client has
- * activated directly consumes none. That case is recognized by a flow without a token, because a gateway with tokens on all flows
- * would not have waited.
+ * Removes the tokens that an activated gateway consumes: one from each flow that has any. If a parallel gateway lacks a token on
+ * some flow, a client has activated it directly, and it consumes none.
  */
 export function gatewayActivated(
   tables: Tables,

@@ -22,7 +22,9 @@ function flowTaken(tables: Tables, event: Event): void {
   tokenArrived(tables, value.flowScopeKey, value.processDefinitionKey, flow);
 }
 
-/** Handles a flow whose token a migration has moved to a flow of the new definition, where the token is counted again. */
+/**
+ * Undoes the count of a flow whose waiting token a migration has moved. The token is counted again on the new definition's flow.
+ */
 function flowDeleted(tables: Tables, { value, position }: Event): void {
   const flow = tables.elements.idOf(value.processDefinitionKey, value.elementId);
   tables.takenFlows.add(value.processInstanceKey, flow, position, -1);

@@ -5,7 +5,10 @@ import { Insertion } from '../../storage/insertion.js';
 import type { Database, Statement } from '../../storage/sqlite.js';
 import type { TakenFlowRow } from './row.js';
 
-/** A flow that was taken in another installation has a negative `since`, which keeps the order and marks it as imported. */
+/**
+ * The lowest `since` of imported flows. Their values are negative, which sorts them before local flows and marks them as
+ * imported.
+ */
 const FIRST_PAST_POSITION = -(2 ** 32);
 
 export class TakenFlows {

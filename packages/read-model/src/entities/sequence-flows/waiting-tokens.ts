@@ -6,7 +6,7 @@ export function waitingTokens(tokens: string | null): ReadonlyMap<number, number
   return new Map(Object.entries(counts).map(([flow, count]) => [Number(flow), count]));
 }
 
-/** The value of the column `tokens`. */
+/** Serializes the waiting tokens for the column `tokens`. */
 export function textOf(tokens: ReadonlyMap<number, number>): string | null {
   return tokens.size === 0 ? null : JSON.stringify(Object.fromEntries(tokens));
 }

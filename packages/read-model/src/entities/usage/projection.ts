@@ -24,7 +24,7 @@ export function projectUsage(tables: Tables): Projector<UsageEvents> {
   };
 }
 
-/** The row outlives the user task, so it has only a hash of the assignee's name. */
+/** Records an assignment for the usage metrics. The row outlives the user task, so it has only a hash of the assignee's name. */
 export function noteAssignment(
   { statements }: Tables,
   tenantId: string,

@@ -1,4 +1,7 @@
-/** The usage metrics of a gap can be restored only from an older file. */
+/**
+ * Restores the usage metrics after a gap in the history. They are not in the engine's state, so they can come only from an older
+ * file.
+ */
 import { HISTORY, ONLY_HISTORY, type Restoring } from '../../restoring/restoring.js';
 import { HOUR_MS } from '../../storage/column-values.js';
 import { Usage, type UsageTables } from './row.js';

@@ -5,7 +5,7 @@ export interface UsageTables {
   readonly usageAssignees: UsageAssigneeRow;
 }
 
-/** Kinds of `usageCounts`. */
+/** The kinds of usage that the table `usageCounts` counts. */
 export const Usage = { PROCESS_INSTANCES: 0, DECISION_INSTANCES: 1 } as const;
 
 export interface UsageCountRow {

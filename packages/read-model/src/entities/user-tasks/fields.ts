@@ -34,7 +34,7 @@ const RESERVED_HEADER_PREFIX = 'io.camunda.zeebe:';
 const isOpenState = (name: string): boolean =>
   USER_TASK_STATES.some((state) => state === name && !hasEnded(state));
 
-/** Tasks without the date come last in either order. */
+/** Returns a field for an optional date. Tasks without the date come last in either sort order. */
 function optionalDate(column: string): Field {
   return { ...date(column), ascending: `coalesce(${column}, ${NO_DATE_MS})` };
 }
@@ -82,8 +82,8 @@ export const USER_TASK_FIELDS = searchableOf('user-tasks', {
     tags: json(ofInstance('tags'), []),
   },
   hidden: {
-    // These fields steer the query plan. With `dueDate` and `userTaskKey`, SQLite would read all open tasks or a whole range of
-    // keys.
+    // These fields make SQLite use the index of due dates. With `dueDate` and `userTaskKey`, it would read all open tasks or a
+    // range of keys.
     indexedDueMs: integer(`coalesce(dueMs, ${NO_DATE_MS})`),
     unindexedKey: key('+key'),
   },

@@ -1,4 +1,4 @@
-/** An expression may take the assignee and the candidates of a user task from variables. */
+/** Masks user tasks, whose assignee and candidates may have been computed from variables. */
 import { maskByInstance, type MaskingOf } from '../../masking/entity-masking.js';
 
 export const USER_TASK_MASKING: MaskingOf<'user-tasks'> = {

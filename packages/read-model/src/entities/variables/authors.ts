@@ -39,7 +39,10 @@ export class Authors {
   #firstPosition = Infinity;
   #bringer: Bringer | undefined;
 
-  /** @param position the position of the last record in the tables. The commands up to that position are unknown. */
+  /**
+   * Creates the tracker of variable authors.
+   * @param position the position of the last record in the tables. The commands up to that position are unknown.
+   */
   constructor(
     private readonly tables: Tables,
     private readonly position: number,
@@ -50,7 +53,8 @@ export class Authors {
     const { position, sourceRecordPosition } = record;
     if (sourceRecordPosition > this.#firstPosition) this.#forgetBefore(sourceRecordPosition);
     if (record.valueType === 'USER_TASK' && record.intent === 'COMPLETED') this.#noteCompletion(record);
-    // The command is forgotten after the event of a correction, because later variables are written by conditional events.
+    // Forget a correction's command after its event. Any later variables of the batch are written by conditional events, not by
+    // its sender.
     if (
       record.valueType === 'VARIABLE_DOCUMENT' &&
       record.intent !== 'UPDATING' &&
@@ -120,7 +124,7 @@ function documentsOf({ valueType, value }: AnyRecord): readonly JsonDocument[] {
       variableInstructions.map(({ variables }) => variables),
     );
   }
-  // The variables of a JOB_BATCH are only names.
+  // Check the type, because the `variables` of a JOB_BATCH are a list of names and not a document.
   const isDocument = 'variables' in value && typeof value.variables === 'string';
   return isDocument && value.variables !== EMPTY_DOCUMENT ? [value.variables] : [];
 }
@@ -147,7 +151,7 @@ function authorOf(tables: Tables, command: AnyRecord): Author {
   }
 }
 
-/** The id of a command's sender in the table `actors`. A sender that has not signed in is a client without a name. */
+/** Returns the id of a command's sender in the table `actors`. An unauthenticated sender is stored as a client without a name. */
 export function senderOf(tables: Tables, { sender }: Pick<AnyRecord, 'sender'>): number {
   return actorOf(tables, sender?.kind === 'user' ? 'USER' : 'CLIENT', sender?.name);
 }

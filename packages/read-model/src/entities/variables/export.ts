@@ -10,7 +10,8 @@ export const VARIABLE_EXPORT = {
     keyColumn: 'key',
     joins: `CROSS JOIN names n ON n.id = r.name
       CROSS JOIN processInstances i ON i.key = r.instance CROSS JOIN processes p ON p.id = i.process`,
-    // The first variables of an instance are created before the instance, whose row has their tenant.
+    // Export an instance's first variables again when the instance appears. They are created before its row, from which they get
+    // their tenant.
     dependentKeys: `SELECT v.key FROM json_each(?1) k CROSS JOIN processInstances i ON i.key = k.value
       CROSS JOIN variables v ON v.instance = i.key WHERE i.since > ?2 AND v.since <= ?2`,
     columns: {

@@ -15,7 +15,10 @@ import { inAnyBlock } from '../../storage/value-blocks.js';
 import { ofInstance, PROCESS_ID, ROOT_OF_INSTANCE, TENANT_ID } from '../shared-fields.js';
 import { isNotDropped } from './row.js';
 
-/** The index of values begins with the name, so it can find a value only if the condition lists the names. */
+/**
+ * Returns a value condition for variables of any name. It lists all names for `$eq`, because the index of values begins with the
+ * name.
+ */
 function ofAnyName(comparison: Comparison, database: Database): Condition {
   const { sql, parameters } = valueCondition(comparison);
   if (!['$eq', '$in', '$like'].includes(comparison.operator)) return { sql, parameters };
@@ -52,7 +55,7 @@ const nameCondition: LookUp = (database, comparison, filters) =>
     ? compare(database, UNINDEXED_NAME, 'name', comparison)
     : undefined;
 
-/** Reads the variables of the named instances, or else the rows that the index cannot rule out, in the order of the file. */
+/** Plans a search by value: it reads the variables of the named instances, or else scans the candidate rows in file order. */
 const valueInFileOrder: LookUp = (database, comparison, filters) => {
   if (isWithinInstances(filters)) return valueCondition(comparison);
   if (!isBroad(comparison)) return undefined;
@@ -64,9 +67,8 @@ const valueInFileOrder: LookUp = (database, comparison, filters) => {
 };
 
 /**
- * The key of a variable's scope. A modification creates an element's variables before the element, which is never created if the
- * instance ends meanwhile. The instance is then found through the first of these variables, whose key directly follows that of
- * its scope.
+ * The field for the key of a variable's scope. A modification can create variables for an element that is never activated. The
+ * instance is then found through the first of these variables, whose key directly follows the scope's key.
  */
 const SCOPE_KEY: Field = {
   ...key('coalesce(scope, instance)'),
@@ -77,7 +79,7 @@ const SCOPE_KEY: Field = {
   }),
 };
 
-/** An element instance and the scopes around it, without the process instance. */
+/** Returns SQL that selects an element instance and its enclosing scopes, without the process instance. */
 function scopesAround(elementInstanceKey: Json): string {
   return `WITH RECURSIVE around (key) AS (
     VALUES (${keyLiteral(elementInstanceKey)})
@@ -91,8 +93,8 @@ function visibleFrom(elementInstanceKey: Json): Condition {
 }
 
 /**
- * The visible variables that no variable of an inner scope hides. An inner scope is younger than the scopes around it, so it has
- * the higher key.
+ * Returns the condition for the variables that are visible from an element instance and not shadowed. An inner scope is
+ * recognized by its higher key.
  */
 export function effectiveIn(elementInstanceKey: Json, nearerExists = 'true'): Condition {
   const hiding = `SELECT 1 FROM variables nearer INDEXED BY variablesByInstance

@@ -1,4 +1,7 @@
-/** A variable is hidden if its name is masked. In any other variable, the parts that repeat a masked value are hidden. */
+/**
+ * Masks variables: a variable with a masked name is hidden whole, and in any other variable the parts that repeat a masked value
+ * are hidden.
+ */
 import { maskByInstance, type MaskingOf } from '../../masking/entity-masking.js';
 
 export const VARIABLE_MASKING: MaskingOf<'variables'> = {

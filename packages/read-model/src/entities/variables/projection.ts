@@ -75,7 +75,7 @@ export function applyVariable(tables: Tables, event: VariableEvent, author = UNK
       return applyWholeList(tables, event, author);
     case 'ITEM_UPDATED': {
       const stored = tables.lists.cached(event.key) ?? tables.lists.load(event.key);
-      // After a gap in the history, the list may be missing.
+      // Ignore the item if its list is missing or too short, which can happen after a gap in the history.
       if (stored === undefined || event.value.itemIndex > stored.list.size) return;
       return writeItem(tables, event, author, stored, event.value.value);
     }

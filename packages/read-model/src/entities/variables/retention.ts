@@ -47,7 +47,7 @@ export const VARIABLE_RETENTION: TableRules<VariableTables> = {
     isCheckedInParts: true,
     retentionMs: 0,
   },
-  // A row stays until the last instance below it is removed.
+  // The row of a removed caller stays until the last of its called instances is removed.
   removedCallers: {
     partition: partitionOf('instance'),
     expired: `NOT EXISTS (SELECT 1 FROM processInstances i WHERE i.root = removedCallers.root)

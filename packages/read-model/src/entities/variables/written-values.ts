@@ -15,7 +15,10 @@ export interface WrittenValue {
   readonly isInitial: number;
 }
 
-/** The arguments are conditions for the current and for the former values of the process instance `?1`. */
+/**
+ * Returns SQL for all values that the variables of the process instance `?1` have had. The arguments are conditions for the
+ * current and for the former values.
+ */
 export const selectWrittenValues = (current: string, former: string): string => `
   SELECT n.name, coalesce(w.value, 'null') AS value, coalesce(w.since < i.since, 0) AS isInitial, CASE
     WHEN w.since < r.since THEN 'restart'
@@ -45,7 +48,7 @@ export function writtenValuesOf(
     .concat(keptValuesOf(database, instance), valuesOfSource(database, instance));
 }
 
-/** The values of the instance from which this one was restarted, as far as the copies repeat them. */
+/** Returns the values from the source of a restarted instance, as far as the copied variables repeat them. */
 function valuesOfSource(database: Pick<Database, 'prepare'>, instance: number): readonly WrittenValue[] {
   const row = database
     .prepare<Pick<InstanceRestartRow, 'writtenValues'>>(
