@@ -521,7 +521,7 @@ export const MAX_ERASED_INSTANCES = 100_000;
 /** How long the deletion of a removed instance's documents is tried, for example while their store is down. */
 export const RELEASED_REFERENCE_RETENTION_MS = 7 * 86_400_000;
 
-/** The minimum server uptime for which the deletion of released documents is tried, so that several sweeps can run. */
+/** How long the server must have run before a released document reference may expire, so that several sweeps can see it. */
 export const RELEASED_REFERENCE_GRACE_MS = { wallClock: 30 * 60_000, controlledClock: 10_000 } as const;
 
 /**
@@ -611,6 +611,8 @@ export const MAX_VARIABLES_OF_EVENT = 50;
 
 /** If more parts of an overwritten list than this have changed, an event shows the whole list as changed. */
 export const MAX_CHANGED_PARTS_OF_LIST = 10;
+
+/** The total length of the variable values on one page of events. Once it is reached, further variables are only counted. */
 export const MAX_EVENT_VALUES_LENGTH = 500_000;
 
 /** The maximum number of submitted variables that a request shows. */

@@ -9,7 +9,7 @@ export interface MissingHistory {
   readonly until: string;
 }
 
-/** Returns the gaps whose loss no operator has accepted. */
+/** Returns the gaps in the history that no operator has accepted as lost. */
 export function missingHistoryOf(progress: readonly Progress[]): readonly MissingHistory[] {
   return progress.flatMap(({ partitionId, gaps = [] }) =>
     gaps

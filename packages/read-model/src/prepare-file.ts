@@ -67,7 +67,7 @@ async function inspect(file: string, options: FileOptions) {
       for (const partitionId of partitionIds) (hasChangeFeed ? startFeed : stopFeed)(database, partitionId);
     });
     for (const partitionId of partitionIds) await completeDeadlocks(database, partitionId);
-    // Creating a projection reads from every table, as the exporters will do later.
+    // Creating the projections also checks the file, because it reads from every table, as the exporters will do later.
     const progress = partitionIds.map((partitionId) => new Projection(database, partitionId).progress);
     const exporterId = () => `read-model-${identityOf(database, runtime)}`;
     for (const { partitionId, position } of progress) {
@@ -76,9 +76,10 @@ async function inspect(file: string, options: FileOptions) {
       // The file may be behind the exporter, because a power cut can lose the last transactions or an operator can restore an
       // older copy.
       const isAheadOfFile = exported > position;
-      // Releases before 1.6 have kept the position while the read model was off and the log was compacted.
+      // The exporter's position may precede the log: releases before 1.6 kept it while the read model was off and the log was
+      // compacted.
       const isBehindLog = exported + 1 < ((await firstPosition?.(partitionId)) ?? 0);
-      // Under a new ID, the exporter gets the log from its beginning.
+      // A new file identity gives the exporter a new ID, so that it reads the log from the beginning.
       if (isAheadOfFile || isBehindLog) forgetIdentity(database);
     }
     return { exporterId: exporterId(), schemaRevision: pragma(database, 'schema_version'), progress };

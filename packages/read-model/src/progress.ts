@@ -21,7 +21,7 @@ export interface HistoryGap {
   readonly fromMs: number;
   readonly untilPosition: number;
   readonly untilMs: number;
-  /** An operator has accepted the loss. */
+  /** Whether an operator has accepted the loss of this history. */
   readonly isAccepted: boolean;
 }
 

@@ -24,7 +24,10 @@ export interface Query {
   readonly isTotalOptional?: true;
   /** Reads only this many of the newest rows, if the entity has `newestFirst`. A broker of 1.6 searches all rows. */
   readonly searchDepth?: number | undefined;
-  /** The caller needs only the rows of the instances that this other search finds. A read model may return others too. */
+  /**
+   * Another search whose process instances are the only ones for which the caller needs rows. A read model may return other rows
+   * too.
+   */
   readonly neededFor?: { readonly kind: EntityKind; readonly filter: Filter };
   /** Searches the variables as they were at the end of this user task. */
   readonly atEndOf?: { readonly userTaskKey: string; readonly hasWholeValues: boolean };

@@ -3,7 +3,7 @@ import type { ReadModel } from './read-model.js';
 
 export type QueriedReadModel = Omit<ReadModel, 'onChange' | 'close'>;
 
-/** The same read model, whose queries end when the signal is aborted. */
+/** Wraps a read model so that its queries end when the signal is aborted. */
 export function untilAborted(readModel: QueriedReadModel, signal: AbortSignal | undefined): QueriedReadModel {
   if (signal === undefined) return readModel;
   return {

@@ -26,7 +26,10 @@ export class TextFinder {
   /** All strings in sorted order. The list is empty unless `findsCutStrings` is set. */
   readonly #sorted: readonly string[];
 
-  /** @param findsCutStrings also finds a beginning that is shorter than the prefix, if an ellipsis follows it */
+  /**
+   * Indexes the strings to search for.
+   * @param findsCutStrings also finds a beginning that is shorter than the prefix, if an ellipsis follows it
+   */
   constructor(values: readonly string[], { findsCutStrings = false } = {}) {
     const sorted = [...new Set(values)].sort();
     this.#sorted = findsCutStrings ? sorted : [];
@@ -55,7 +58,7 @@ export class TextFinder {
     return false;
   }
 
-  /** Each span begins and ends after the previous one does, but may overlap it. */
+  /** Yields the spans of the text that match one of the strings. Spans come in ascending order, and may overlap. */
   *spansIn(text: string): Generator<Span, undefined> {
     let until = 0;
     for (let at = 0; at < text.length && !this.isEmpty; at += 1) {

@@ -1,7 +1,7 @@
 /** Joins equal changes that follow one another closely, such as the commands that one operation sends to many instances. */
 import type { Key } from '@grevy/protocol';
 
-/** After a longer pause, an equal change begins a new group. */
+/** The longest pause between two equal changes of one group. After a longer pause, a new group begins. */
 const MAX_PAUSE_MS = 10_000;
 
 export interface ChangeGroup {
@@ -26,8 +26,8 @@ interface GrowingGroup {
 export class ChangeGroups {
   readonly #groups: GrowingGroup[] = [];
   /**
-   * The oldest group of each likeness. An operation sends several commands to each instance, so equal changes need not be
-   * adjacent.
+   * The oldest group for each `likeness`. Equal changes need not be adjacent, because an operation sends several commands to each
+   * instance.
    */
   readonly #oldestByLikeness = new Map<string, GrowingGroup>();
   /** How many of the first groups are known to be complete. */

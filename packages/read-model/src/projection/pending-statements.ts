@@ -17,7 +17,10 @@ export class PendingStatements {
     return this.#waiting.length + Math.floor(this.#characters / CHARACTERS_PER_ROW);
   }
 
-  /** @param sql one of a small set of texts, because each text stays prepared */
+  /**
+   * Queues a statement for the next write.
+   * @param sql one of a small set of texts, because each text stays prepared
+   */
   add(sql: string, ...parameters: readonly SqlValue[]): void {
     this.#waiting.push({ sql, parameters });
     for (const parameter of parameters)
@@ -25,7 +28,7 @@ export class PendingStatements {
   }
 
   /**
-   * Gives a statement that the caller runs at once.
+   * Returns a cached prepared statement, which the caller runs at once.
    * @param sql one of a small set of texts, because each text stays prepared
    */
   prepared<Row = unknown>(sql: string): Statement<Row> {

@@ -123,10 +123,11 @@ export class Projection {
     this.#position = Math.max(position, this.#position);
   }
 
-  /** Takes the next record. A record that was applied before is ignored. */
+  /** Applies the next record. A record that was applied before is ignored. */
   apply(record: AnyRecord): void {
     if (record.position <= this.#position) return;
-    // A sweep waits only for the partitions that the file knows, so a new partition gets its row before it looks up any id.
+    // Store a new partition's row before it looks up any id, because a sweep of unused ids waits only for partitions that have a
+    // row.
     if (this.#position === 0) this.#storeProgress(this.#purgeId, 0);
     if (record.valueType === 'PURGE' && record.intent === 'PURGED') {
       this.purge({ changeId: record.value.changeId, key: record.key });

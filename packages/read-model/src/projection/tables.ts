@@ -92,7 +92,8 @@ export class Tables {
     this.#elementId = database.prepare('SELECT elementId FROM elements WHERE id = ?');
     this.processInstances = new RowTable<ProcessInstanceRow>(database, PROCESS_INSTANCES_TABLE, partitionId);
     this.elementInstances = new RowTable<ElementInstanceRow>(database, ELEMENT_INSTANCES_TABLE, partitionId);
-    // `written` handles the process instances first, so the instances that have ended are no longer cached at this point.
+    // Evict the variables of ended instances. `written` handles the instances first, so ended ones are no longer cached at this
+    // point.
     const isFinished = ({ instance, value }: VariableRow): boolean =>
       value.length > MAX_CACHED_VALUE_LENGTH || !this.processInstances.isCached(instance);
     this.variables = new RowTable<VariableRow>(database, { ...VARIABLES_TABLE, isFinished }, partitionId);
@@ -223,7 +224,7 @@ export class Tables {
   }
 }
 
-/** The column value of a key that may be missing. */
+/** Converts an optional key to its column value, which is null for a missing key. */
 export function keyOrNull(key: Key): number | null {
   return key > 0 ? key : null;
 }

@@ -73,8 +73,8 @@ const IS_OF_SETTINGS = `coalesce(instance, resource, deployment) IS NULL
   AND entityType IN (${ADMINISTERED.map((type) => AUDITED_ENTITIES.indexOf(type)).join(', ')})`;
 const IS_START = `entityType = ${AUDITED_ENTITIES.indexOf('PROCESS_INSTANCE')} AND operationType = ${AUDITED_OPERATIONS.indexOf('CREATE')}`;
 /**
- * The commands of an instance are removed with its history, so its audit entries are listed instead. Routine work on tasks is not
- * listed.
+ * The condition for audit entries of removed instances, which are listed in place of their removed commands. Routine work on
+ * tasks is left out.
  */
 const IS_OF_REMOVED_INSTANCE = `userTask IS NULL AND operationType <> ${AUDITED_OPERATIONS.indexOf('COMPLETE')}
   AND instance IN (SELECT instance FROM auditedInstances)`;
@@ -96,7 +96,10 @@ export const AUDIT_GROUPS: QueryDefinition<AuditGroupsQuery, AuditGroups> = {
   },
 };
 
-/** Reads until the newest groups are complete. A stream of equal changes may never pause, so the rows are limited too. */
+/**
+ * Reads changes, newest first, until the requested groups are complete. The rows are limited too, because equal changes may never
+ * pause.
+ */
 function auditGroups(database: Database, query: AuditGroupsQuery, access: Access): AuditGroups {
   const { source, limit } = query;
   const rows = source === 'commands' ? commandRows(database, access) : entryRows(database, source, access);
@@ -123,7 +126,7 @@ function auditGroups(database: Database, query: AuditGroupsQuery, access: Access
   return { groups: found, unreadMs };
 }
 
-/** The time of the newest entry that `newest` leaves out. Null if it leaves out none. */
+/** Returns the time of the newest entry that the query's `newest` limit leaves out, or null if it leaves out none. */
 function timeBeyondNewest(database: Database, { newest, from, to }: AuditGroupsQuery): number | null {
   if (newest === undefined) return null;
   const period = periodOf('timestampMs', { from, to });

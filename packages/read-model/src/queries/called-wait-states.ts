@@ -32,7 +32,9 @@ function innermostWait(called: string, waitStatesOf: WaitStatesOf): CalledWait |
   return found;
 }
 
-/** The called instance whose error or wait state a wait state shows. Its masked values have to be hidden too. */
+/**
+ * Returns the called instance whose incident or wait state is shown in this wait state. Its masked values have to be hidden too.
+ */
 export function shownInstanceOf(waitState: WaitState | null): string | undefined {
   const reason = waitState?.reason;
   return reason?.kind === 'CALLED_PROCESS'

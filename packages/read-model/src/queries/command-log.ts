@@ -68,8 +68,8 @@ export function commandLog(
          ORDER BY sentMs DESC, partition DESC, position DESC LIMIT ?`,
       )
       .all(...parameters, ...tenantId, limit);
-  // An index has the commands of one tenant in this order, so each tenant is read by itself. The plus makes SQLite prefer the
-  // index of the instance, which has fewer rows.
+  // Each tenant is read separately, because an index has its commands in this order. For a single instance, the unary plus makes
+  // SQLite prefer the instance's index, which has fewer rows.
   const ofTenant = processInstanceKey === undefined ? 'tenantId = ?' : '+tenantId = ?';
   const found =
     access.tenants.kind === 'all'

@@ -29,7 +29,7 @@ export type DefinitionStatistics = Page;
 const BY_PROCESS = {
   processDefinitionId: 'processId',
   tenantId: 'tenantId',
-  // With `max`, SQLite takes the other columns from the row that has the maximum.
+  // With `max(version)`, SQLite reads `name` from the row that has the highest version.
   latestProcessDefinitionName: 'iif(max(version), name, NULL)',
   hasMultipleVersions: 'count(*) > 1',
   activeInstancesWithoutIncidentCount: 'coalesce(sum(fine.n), 0) - coalesce(sum(suspended.fine), 0)',
@@ -61,7 +61,7 @@ const FIELDS = [
   'activeInstancesWithoutIncidentCount',
 ];
 
-/** Definitions that were deleted count as long as instances of them run. */
+/** The condition for existing definitions. A deleted definition still counts while it has running instances. */
 const EXISTING = `(isDeleted = 0 OR fine.n > 0 OR troubled.n > 0 OR ${IS_DRAINING})`;
 
 export const DEFINITION_STATISTICS: QueryDefinition<DefinitionStatisticsQuery, DefinitionStatistics> = {
@@ -74,8 +74,8 @@ export const DEFINITION_STATISTICS: QueryDefinition<DefinitionStatisticsQuery, D
 const addCounts = added<Row>('activeInstancesWithoutIncidentCount', 'activeInstancesWithIncidentCount');
 
 /**
- * A partition keeps a deleted definition until its instances there have ended and the deletion is sent again. The shards therefore
- * disagree on which versions exist, and the shard of the deployments decides.
+ * Merges the statistics of all shards. They may disagree on which versions exist, because a partition keeps a deleted definition
+ * until its instances there have ended. The shard of the deployment partition decides.
  */
 async function mergeStatistics(
   query: DefinitionStatisticsQuery,

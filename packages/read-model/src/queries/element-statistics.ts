@@ -122,7 +122,10 @@ function withStuckBodies(counts: string, bodies: string, index = 'elementInstanc
     WHERE ${IS_STUCK_BODY} AND ${bodies}`;
 }
 
-/** The counts of `elementCounts` for some process instances. Grouping by one number takes less time than by two columns. */
+/**
+ * Returns SQL for counts like those of `elementCounts`, for some process instances. It groups by one combined number, which is
+ * faster than by two columns.
+ */
 function elementInstanceCounts(instances: string): string {
   return `
     SELECT place / 4 AS element, place % 4 AS state, n FROM (
@@ -130,7 +133,7 @@ function elementInstanceCounts(instances: string): string {
       FROM elementInstances INDEXED BY elementInstancesByScope WHERE ${instances} AND type <> ${BODY} GROUP BY place)`;
 }
 
-/** A process instance counts once for an element id and a state, however often it has run the element. No counter has that. */
+/** Returns SQL that counts each process instance once per element id and state, however often it has run the element. */
 function processInstanceCounts(instances: string): string {
   return `
     SELECT min(element) AS element, state, count(DISTINCT instance) AS n FROM (

@@ -9,7 +9,7 @@ import { keyOf } from './result-rows.js';
 
 export interface EmbeddedFormQuery {
   readonly processDefinitionKey: string;
-  /** The form key of the model: `camunda-forms:bpmn:` and an id. */
+  /** The form key in the model, which is `camunda-forms:bpmn:` followed by an id. */
   readonly reference: string;
 }
 

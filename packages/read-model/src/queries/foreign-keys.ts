@@ -22,7 +22,7 @@ const KINDS_BY_FIELD: Readonly<Record<string, readonly EntityKind[]>> = {
 
 const UNUSED_KEY = '0';
 
-/** The query with an unused key in place of each one that the caller may not see. */
+/** Returns the query with each key that the caller may not see replaced by a key that does not exist. */
 export function withoutForeignKeys(database: Database, query: object, access: Access): object {
   if (seesEveryProcess(access)) return query;
   const isForeign = (field: string, key: string): boolean =>

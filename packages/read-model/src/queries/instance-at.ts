@@ -16,7 +16,7 @@ export interface InstanceAtQuery {
   readonly position: number;
 }
 
-/** Whether a row with `until` had ended after the record at `:position`. */
+/** The condition that a row with the column `until` had ended at or before the record at `:position`. */
 const ENDED = 'until IS NOT NULL AND until <= :position';
 
 interface Rows<Row> {

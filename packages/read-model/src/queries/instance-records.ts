@@ -135,7 +135,10 @@ function refused(missingPermission: Permission): InstanceRecords {
   return { records: [], gap: null, missingPermission };
 }
 
-/** The permission to read a file, with the id that it is needed for. Forms count as a part of their process. */
+/**
+ * Returns the permission that is needed to read a file, with its resource id. A form needs none, as it counts as part of its
+ * process.
+ */
 function permissionForFile({ valueType, value }: AnyRecord): readonly (readonly [Permission, string])[] {
   if (valueType === 'PROCESS') return [[READ_DEFINITIONS, value.bpmnProcessId]];
   if (valueType === 'DECISION_REQUIREMENTS')
@@ -230,7 +233,7 @@ class Files {
     }
   }
 
-  /** The newest version of each RPA script that the process links to. */
+  /** Adds the newest version of each RPA script that the process links to. */
   #addScripts(xml: string, tenantId: string): void {
     for (const row of this.database
       .prepare<FileRow & Pick<LinkedResourceRow, 'resourceId' | 'version' | 'resourceName'>>(SCRIPTS)

@@ -66,7 +66,7 @@ export const INSTANCE_STEPS: QueryDefinition<InstanceStepsQuery, InstanceSteps> 
 };
 
 interface FoundSteps {
-  /** JSON text, which is the form in which many rows leave the query thread. */
+  /** The rows as JSON text, which passes between threads faster than objects do. */
   readonly rows: string;
   readonly startedBy: string | undefined;
 }

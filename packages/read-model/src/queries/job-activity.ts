@@ -14,7 +14,7 @@ export interface JobActivityQuery {
   readonly minutes: readonly number[];
 }
 
-/** Each read model returns its own rows, and the caller adds them up. */
+/** One count of job activity. Each read model returns its own rows, and the caller adds them up. */
 export type JobActivityRow = { readonly type: string } & (
   | { readonly kind: 'completed' | 'failed'; readonly minute: number; readonly count: number }
   | { readonly kind: 'active'; readonly worker: string; readonly count: number }

@@ -46,7 +46,7 @@ function jobPolicies(
   access: Access,
 ): readonly ListedJobPolicy[] {
   const permitted = PERMISSIONS.map((permission) => permittedIds(access.permissions, permission));
-  // The policy for a whole type can govern the jobs of any process.
+  // A policy for a whole job type can govern any process, so the permission for any one process is enough to see it.
   const isVisible = ({ tenantId, bpmnProcessId }: JobPolicyScope) =>
     hasAccessToTenant(access, tenantId) &&
     permitted.some(

@@ -26,7 +26,7 @@ export interface JobsOfElement extends Omit<JobPolicyScope, 'jobType'> {
 }
 
 export interface OpenJobs extends JobTypeStatus {
-  /** The part of `waiting` that backs off. */
+  /** The number of jobs in `waiting` that are in a retry backoff. */
   readonly backingOff: number;
   /** The open jobs by element. This is set only for a type that a policy restricts. */
   readonly byElement?: readonly JobsOfElement[];
@@ -77,7 +77,7 @@ export function jobTypes(
   const byProcess = (type: string) =>
     database
       .prepare<WaitingJobs>(
-        // Beside min(), SQLite takes the columns that are not grouped from the row with the minimum.
+        // With min(), SQLite reads the ungrouped columns from the row that has the minimum.
         `SELECT processId AS processDefinitionId, d.name AS processDefinitionName, tenantId, min(elementId) AS elementId,
            coalesce(e.name, elementId) AS elementName, sum(n) AS waiting
          FROM (

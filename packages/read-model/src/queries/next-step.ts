@@ -39,7 +39,7 @@ export interface NextStepQuery {
 
 export type NextStepResult =
   | { readonly kind: 'behind' | 'unknown' }
-  /** The missing permission is READ_PROCESS_INSTANCE, unless another is named. */
+  /** The caller lacks a permission. That is READ_PROCESS_INSTANCE, unless `missing` names another. */
   | { readonly kind: 'forbidden'; readonly missing?: Permission }
   /** The fingerprints name all running instances, whatever the caller may read, so they must not leave the server. */
   | { readonly kind: 'pending'; readonly fingerprints: Readonly<Record<string, string>> }
@@ -81,7 +81,8 @@ const IS_NAMED =
  */
 const IS_NO_TASK = `e.type NOT IN (${BPMN_ELEMENT_TYPES.indexOf('USER_TASK')}, ${BPMN_ELEMENT_TYPES.indexOf('MULTI_INSTANCE_BODY')})`;
 /**
- * The engine creates many parallel tasks over several batches. Between these batches, a scope still lacks some of its children.
+ * SQL for finding a scope that still lacks some of its children. That happens while the engine creates many parallel tasks over
+ * several batches.
  */
 const CHILDREN = 'FROM elementInstances c INDEXED BY elementInstancesByScope WHERE c.instance';
 const UNFILLED_SCOPE = `${TREE} SELECT e.key FROM tree
@@ -219,7 +220,7 @@ function keysOf(database: Database, sql: string, parameters: readonly SqlValue[]
     .map(({ key }) => key);
 }
 
-/** Those rows among the `candidates` that a search would show the caller, the oldest first. */
+/** Returns the rows among `candidates` that the caller may read, oldest first. */
 function readableRows<Kind extends EntityKind>(
   database: Database,
   kind: Kind,

@@ -7,7 +7,7 @@ import { isVisible, keyTextOf } from './result-rows.js';
 
 interface LinkRow extends Omit<OpenLink, 'key'> {
   readonly root: number;
-  /** One of the instances that have the element. */
+  /** The key of one of the process instances in which the element is active. */
   readonly owner: number;
   readonly target: number;
 }

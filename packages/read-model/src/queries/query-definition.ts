@@ -62,7 +62,7 @@ interface AboutInstance {
   readonly processInstanceKey: string;
 }
 
-/** A `merge` for queries about one process instance. */
+/** The `merge` function for queries about one process instance. It asks only the shard of that instance. */
 export function askOwnerOfInstance<Query extends AboutInstance, Result>(
   query: Query,
   shards: QueryShards<Query, Result>,
@@ -70,12 +70,12 @@ export function askOwnerOfInstance<Query extends AboutInstance, Result>(
   return shards.askOwner(query.processInstanceKey, query);
 }
 
-/** A `mask` for results that consist of ids, names from models, dates and counts. */
+/** The `mask` function for results that need no masking, because they consist of ids, names from models, dates and counts. */
 export function hasNoValues<Result>(result: Result): Promise<Result> {
   return Promise.resolve(result);
 }
 
-/** A `mask` for queries about one process instance. */
+/** The `mask` function for queries about one process instance. It hides the masked values of that instance. */
 export function maskForInstance<Result>(
   result: Result,
   query: AboutInstance,
@@ -84,7 +84,7 @@ export function maskForInstance<Result>(
   return masking.ofInstances(result, [query.processInstanceKey]);
 }
 
-/** A `mask` for lists whose entries each name their process instance. */
+/** The `mask` function for lists. It hides in each entry the masked values of the entry's process instance. */
 export function maskEachEntry<Entry extends { readonly processInstanceKey: string | null }>(
   entries: readonly Entry[],
   _query: unknown,

@@ -11,7 +11,7 @@ import { ACTOR_KINDS, COMPLETED } from '../storage/states.js';
 import { dateOf, keyTextOf } from './result-rows.js';
 
 export interface FoundHistory extends Omit<RequestHistory, 'timeline'> {
-  /** Each step names the instance that it was in, which may be a called one. */
+  /** The past steps, each with its process instance, which may be a called instance. */
   readonly timeline: readonly (RequestHistory['timeline'][number] & {
     readonly processInstanceKey: string;
   })[];
@@ -43,7 +43,9 @@ const WAITING_TYPES = (
   ['SERVICE_TASK', 'SEND_TASK', 'RECEIVE_TASK', 'INTERMEDIATE_CATCH_EVENT'] as const
 ).map((type) => BPMN_ELEMENT_TYPES.indexOf(type));
 
-/** Every user task, and the last pass of each other element, so that a loop does not crowd out the work of people. */
+/**
+ * Selects every ended user task, but only the last run of each other element, so that a loop does not crowd out the user tasks.
+ */
 const PAST_STEPS = `${TREE}
   SELECT s.*, nullif(trim(m.name), '') AS name FROM (
     SELECT e.key, e.instance, e.element, t.endedMs, t.key AS task, t.assignee, t.state = ${USER_TASK_STATES.indexOf('CANCELED')} AS isCanceled

@@ -50,7 +50,7 @@ export function isVisible(database: Database, processInstanceKey: string, access
   return exists(database, PROCESS_INSTANCE_FIELDS, processInstanceKey, access);
 }
 
-/** The keys for which `isVisible` is true, in their order. */
+/** Returns the keys of the process instances that the caller may see, in the given order. */
 export function visibleAmong(
   database: Database,
   processInstanceKeys: readonly string[],
@@ -97,7 +97,7 @@ interface SortedPage {
 
 /** A query whose columns are strings, numbers or null. */
 export interface RowsQuery {
-  /** The fields of the result, and where they come from. */
+  /** The SQL expression for each field of the result. */
   readonly columns: Readonly<Record<string, string>>;
   /** The query from its FROM clause on. */
   readonly rest: string;

@@ -46,7 +46,7 @@ export const TASK_WORKLOAD: QueryDefinition<TaskWorkloadQuery, WorkloadCounts> =
       tasks: combinedTasks(counts.map(({ tasks }) => tasks)),
     };
   },
-  // A group or an assignee may have been taken from a masked variable.
+  // The shares are masked, because a candidate group or an assignee may come from a masked variable.
   mask: async ({ shares, tasks }, _query, masking) => ({
     shares: await masking.ofEach(shares, ({ processInstanceKey }) => processInstanceKey),
     tasks,
@@ -77,8 +77,8 @@ function taskWorkload(database: Database, { now }: TaskWorkloadQuery, access: Ac
   const openTasks = `userTasks INDEXED BY openUserTasksByUrgency WHERE ${IS_OPEN} AND iif(${readable.sql}, 1, 0)`;
   const shares = database
     .prepare<ShareRow>(
-      // Many tasks have the same list of groups, so each list is taken apart only once. Beside min(), SQLite takes a column that
-      // is not grouped from the row with the minimum.
+      // Many tasks have the same list of groups, so each distinct list is expanded only once. With min(), SQLite reads an
+      // ungrouped column from the row that has the minimum.
       `SELECT shares.*, instance FROM (
          SELECT g.value AS candidateGroup, assignee, sum(open) AS open, sum(overdue) AS overdue, min(oldestMs) AS oldestMs, oldest
          FROM (

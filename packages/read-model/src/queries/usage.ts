@@ -14,7 +14,7 @@ export interface UsageQuery {
   readonly to: string;
 }
 
-/** The result has one entry for each tenant with any usage. */
+/** The usage of one tenant. A tenant without any usage has no entry in the result. */
 export interface TenantUsage {
   readonly tenantId: string;
   readonly processInstances: number;

@@ -38,7 +38,7 @@ export function variableChanges(
     .prepare<Pick<VariableRow, 'instance'>>('SELECT instance FROM variables WHERE key = ?')
     .get(key);
   if (variable === undefined || !isVisible(database, keyTextOf(variable.instance), access)) return [];
-  // The job may belong to another process, such as the parent or the sender of a signal.
+  // Check the permission on the job's instance, which may be another one, such as the parent or the sender of a signal.
   const isReadable = (instance: number | null): boolean =>
     instance === variable.instance || (instance !== null && isVisible(database, keyTextOf(instance), access));
   return database

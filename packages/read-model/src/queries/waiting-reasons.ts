@@ -105,14 +105,14 @@ const PARALLEL_GATEWAY = BPMN_ELEMENT_TYPES.indexOf('PARALLEL_GATEWAY');
 const INCLUSIVE_GATEWAY = BPMN_ELEMENT_TYPES.indexOf('INCLUSIVE_GATEWAY');
 const BODY = BPMN_ELEMENT_TYPES.indexOf('MULTI_INSTANCE_BODY');
 
-/** The process instance itself waits for the events of its event sub-processes. */
+/** Selects the process instance itself as the waiting element, as it is for the events of its event sub-processes. */
 const OF_PROCESS = `
   SELECT i.key AS elementInstance, p.processId AS elementId, d.name, ${BPMN_ELEMENT_TYPES.indexOf('PROCESS')} AS type,
     i.startedMs`;
 const PROCESS_WAITING =
   'JOIN processes p ON p.id = i.process LEFT JOIN definitions d ON d.key = i.definition WHERE i.state = 0 AND i.key = ?1';
 
-/** An event that an element instance or the process instance waits for. */
+/** Returns SQL for the events of one kind that an element instance or the process instance waits for. */
 function eventQuery(columns: string, table: string, join: string): string {
   return `
     SELECT ${PLACE}, ${columns} FROM elementInstances i JOIN ${table} s ON ${join} JOIN elements e ON e.id = i.element
@@ -388,7 +388,7 @@ function jobReason(row: JobColumns, database: Database): WaitingReason {
   };
 }
 
-/** A token that waits at a gateway has no element instance, so it is read from the scope around the gateway. */
+/** Finds the tokens that wait at joining gateways. They have no element instance, so they are read from the enclosing scope. */
 function joins(database: Database, instance: number): readonly WaitState[] {
   const scopes = database
     .prepare<{ key: number; tokens: string; definition: number }>(

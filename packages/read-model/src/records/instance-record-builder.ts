@@ -17,7 +17,10 @@ import { VariableWrites } from './variable-writes.js';
 
 const SECOND_MS = 1_000;
 
-/** A gateway raises this incident, so it does not occur in a replay. */
+/**
+ * The error type of a secret that cannot be resolved. A gateway raises such an incident, so it does not occur when a test replays
+ * the instance.
+ */
 const SECRET_ERROR = ERROR_TYPES.indexOf('SECRET_RESOLUTION_ERROR');
 
 export interface InstanceProcess {
@@ -34,7 +37,7 @@ interface RunElement {
   readonly state: number;
   readonly startedMs: number;
   readonly since: number;
-  /** This and `until` are 0 while the element instance is active. */
+  /** The end time. This field and `until` are 0 while the element instance is active. */
   readonly endedMs: number;
   readonly until: number;
 }
@@ -256,7 +259,10 @@ export class InstanceRecordBuilder {
     }
   }
 
-  /** The time span and the element instance in which an event was awaited. Undefined if the event has not occurred. */
+  /**
+   * Returns the time span in which an event was awaited, and the element instance that waited. It is undefined if the event has
+   * not occurred.
+   */
   #waitOf(element: RunElement, { waitsAt }: AwaitedEvent) {
     const { key, scope, since, startedMs } = element;
     const from = (host: RunElement) => ({ host: host.key, from: host.since, fromMs: host.startedMs });
@@ -385,7 +391,7 @@ export class InstanceRecordBuilder {
       .all(this.#key, key);
     for (const update of updates) {
       const at = update.position;
-      // The retries that were set are one more than the next failure has left, because each failure uses up one retry.
+      // Derive the retries that were set from the next failure, which has left one retry fewer.
       const next = failures.find((failure) => failure.since > at)?.retries;
       const retries = Math.max(1, next === undefined ? row.retries : next + 1);
       const draft = { at, timestamp: update.sentMs };
@@ -411,7 +417,10 @@ export class InstanceRecordBuilder {
     } else if (state === 'CANCELED') this.list.add({ ...ended, intent: 'CANCELED', value: place });
   }
 
-  /** The position at which a job ended. That is the end of its element, unless the output mappings raised an incident first. */
+  /**
+   * Returns the position at which a job ended. That is the end of its element, unless the output mappings raised an incident
+   * first.
+   */
   #endOfJob(elementInstance: number, until: number | null, endedMs: number): number {
     const incident = this.database
       .prepare<{ since: number | null }>(

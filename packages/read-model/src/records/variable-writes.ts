@@ -15,7 +15,7 @@ interface VariableWrite {
   readonly changedMs: number;
   readonly job: number | null;
   readonly by: Actor | null;
-  /** Only the beginning of the value was kept. */
+  /** Whether only the beginning of the value was kept. */
   readonly isCut: boolean;
 }
 
@@ -71,7 +71,7 @@ export class VariableWrites {
     return cut && `The variable ‘${cut.name}’ had a large value before, of which only the beginning is kept.`;
   }
 
-  /** The variables with which the instance was created. */
+  /** Returns the variables with which the instance was created. */
   atStart(since: number): JsonDocument {
     return this.#take((value) => value.since < since);
   }
@@ -80,7 +80,7 @@ export class VariableWrites {
     return documentOf(this.#ofJobs.get(job) ?? []);
   }
 
-  /** The variables of a message or a signal at this position. Later events of the same name must be requested first. */
+  /** Returns the variables of the message or signal at a position. It must be called for later events of the same name first. */
   ofEvent(kind: 'MESSAGE' | 'SIGNAL', name: string, at: number): JsonDocument {
     return this.#take(({ by, since }) => by?.kind === kind && by.name === name && since >= at);
   }

@@ -1,7 +1,7 @@
 /**
- * A request to the read model of another broker. Older brokers use this form too, so the tenants must stay where they are:
- * without `tenantIds`, a request sees all of them. Masks are not sent, since the gateway applies them to the merged result.
- * A request that permissions narrow has a kind of its own.
+ * The format of a request to another broker's read model, which older brokers use too. The field `tenantIds` must not move,
+ * because a request without it sees all tenants. Masks are not sent, since the gateway applies them to the merged result. A
+ * request that permissions restrict has a kind of its own.
  */
 import { type Access, isPermitted, type Permission, withoutMasks } from '@grevy/protocol';
 import type { WithTenantIds } from '../public-read-model.js';

@@ -46,8 +46,8 @@ export function gapsOf(file: string, runtime: Runtime, requireSpace?: RequireSpa
     restore: (partitionId, past) =>
       withProjection(file, partitionId, async (projection) => {
         const purpose = `filling the gap in the history of partition ${partitionId}`;
-        // The rows are about as large as the state, and the file may have some of them already. If the estimate is wrong, the
-        // check at each step catches it.
+        // Estimate the file's growth from the size of the engine's state. If the estimate is too low, the check at each step
+        // catches that.
         const growthBytes = Math.max(0, (past.stateBytes ?? 0) - statSync(file).size);
         await requireSpace?.(growthBytes + RESTORING_STEP_SPACE_BYTES, purpose);
         // The readers of the file must learn of the gap before any of it is filled.

@@ -22,7 +22,10 @@ interface RowWriter {
 export class Restoration {
   #stepBytes = 0;
 
-  /** @param nowMs the end time of entities that ended in the gap, and the start time of entities whose start is unknown */
+  /**
+   * Creates the helper for one restoration.
+   * @param nowMs the end time of entities that ended in the gap, and the start time of entities whose start is unknown
+   */
   constructor(
     private readonly writer: RowWriter,
     readonly running: RunningState,
@@ -48,7 +51,7 @@ export class Restoration {
     }
   }
 
-  /** The keys of the partition's rows that are open, although the engine no longer has them. */
+  /** Yields the keys of the partition's rows that are still open, although the engine no longer has their entities. */
   async *endedUnseen(
     table: string,
     isOpen: string,

@@ -10,7 +10,7 @@ export interface Past {
   /** The records that the log still has, up to the position of `running`. */
   readonly records: AsyncIterable<readonly AnyRecord[]>;
   readonly running: RunningState;
-  /** The size of the state `running` in its checkpoint. */
+  /** The size of the checkpoint that contains `running`, in bytes. */
   readonly stateBytes?: number | undefined;
 }
 
@@ -20,7 +20,7 @@ export async function restore(
   nowMs: number,
   yieldThread = (): Promise<void> => Promise.resolve(),
 ): Promise<void> {
-  // A purge may have happened during the gap.
+  // Apply the engine's last purge first, because it may have happened during the gap.
   if (running.purge !== undefined) projection.purge(running.purge);
   const restoration = new Restoration(projection, running, nowMs, yieldThread);
   await restoreEntities(restoration, { areDeployed: true });
@@ -36,7 +36,7 @@ export async function restore(
   const next = { position: running.position + 1, timestamp: nowMs };
   if (!isBegun) projection.beginRestoring(next, running.purge?.commandPosition);
   await restoreEntities(restoration, { areDeployed: false });
-  // After this write, the instances that have ended in the gap are in the file and can be deleted.
+  // Write first, so that the instances that ended in the gap are in the file when the deletions are applied.
   projection.write();
   await restoration.each(running.historyDeletions, (deletion) => deleteHistory(projection.tables, deletion));
   projection.endRestoring(running.position);

@@ -44,7 +44,10 @@ export interface RunningBatchOperation {
 export interface Purge {
   /** The change id of the purge, or 0 if there was no purge. */
   readonly changeId: number;
-  /** This key is higher than the key of any resource that was deployed before the purge, and lower than any later key. */
+  /**
+   * The key of the purge. It is higher than the key of any resource that was deployed before the purge, and lower than any later
+   * key.
+   */
   readonly key: number;
 }
 

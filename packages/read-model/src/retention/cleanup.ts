@@ -29,11 +29,11 @@ export class Cleanup {
   /** The time of the newest record when the file was opened, or that of the first record of a new file. */
   openedMs: number;
   /**
-   * The current round, which ends when everything that had expired at its `nowMs` is removed. `writtenRows` is the count after
-   * its last step.
+   * The current round of the cleanup, which ends when everything that had expired at its `nowMs` is removed. `writtenRows` is the
+   * projection's count of written rows after the round's last step.
    */
   #round: { readonly nowMs: number; readonly writtenRows: number } | undefined;
-  /** The time from the next step to the next round, if that step only releases free pages. */
+  /** The time that will remain until the next round when the next step runs. It is 0 if that step begins a round. */
   #untilRoundMs = 0;
   readonly #load: FileLoad;
   readonly #pace = new RemovalPace();
@@ -75,7 +75,7 @@ export class Cleanup {
     write();
     releaseIds(projection);
     const { tables } = projection;
-    // A purge replaces the tables, which then count from 0.
+    // The difference can be negative, because a purge replaces the tables, whose `writtenRows` then start at 0.
     const addedRows = round === undefined ? 0 : Math.max(0, tables.writtenRows - round.writtenRows);
     const [bound, startMs] = [this.#pace.boundFor(addedRows), runtime.monotonicMs()];
     const hasMore = removeExpired(projection, settings.retention, nowMs, bound, this.#sweptMs(wallClockMs));
@@ -96,7 +96,7 @@ export class Cleanup {
 
   #betweenRounds(wallClockMs: number): number {
     const untilRoundMs = this.#untilRoundMs;
-    // If the release throws, the next step comes a full period later, so it should begin a round.
+    // Reset the wait first: if the release throws, the next step comes a full period later, and should then begin a round.
     this.#untilRoundMs = 0;
     const hasFreePages = this.#releaseFreePages(wallClockMs);
     this.#untilRoundMs = untilRoundMs;
@@ -136,7 +136,7 @@ export class Cleanup {
     return this.#endedRounds[0]?.roundMs ?? 0;
   }
 
-  /** The time by the engine's clock. */
+  /** Returns the current time by the engine's clock. */
   nowMs(wallClockMs: number): number {
     const { recordTimeMs } = this.projection;
     if (this.settings.followsWallClock === true) return wallClockMs;

@@ -9,7 +9,7 @@ export function withoutExpiredGaps(
 ): Progress {
   if (progress.gaps === undefined) return progress;
   const longestMs = Math.max(...[afterEndMs, ...Object.values(ofProcess)].map((ms) => ms ?? Infinity));
-  // A controlled clock may be ahead, and retention follows it.
+  // Use the later of the two clocks, because retention follows the engine's clock, which a test may have moved ahead.
   const nowMs = Math.max(wallClockMs, progress.recordTimeMs);
   return { ...progress, gaps: progress.gaps.filter(({ untilMs }) => untilMs + longestMs > nowMs) };
 }

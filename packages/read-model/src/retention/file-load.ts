@@ -6,7 +6,7 @@ import type { Tables } from '../projection/tables.js';
 const RECORDS = 'SELECT total(position) AS records FROM partitions';
 
 export class FileLoad {
-  /** After this time without records, the estimate is 0. */
+  /** The period over which the load is measured. After this long without records, the estimate is 0. */
   readonly windowMs: number;
   /** The samples within the window, preceded by the newest sample from before the window. */
   #samples: { readonly wallClockMs: number; readonly records: number }[] = [];
@@ -17,7 +17,7 @@ export class FileLoad {
 
   neededPages({ statements }: Tables, wallClockMs: number): number {
     const records = statements.prepared<{ records: number }>(RECORDS).get()?.records ?? 0;
-    // An operator may have set the clock back.
+    // Drop samples from the future, which exist if an operator has set the clock back.
     const earlier = this.#samples.filter((sample) => sample.wallClockMs < wallClockMs);
     const start = earlier.findLastIndex((sample) => sample.wallClockMs + this.windowMs <= wallClockMs);
     this.#samples = [...earlier.slice(Math.max(start, 0)), { wallClockMs, records }];

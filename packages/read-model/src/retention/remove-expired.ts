@@ -17,8 +17,8 @@ import { removeInstances } from './remove-instances.js';
 export interface Retention {
   readonly afterEndMs: number | null;
   /**
-   * The retention of the processes that differ from the default, by process id. An id that is spelled differently can only
-   * lengthen a process's retention.
+   * The retentions that differ from the default, by process id. An entry whose id matches only in another spelling can lengthen a
+   * process's retention, but not shorten it.
    */
   readonly ofProcess: Readonly<Record<string, number | null>>;
   /** The audit log is kept this long, or as long as the history if that is longer. Default: 30 days. */

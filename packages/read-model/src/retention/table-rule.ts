@@ -8,9 +8,9 @@ import { HOUR_MS, KEYS_PER_PARTITION } from '../storage/column-values.js';
 /** Defines which rows are no longer referenced; see `unused-rows.ts`. */
 export interface UnusedRule {
   readonly id: 'id' | 'key';
-  /** A condition that rules out the references which an index finds. */
+  /** The condition that no indexed column refers to the row. */
   readonly condition: string;
-  /** The references without an index. Their tables are scanned in this order. */
+  /** The unindexed columns that may refer to the row. Their tables are scanned in this order. */
   readonly references?: readonly (readonly [table: string, column: string])[];
   /** Whether the rows of other tables whose `ownerKey` has the key are removed too. */
   readonly isResource?: true;
@@ -77,7 +77,10 @@ export function partitionOf(keyColumn: string): string {
   return `${keyColumn} / ${KEYS_PER_PARTITION}`;
 }
 
-/** Sums over several partitions cannot be divided. They stay with the first partition, so that merged results are exact. */
+/**
+ * The partition for tables of sums, which cannot be split by partition. Only the first partition keeps them, so that merged
+ * results are exact.
+ */
 export const FIRST_PARTITION = '1';
 
 /** Returns the rule for a table of sums with the column `hour`. */
@@ -97,7 +100,7 @@ export const DEPLOYED: TableRule = {
 export const COUNTER: TableRule = { partition: null, expired: 'n = 0', retentionMs: 0 };
 export const WHILE_OPEN: TableRule = { partition: partitionOf('key'), kept: 'A record removes each row.' };
 
-/** A condition that none of these indexed columns, each as `table.column`, has the value. */
+/** Returns the condition that none of the given indexed columns, each written as `table.column`, contains the value. */
 export function isInNoneOf(value: string, ...columns: readonly `${string}.${string}`[]): string {
   return columns
     .map((column) => `NOT EXISTS (SELECT 1 FROM ${column.split('.')[0]} WHERE ${column} = ${value})`)

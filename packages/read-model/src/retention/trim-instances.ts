@@ -20,7 +20,7 @@ import type { Pass } from './sweep.js';
 import { TRIMMED_ELEMENTS } from './table-rule.js';
 import { repeatedTrimmedValues } from './trimmed-values.js';
 
-/** The parameters of the conditions `trimmed`. */
+/** The SQL parameters of the `trimmed` conditions in the table rules. */
 type Trim = readonly [instance: number, beforeMs: number, auditBeforeMs: number];
 
 interface CalledInstance {
@@ -60,8 +60,8 @@ export class InstanceTrimming {
     if (whileRunningMs === null) return;
     const { tables, partitionId } = this.projection;
     const { fromMs: heldFromMs } = retentionHold(tables.database, partitionId);
-    // The limit advances in steps, because each trim reads all remaining rows of an instance. The steps are the same on every
-    // replica.
+    // The time limit advances in steps, because each trim reads all remaining rows of an instance. The steps are the same on
+    // every replica.
     const limitOf = (retentionMs: number | null) => {
       if (retentionMs === null) return 0;
       const beforeMs = Math.min(nowMs - retentionMs, heldFromMs);

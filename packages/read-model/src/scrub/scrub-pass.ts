@@ -41,7 +41,10 @@ export class ScrubPass {
   /** The first keys of the buckets that have yet to be looked up, in descending order. */
   #differing: number[] | undefined;
 
-  /** @param position the position at which an earlier pass over the same file with the same schema has stopped */
+  /**
+   * Begins or resumes a pass.
+   * @param position the position at which an earlier pass over the same file with the same schema has stopped
+   */
   constructor(
     private readonly database: Database,
     position?: string,

@@ -62,8 +62,8 @@ export function variablesWithValue(database: Database, filter: ValueFilter): rea
     const isNamed = { sql: `name = ${id}`, parameters: [] };
     const own = fields.length === 0 ? scalars(comparison) : [];
     const within = ['[', '{'].map((bracket) => inStructure(bracket, fields, comparison));
-    // Negations are not masked: nearly all rows match them, and masking each row would hide nothing that the filter `variables`
-    // does not reveal anyway.
+    // Negations need no masking: nearly all rows match them, and they reveal nothing that the filter `variables` does not reveal
+    // anyway.
     if (/^\$n/.test(comparison.operator) && comparison.timeZone === undefined)
       return [
         ...own.map((value) => join([isNamed, blocks, value], 'AND')),
@@ -85,7 +85,10 @@ export function variablesOfPath(path: string): readonly { name: string; fields: 
   }));
 }
 
-/** Conditions on the business id and on the tags of a row of `processInstances`; `NEVER` where they cannot match. */
+/**
+ * Returns the conditions that a process instance has the value as its business id or as a tag. Each is `NEVER` if it cannot
+ * match.
+ */
 export function labelsWithValue(
   { path, comparison }: ValueFilter,
   { tagsOnlyOf }: Searchable,
@@ -221,7 +224,8 @@ function mentions(json: string, comparison: Comparison): Condition {
     comparison.operator === '$like'
       ? [longestLiteral(comparison.value)]
       : equalTexts(comparison)?.flatMap(withExactNumber);
-  // The prefilter is skipped for very large and very small numbers, among other cases, because they are stored with an exponent.
+  // Skip the prefilter if the value may be stored in another spelling, such as a date or a number with an exponent, or if there
+  // are too many texts.
   if (
     texts === undefined ||
     equalDates(comparison).length > 0 ||

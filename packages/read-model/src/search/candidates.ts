@@ -13,7 +13,7 @@ import { ALWAYS, join } from './sql-conditions.js';
 export interface Plan {
   /** Every result is one of these rows, so a condition only has to be right for them. */
   readonly candidates: Candidates;
-  /** Whether related rows are looked up regardless of their number, unless there are fewer candidates. */
+  /** Whether related rows are looked up first however many they are, unless there are fewer candidates. */
   readonly isLookingUp: boolean;
 }
 

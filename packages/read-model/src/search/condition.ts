@@ -71,7 +71,7 @@ function conditionsOf(
       conditions.push(lookedUp ?? fieldCondition(database, entity, name, comparison));
     } else {
       const field = to.narrowed?.(siblings) ?? to.field;
-      // Fields that count different rows of one table, such as open jobs and waiting jobs, are separate conditions.
+      // Fields that cover different rows of one table, such as open jobs and waiting jobs, become separate conditions.
       const rows = `${to.table} ${to.only?.sql ?? ''}`;
       related.set(rows, [...(related.get(rows) ?? []), { to, field, name, comparison }]);
     }

@@ -45,7 +45,7 @@ export const OWN_VARIABLE = `
   WHERE ${isReadFrom('own')} AND own.instance = found.instance AND own.name = found.localName AND own.scope IS NULL
   AND ${isNotDropped('own')}`;
 
-/** The rule of `currentOwners` as a condition on one row of `variables`. */
+/** The condition that a row of `variables` is current, by the same rule as `currentOwners`. */
 export const IS_CURRENT_VARIABLE = `(${IS_IN_CURRENT_SCOPE} AND (variables.scope IS NULL OR NOT EXISTS (
   SELECT 1 FROM (SELECT variables.instance AS instance, variables.name AS localName) found WHERE EXISTS (${OWN_VARIABLE}))))`;
 
@@ -81,7 +81,9 @@ export function isListedOwner(database: Database, { sql, parameters }: Condition
   };
 }
 
-/** The rule of `currentOwners` as a condition that checks one row of `processInstances`. */
+/**
+ * Returns a condition that checks one row of `processInstances` for a matching current variable, by the rule of `currentOwners`.
+ */
 export function hasCurrentVariable({ sql, parameters, isBroad = false }: Condition): Condition {
   if (sql === NEVER.sql) return NEVER;
   const ofInstance = `${isReadFrom('variables')} AND instance = processInstances.key AND ${sql}`;

@@ -14,7 +14,10 @@ export interface Criterion {
   readonly isIndexedWherePresent?: boolean;
   /** The reference to the table that has the value, if the sorted rows only refer to it. */
   readonly of?: Reference;
-  /** For an enumeration: the condition for one of its numbers. The number is in the SQL, because SQLite finds a partial index only then. */
+  /**
+   * For an enumeration, returns the condition for one value. The value is written into the SQL, so that SQLite can use a partial
+   * index.
+   */
   readonly groupCondition?: (value: number) => string;
 }
 

@@ -107,7 +107,7 @@ function likeCondition(expression: string, field: Field, pattern: string): Condi
   return { sql: `${expression} IN (${numbers.join(', ')})`, parameters: [] };
 }
 
-/** A positive comparison must match one string of a JSON list, and a negative comparison must hold for all of its strings. */
+/** Compares a JSON list of strings. A positive comparison must match one string, and a negative comparison must hold for all. */
 function listCondition(list: string, name: string, comparison: Comparison): Condition {
   const some = (wanted?: Comparison): Condition => {
     const { sql, parameters } =
@@ -174,7 +174,7 @@ function entryCondition(map: string, name: string, comparison: Comparison): Cond
   };
 }
 
-/** Rules out most lists several times faster than reading them as JSON does. */
+/** Returns a quick text test for an item, which rules out most lists without parsing them as JSON. */
 function mentions(list: string, item: Json): Condition {
   return mayContain(list, JSON.stringify(String(item)));
 }

@@ -61,7 +61,7 @@ export interface Field {
   readonly equals?: (value: SqlValue) => Condition;
   /** Builds all conditions on the field, if its column cannot be compared directly. */
   readonly compared?: (comparison: Comparison, database: Database, name: string) => Condition;
-  /** For an enumeration whose source is no plain column: a condition for the rows with one value that finds their index. */
+  /** For an enumeration whose source is not a plain column, returns an indexed condition for the rows with one value. */
   readonly groupCondition?: (value: number) => string;
   /** Whether a partial index has the rows that have a value, sorted by that value. */
   readonly isIndexedWherePresent?: boolean;
@@ -174,12 +174,12 @@ export function json(source: Source, absent: Json): Field {
   };
 }
 
-/** A field that brokers of the previous minor version do not send. It is null in their rows. */
+/** Marks a field that brokers of the previous minor version do not send. It is null in their rows. */
 export function newer(field: Field): Field {
   return { ...field, isNewer: true };
 }
 
-/** Epoch milliseconds as the API writes dates. */
+/** Formats epoch milliseconds as an ISO 8601 date for the API. */
 export function dateText(ms: number): string {
   return new Date(ms).toISOString();
 }

@@ -115,7 +115,7 @@ interface Instance {
 
 interface Part {
   readonly instances: readonly Instance[];
-  /** Whether the part has all matching instances of its range. */
+  /** Whether this part contains all matching instances of its key range. */
   readonly isWhole: boolean;
 }
 
@@ -142,13 +142,12 @@ function ownersWithin(list: InstanceList, range: KeyRange, count: number): Condi
   const { database, variable, isDescending } = list;
   const sql = `SELECT instance FROM variables INDEXED BY variablesByValue
     WHERE ${IS_PASSED} AND ${variable.sql} AND instance BETWEEN ? AND ?`;
-  // The entries of a whole value are in the order of their instances, so SQLite stops after the first ones.
+  // The index entries of one exact value are ordered by instance, so SQLite can stop after the first few.
   if (variable.isWholeValue === true) return { sql, parameters: [...variable.parameters, ...range] };
   const bound = boundOf(list, range, count);
   const narrowed = bound === undefined ? range : isDescending ? [bound, range[1]] : [range[0], bound];
-  // With a bound, few entries have to be sorted, so the index is read forwards, which is several times faster from a disk.
-  // Without a bound, reading starts at the end where the wanted instances are if values grow with time, so the sorter can drop
-  // the other entries at once.
+  // With a key bound, few entries have to be sorted, so the index is read forwards, which is faster from a disk. Without one,
+  // start at the end that has the wanted instances if values grow with time, so that the sorter can drop later entries at once.
   const way = bound === undefined && isDescending ? 'DESC' : 'ASC';
   return {
     sql: `${sql} ORDER BY ${indexOrder(database, way)} LIMIT -1`,
@@ -161,8 +160,8 @@ function indexOrder(database: Database, direction: 'ASC' | 'DESC'): string {
 }
 
 /**
- * Samples the first variables in index order, and returns an instance key that `count` of them reach. That key is a bound for the
- * wanted instances too, and is tight for values that grow with time, such as order numbers.
+ * Returns a bound for the keys of the first `count` instances, from a sample of the first index entries. The bound is tight for
+ * values that grow with time, such as order numbers.
  */
 function boundOf(
   { database, variable, isDescending }: InstanceList,
@@ -215,7 +214,7 @@ function newest(
     .all()
     .map(({ id, startsBackMs: backMs }) => {
       const range = [makeKey(id, 0), makeKey(id, MAX_KEY_COUNTER)] as [number, number];
-      // All instances from this key on have started after the instance before the page.
+      // Skip the higher keys, whose instances have all started later than the last instance of the previous page.
       if (startMs !== undefined) {
         const end = later.get(Number(startMs) + backMs, ...range)?.key;
         if (end !== undefined) range[1] = end;

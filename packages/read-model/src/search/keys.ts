@@ -42,10 +42,7 @@ export function keysOf(
   return pageOfRows<SortedKey>(database, columns, rest, parameters, { from, limit });
 }
 
-/**
- * Serves an order whose index lacks the rows without a value. The rows with a value and the rows without one are read as two
- * lists.
- */
+/** Reads a page in an order whose index omits the rows without a value. Rows with and without a value are read as two lists. */
 export function keysByPartialIndex(
   database: Database,
   entity: Searchable,

@@ -55,7 +55,10 @@ export function processCondition(
   );
 }
 
-/** The access that shows exactly those processes, with their definitions and instances, on which the caller has a permission. */
+/**
+ * Returns an access that shows only the processes on which the caller has the given permission, with their definitions and
+ * instances.
+ */
 export function narrowedToProcessesWith(access: Access, permission: Permission): Access {
   const { permissions } = access;
   if (permissions.kind === 'all') return access;

@@ -34,7 +34,7 @@ export function relatedConditions(
     return comparison === undefined ? [] : [{ ...each, comparison }];
   });
   if (excluded.length === group.length) {
-    // Every candidate has to be read in any case, so a list of very many owners would save nothing.
+    // A negation has to read every candidate anyway, so looking up very many related rows first would save nothing.
     return excluded.map((each) =>
       not(relatedCondition(database, entity, each.to, [conditionOn(each)], { ...plan, isLookingUp: false })),
     );
@@ -69,7 +69,7 @@ function relatedCondition(
   const all = join([only, ...conditions], 'AND');
   // SQLite cannot use a named partial index for a condition that is always false.
   if (all.sql === NEVER.sql) return NEVER;
-  // Any other index would also read the related rows of all other owners.
+  // Force the index by owner, because any other index would also read the related rows of all other owners.
   const byOwner = index === undefined ? '' : ` INDEXED BY ${index}`;
   if (all.subset === undefined && !paysToLookUp(database, table, all, plan)) {
     const ofCandidate = `${isReadFrom(table)} AND ${table}.${owner} = ${entity.table}.key`;

@@ -141,7 +141,7 @@ function soonestKeys(
   { inOrder, sorted, byFrequent, lookedUp }: Plans,
 ): SortedKey[] {
   if (matching.triesRows !== true) {
-    // In the order of keys, the open rows may come after the whole history.
+    // When sorted by key, the open rows may come after the whole history, so reading in order is tried only briefly.
     const mayComeLast = matching.subset === 'open' && order.length === 1;
     return mayComeLast ? (withinRows(FEW_TRIED_ROWS, inOrder) ?? sorted()) : inOrder();
   }
@@ -197,7 +197,10 @@ function orderOf(
   return [...criteria, { value: `${entity.table}.key`, isDescending, isRequired: true }];
 }
 
-/** The reference through which the rows with the same sort value can be found, if there is one. */
+/**
+ * Returns how to find the rows that share a sort value, so that a list can be read group by group. It is empty if there is no
+ * way.
+ */
 function groupsOf(
   { groupedBy }: Searchable,
   { source, names, groupCondition }: Field,

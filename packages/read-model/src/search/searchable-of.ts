@@ -14,7 +14,7 @@ type MissingFields<F, E> =
   | Exclude<FieldsWith<F, { readonly sort: true }>, NamesIn<E, 'fields' | 'hidden'>>
   | Exclude<ComparedFields<F>, NamesIn<E, 'fields' | 'hidden' | 'related' | 'lists' | 'special'>>;
 
-/** The compiler's message names the fields in the type of `missingFields`. */
+/** Causes a compile error if fields are missing. The error message names them in the type of `missingFields`. */
 type Complete<Missing> = [Missing] extends [never] ? unknown : { readonly missingFields: Missing };
 
 /**

@@ -87,7 +87,10 @@ export type LookUp = (
 export interface VariablesOf {
   /** The column with the key of the row whose variables are searched. */
   readonly column: string;
-  /** `scope` means all variables of one scope. `current-variables.ts` and `task-variable-filter.ts` define the other two. */
+  /**
+   * Which variables are searched. `scope` means all variables of one scope; `current-variables.ts` defines `instance`, and
+   * `task-variable-filter.ts` defines `scopes around a task`.
+   */
   readonly in: 'instance' | 'scopes around a task' | 'scope';
   /** Column with the key of the process instance. */
   readonly instance: string;

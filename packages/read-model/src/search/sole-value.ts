@@ -79,7 +79,7 @@ function* ownersOfValue(
     if (each.isBroad === true) yield* ownersOfBroad(database, each);
     else if (each.sql !== NEVER.sql) yield ownersInIndexOrder(each);
   }
-  // No index finds a tag, so the tags come last. For a frequent value, the list is full before they are read.
+  // Tags are searched last, because no index finds a tag. For a frequent value, the list is full before they are read.
   yield* labeled(TAGGED, tags);
 }
 

@@ -25,8 +25,8 @@ export function tenantCondition(
 }
 
 /**
- * A row of several tenants is shown only to a caller who may see all of them, because its counts would reveal something about the
- * others.
+ * Returns the condition for rows that belong to several tenants. The caller must have all of them, because a row's counts cover
+ * them all.
  * @param source the source of the JSON list of tenants, which is null for all tenants
  */
 export function allTenantsCondition(source: Source | undefined, access: Access): Condition {

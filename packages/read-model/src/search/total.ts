@@ -52,7 +52,7 @@ export function totalOf(
   return cappedTotal({ maxTotal }, total) ?? exactTotal(total);
 }
 
-/** The total of a search that must read every variable of a name, if these variables are not many. */
+/** Counts a search that must read every variable of a name, or returns undefined if there are too many such variables. */
 export function cheapTotal(
   database: Database,
   entity: Searchable,
@@ -74,8 +74,7 @@ export function optionalTotalCap({ isTotalOptional, maxTotal, page }: Query): nu
 }
 
 /**
- * Whether the counters could give the total if the filter did not ask for instances without a parent. No index finds those
- * instances.
+ * Whether the filter asks for root instances, and is otherwise one that the counters could answer. No index finds root instances.
  */
 export function countsAllRoots({ counters }: Searchable, filter: Filter, { subset }: Condition): boolean {
   if (counters === undefined || subset !== undefined) return false;
@@ -114,7 +113,7 @@ function countWithVariable(
   return withinRows(MAX_ROWS_COUNTED_BY_VARIABLE, byVariable) ?? soonerOf(byInstance, byVariable);
 }
 
-/** The capped total of a search that finds at least this many rows. Undefined if that number is within the cap. */
+/** Returns the capped total for a search with at least `atLeast` rows, or undefined if that number is within the cap. */
 export function cappedTotal(
   { maxTotal = MAX_COUNTED_ROWS }: Pick<Query, 'maxTotal'>,
   atLeast: number,
@@ -155,7 +154,7 @@ function rowsByVariable({ variable, others }: FrequentVariable): Condition {
   };
 }
 
-/** The sum of the counters, if they have every field that the filter uses. */
+/** Returns the total from the counter table, or undefined unless that table has every field that the filter uses. */
 function countedTotal(
   database: Database,
   { counters, permission }: Searchable,

@@ -44,7 +44,7 @@ function testOf({ fields, comparison, isMasked = false }: ValueMatch): Test {
     // A negation matches only if the field exists, or its path leads through an empty list. Otherwise a misspelled field would
     // match everything.
     let isPresent = false;
-    // A stack instead of recursion: values may be nested deeply.
+    // Use an explicit stack instead of recursion, because values may be nested deeply.
     const open: (readonly [value: unknown, depth: number])[] = [[parsed(json), 0]];
     for (let next = open.pop(); next !== undefined; next = open.pop()) {
       const [value, depth] = next;
@@ -66,7 +66,7 @@ function testOf({ fields, comparison, isMasked = false }: ValueMatch): Test {
   };
 }
 
-/** A double may not hold a number of this many digits. */
+/** Matches a number with so many digits that a double may not hold it exactly. */
 const LONG_NUMBER = /[\d.]{16}/;
 
 /** Parses a JSON text. Long numbers become strings, so that they keep their digits. */
@@ -129,8 +129,8 @@ export function equalDates({ value, timeZone }: Comparison): readonly WrittenTim
 }
 
 /**
- * Numbers are compared with numbers, also those in strings, dates with dates, and other texts with texts.
- * The function gives -1, 0 or 1 for a text below, at or above the bound, and NaN for one of another kind.
+ * Returns a function that compares a text with the bound, as a number, a date or plain text. It gives -1, 0 or 1 for a text
+ * below, at or above the bound, and NaN for a text of another kind.
  */
 function orderOf(bound: string, timeZone: string | undefined): (text: string) => number {
   if (NUMBER.test(bound))

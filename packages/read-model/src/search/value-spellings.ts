@@ -35,7 +35,7 @@ export function spellingsOf(stored: string): readonly string[] {
   return [exact, ...[...floats].filter((float) => NUMBER.test(float) && exactNumber(float) === exact)];
 }
 
-/** A text that is the same for two JSON texts exactly if their values are. */
+/** Returns a normal form of a JSON text, which is equal for two texts exactly if their values are equal. */
 export function normalForm(json: string): string {
   try {
     return JSON.stringify(JSON.parse(json, normalPart));
@@ -61,7 +61,7 @@ export function exactNumber(text: string): string {
   if (INTEGER.test(text)) return String(BigInt(text));
   if (isLongDecimal(text)) return storedText(text).replace(/\.0$/, '');
   const number = Number(text);
-  // Beyond 64 bits a double stands for its shortest digits, as in FEEL: `1.0E23` is a one with 23 zeros.
+  // Beyond 64 bits, use the double's shortest digits, as FEEL does: `1.0E23` becomes a one with 23 zeros.
   if (Math.abs(number) >= 2 ** 64) return number.toLocaleString('en-US', { useGrouping: false });
   return String(Number.isInteger(number) ? BigInt(number) : number);
 }

@@ -52,7 +52,8 @@ export function variableCondition(
   if (variablesOf === undefined) throw new QueryError('There is no filter by variables here.');
   if (asksForAbsence(filter)) {
     const exists = { ...filter, comparison: { operator: '$exists', value: true } } as const;
-    // Every candidate has to be read in any case, so a list of very many owners would save nothing.
+    // A search for a missing variable has to read every candidate anyway, so looking up very many variables first would save
+    // nothing.
     return not(variableCondition(database, entity, exists, { ...plan, isLookingUp: false }));
   }
   const variables = variablesLike(database, filter);

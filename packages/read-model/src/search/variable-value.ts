@@ -18,10 +18,7 @@ export const IS_LONG_VALUE: Condition = {
   parameters: [],
 };
 
-/**
- * The row of a long value has only its beginning. The whole value is one row of `largeValues`, or one row of `listItems` for each
- * item.
- */
+/** SQL for the whole value of a variable. A long value is truncated in its row, and is read from `largeValues` or `listItems`. */
 export const WHOLE_VALUE = `iif(isTruncated AND ${CHECK_INTERRUPTION}, coalesce(
   (SELECT l.value FROM largeValues l WHERE l.key = variables.key),
   (SELECT '[' || group_concat(item, ',') || ']'

@@ -29,7 +29,7 @@ export function resourceHistoryOf(
       // Instances are checked too, because they outlive a deleted definition if their batch operation was canceled.
       if ((await has('process-definitions', ofProcess)) || (await has('process-instances', ofProcess)))
         return 'process';
-      // A search does not find a deleted graph, but its file and its evaluations remain.
+      // A search does not find a deleted decision graph, so it is recognized by its remaining file or evaluations.
       const file = { kind: 'decision-requirements', key: resourceKey } as const;
       const isGraph =
         (await readModel.ask('definition-resource', file, access)) !== undefined ||

@@ -15,7 +15,7 @@ import { selectingAccess } from './selecting-access.js';
 
 type Items = AsyncGenerator<readonly BatchOperationItem[], void, undefined>;
 
-/** The pages of rows that match a filter, by key. */
+/** Yields the pages of the rows that match a filter, in key order. */
 type Search = <Kind extends EntityKind>(
   kind: Kind,
   filter: Filter,
@@ -26,7 +26,7 @@ export const IS_RUNNING = field('state', { operator: '$in', value: RUNNING_INSTA
 const HAS_INCIDENT = equals('hasIncident', true);
 
 const CHANGEABLE_INSTANCES = {
-  // Called instances end with their root; the engine rejects their cancellation.
+  // Only root instances are selected, because the engine rejects canceling a called instance, which ends with its root.
   CANCEL_PROCESS_INSTANCE: all(
     IS_RUNNING,
     field('parentProcessInstanceKey', { operator: '$exists', value: false }),
@@ -71,7 +71,7 @@ export async function* selectItems(
   }
 }
 
-/** How many items `selectItems` would give. */
+/** Returns the number of items that `selectItems` would yield. */
 export async function countItems(
   readModel: ReadModel,
   type: keyof typeof CHANGEABLE_INSTANCES | 'RESOLVE_INCIDENT',

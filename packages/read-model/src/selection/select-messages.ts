@@ -32,7 +32,7 @@ export async function selectMessages(
   const rows = await inPages(addresses, (page) =>
     readModel.ask('case-messages', { addresses: page }, FULL_ACCESS),
   );
-  // A buffered message has no row if the row was removed together with an earlier receiver.
+  // Add the received messages that have no row. A buffered message loses its row when an earlier receiver is removed.
   const received = addresses.flatMap(({ message: key, tenantId, correlationKey }): CaseMessage[] =>
     key !== null && key > 0 ? [{ key, tenantId, correlationKey, expiryMs: Infinity, receivers: '[]' }] : [],
   );
@@ -68,7 +68,10 @@ export async function selectMessages(
   };
 }
 
-/** The messages whose correlation key is a value of a running instance. They are rare, so a bisection finds them. */
+/**
+ * Returns the messages whose correlation key occurs as a value in a running instance. They are rare, so they are found by
+ * bisection.
+ */
 async function addressedToRunning(
   readModel: ReadModel,
   tenantId: string,

@@ -57,7 +57,7 @@ export function permissionToFilter(type: BatchOperationType, filter: Filter): Pe
   return permissionToRead(type === 'DELETE_DECISION_INSTANCE' ? 'decision-instances' : 'process-instances');
 }
 
-/** The access that reads exactly those rows of a kind that the caller may change, and may test with the filter. */
+/** Returns an access that can read only the rows that the caller may both change and search with this filter. */
 export function selectingAccess(
   access: Access,
   kind: EntityKind,

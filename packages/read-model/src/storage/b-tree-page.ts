@@ -24,7 +24,7 @@ export interface Overflow {
 export class BTreePage {
   readonly children: number[] = [];
   readonly overflows: Overflow[] = [];
-  /** The gap and the free blocks, by their offsets in the page. */
+  /** The unused ranges of the page, which are its unallocated space and its free blocks. */
   readonly unused: ByteRange[] = [];
   readonly #isInterior: boolean;
   readonly #isTable: boolean;
@@ -92,7 +92,7 @@ export class BTreePage {
   #readRowid(): void {
     const start = this.#at;
     const rowid = this.#readVarint();
-    // A rowid of this length is negative or too large for a number.
+    // Skip the order check for a rowid of maximum length, which is negative or too large for a JavaScript number.
     if (this.#at - start === MAX_VARINT_BYTES) return;
     this.#require(rowid > this.#lastRowid || !Number.isSafeInteger(rowid));
     this.#lastRowid = rowid;
@@ -124,7 +124,7 @@ export class BTreePage {
   }
 }
 
-/** The share of a payload that is in its cell. The rest is in overflow pages. */
+/** Returns how many bytes of a payload are stored in its cell. The rest is in overflow pages. */
 function localBytes(payload: number, pageBytes: number, isTable: boolean): number {
   const maxLocal = isTable ? pageBytes - 35 : Math.floor(((pageBytes - 12) * 64) / 255) - 23;
   if (payload <= maxLocal) return payload;
@@ -133,7 +133,10 @@ function localBytes(payload: number, pageBytes: number, isTable: boolean): numbe
   return filling <= maxLocal ? filling : minLocal;
 }
 
-/** The bytes between the parts of the content area. NaN if parts overlap, or lie outside of the area. */
+/**
+ * Counts the fragmented bytes between the cells and free blocks of a page. Returns NaN if these overlap or lie outside the
+ * content area.
+ */
 function fragmentBytes(lengths: ReadonlyMap<number, number>, content: number, pageBytes: number): number {
   let [offset, parts, fragments] = [content, 0, 0];
   while (offset < pageBytes) {

@@ -9,7 +9,10 @@ export class CounterTable<Key extends readonly SqlValue[]> {
   readonly #changes = new TupleMap<Key, { readonly key: Key; n: number }>();
   readonly #add: Statement;
 
-  /** @param columns the columns of the primary key; the count is in the column `n` */
+  /**
+   * Prepares the statement that adds to a counter.
+   * @param columns the columns of the primary key; the count is in the column `n`
+   */
   constructor(database: Database, name: string, columns: { readonly [Index in keyof Key]: string }) {
     const key = columns.join(', ');
     this.#add = database.prepare(

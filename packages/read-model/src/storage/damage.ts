@@ -28,7 +28,7 @@ export function isMarkedDamaged(file: string): boolean {
 export function moveAside(file: string, nowMs: number): string {
   const reason = isMarkedDamaged(file) ? 'damaged' : 'replaced';
   const target = `${file}.${reason}-${new Date(nowMs).toISOString().replaceAll(/[:.]/g, '-')}`;
-  // The note comes first, because after a crash nothing else would lead to the moved file.
+  // Write the salvage note before moving the file, because after a crash nothing else would point to the moved file.
   if (reason === 'damaged' && existsSync(file))
     writeFileSync(salvageNoteOf(file), basename(target), { flush: true });
   // The write-ahead log is moved together with its database file.
@@ -47,7 +47,7 @@ export function replaceReadModel(
   if (keepsReplaced || isMarkedDamaged(file)) moveAside(file, nowMs);
   else removeDatabase(file);
   renameSync(copy, file);
-  // A damaged file may have the history that an incomplete copy lacks.
+  // A complete copy makes the salvage unnecessary. An incomplete copy may lack history that the damaged file has.
   if (!keepsReplaced) endSalvage(file);
 }
 

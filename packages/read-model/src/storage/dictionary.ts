@@ -13,6 +13,7 @@ export class Dictionary<Key extends readonly SqlValue[]> {
   readonly #insert: Statement;
 
   /**
+   * Prepares the statements of a dictionary table.
    * @param columns the columns of a unique key; the number is in the column `id`
    * @param owner the table whose rows a sweep removes together with the texts, and the column that refers to that table
    */

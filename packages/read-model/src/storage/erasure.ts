@@ -25,7 +25,10 @@ export class FileErasure {
   readonly #database: Database;
   readonly #pageBytes: number;
 
-  /** @param descriptor a file descriptor of `file` that is open for writing */
+  /**
+   * Opens a connection for erasing the file.
+   * @param descriptor a file descriptor of `file` that is open for writing
+   */
   constructor(
     private readonly file: string,
     private readonly descriptor: number,
@@ -79,7 +82,8 @@ export class FileErasure {
     try {
       return this.#remainsIn(first, last).length > 0;
     } catch {
-      // The file may have changed meanwhile. A real fault shows again under the lock.
+      // Without the lock, a concurrent write can cause an error. Real damage will show again when the pages are read under the
+      // lock.
       return true;
     }
   }

@@ -24,7 +24,7 @@ export class FilePages {
   readonly #zeros: Buffer;
   readonly #pointerMaps = new Map<number, Buffer>();
 
-  /** The file must not change while this object is in use. */
+  /** Creates a reader for the pages of a file, which must not change while the reader is in use. */
   constructor(
     private readonly pageBytes: number,
     private readonly readPage: (page: number) => Buffer,
@@ -33,7 +33,7 @@ export class FilePages {
   }
 
   /**
-   * The unused ranges of a page that are not zero, by their offsets in the file.
+   * Returns the unused byte ranges of a page that are not all zero, by their offsets in the file.
    * @throws if the page is malformed, or its links differ from the pointer map
    */
   unusedBytes(page: number): readonly ByteRange[] {

@@ -15,7 +15,7 @@ export interface InsertionTarget<Row> {
   readonly onConflict?: string;
 }
 
-/** A statement for a number of rows. */
+/** A prepared statement that inserts a fixed number of rows, with the functions that read its parameters. */
 interface Plan<Row> {
   readonly statement: Statement;
   readonly readShared: ReadColumns<Row>;
@@ -76,7 +76,7 @@ export class Insertion<Row> {
     const tuples = `VALUES ${Array(count)
       .fill(`(${varying.map(() => '?').join(', ')})`)
       .join(', ')}`;
-    // Without a WHERE, SQLite would take the ON of the conflict clause for that of a join.
+    // `WHERE true` keeps SQLite from parsing the ON of the conflict clause as part of a join.
     const source =
       shared.length === 0 ? tuples : `SELECT ${'?, '.repeat(shared.length)}* FROM (${tuples}) WHERE true`;
     const into = `INTO ${table} (${[...shared, ...varying].join(', ')}) ${source}`;

@@ -8,8 +8,8 @@ import { pragma } from './pragma.js';
 import type { Database } from './sqlite.js';
 
 /**
- * A limit high enough for all findings. By default SQLite stops after 100, and it reports each entry that another version has
- * rounded differently as imprecise.
+ * A limit that lets the integrity check report all findings. Its default of 100 could be used up by harmless entries that another
+ * SQLite version has rounded differently.
  */
 const ALL_FINDINGS = 2 ** 30;
 

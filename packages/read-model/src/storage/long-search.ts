@@ -26,9 +26,8 @@ const COUNT_ROWS = abortingCall('countRows');
 export const IS_READ = `(random() & ${ROWS_PER_CALL - 1} OR ${COUNT_ROWS})`;
 
 /**
- * `IS_PASSED` is like `IS_READ`, but for the entries of a covering index, eight of which take as long as one row. A random number
- * would cost more than the entry, so it samples the keys that are divisible by this prime, which also works for evenly spaced
- * keys.
+ * `IS_PASSED` counts the entries of a covering index, as `IS_READ` counts rows. It samples the keys that are divisible by this
+ * prime, because a random number would cost more than reading the entry.
  */
 const ENTRIES_PER_CALL = 509;
 export const IS_PASSED = `(key % ${ENTRIES_PER_CALL} OR ${COUNT_ROWS})`;
@@ -90,15 +89,15 @@ export function rowsLeft(): number {
   return current.maxRows - current.rows;
 }
 
-/**
- * Ends the current work early if it needs more rows than it may still read.
- * @throws {LongSearch}
- */
+/** Throws `LongSearch` if the current work needs more rows than it may still read. */
 export function requireRows(rows: number): void {
   if (rows > rowsLeft()) throw new LongSearch('Too many rows have to be read');
 }
 
-/** Lets work that knows it will be long move to another thread at once, so that little is done twice. @throws {LongSearch} */
+/**
+ * Throws `LongSearch` if the current work has a row limit, so that work which will certainly be long moves to another thread at
+ * once.
+ */
 export function announceLongSearch(): void {
   requireRows(Infinity);
 }

@@ -19,8 +19,8 @@ export function manyRows<Row>(
 }
 
 /**
- * One page of the rows. SQLite 3.53 turns EXISTS into a join, and then counts a row towards OFFSET once for each of its matches.
- * So an outer query skips the rows.
+ * Reads one page of rows. An outer query applies the OFFSET, because SQLite 3.53 turns EXISTS into a join and then counts a row
+ * once for each of its matches.
  */
 export function pageOfRows<Row>(
   database: Database,
@@ -44,7 +44,7 @@ function selected(columns: Readonly<Record<string, string>>): string {
     .join(', ');
 }
 
-/** The first half of `manyRows`. Another thread can turn the text into rows with `rowsOfText`. */
+/** Reads the rows of a query as one JSON text. Another thread can turn the text into rows with `rowsOfText`. */
 export function textOfManyRows(
   database: Database,
   columns: Readonly<Record<string, string>>,

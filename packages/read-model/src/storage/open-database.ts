@@ -65,14 +65,17 @@ export function openDatabase(file: string, steps: readonly string[] = SCHEMA_STE
   }
 }
 
-/** As `openDatabase`, but without a sync at each commit, for a writer that repeats its last transactions after a power cut. */
+/**
+ * Opens the file like `openDatabase`, but without a sync at each commit. It is for a writer that can repeat its last transactions
+ * after a power cut.
+ */
 export function openUnsynced(file: string): Database {
   const database = openDatabase(file);
   database.exec('PRAGMA synchronous = NORMAL');
   return database;
 }
 
-/** Opens the file as `openDatabase` does, for the time of one piece of work. */
+/** Opens the file with `openDatabase`, runs the work, and closes the file again. */
 export function withDatabase<Result>(file: string, work: (database: Database) => Result): Result {
   const database = openDatabase(file);
   try {

@@ -12,7 +12,7 @@ export type StoredRow<Row> = { [Column in keyof Row]: Row[Column] & SqlValue };
 
 export interface TableDescription<Row> {
   readonly name: string;
-  /** The columns that `change` never changes. An update leaves their indexes alone. */
+  /** The columns that `change` never changes. Updates omit them, so that their indexes are not rewritten. */
   readonly fixed: readonly (keyof Row & string)[];
   readonly changing: readonly (keyof Row & string)[];
   /** Whether later records are unlikely to need the row, so that it leaves the memory once it is written. */
@@ -27,8 +27,8 @@ interface UnwrittenRow<Row> {
 
 export class RowTable<Row extends StoredRow<Row> & { readonly key: number }> {
   /**
-   * The stored rows, by the distance of their key from the partition's first key. A `Map` finds small integers several times
-   * faster.
+   * The cached rows, by the offset of their key from the partition's first key, because a `Map` finds small integers several
+   * times faster.
    */
   readonly #cached = new Map<number, Row>();
   /**
@@ -110,7 +110,7 @@ export class RowTable<Row extends StoredRow<Row> & { readonly key: number }> {
     this.#unwritten.set(row.key - this.#firstKey, { row, isWhole: true });
   }
 
-  /** Changes columns of a row that `find` or `put` gave. */
+  /** Changes columns of a row that was returned by `find` or passed to `put`. */
   change(row: Row, changes: Partial<Row>): void {
     this.changed(Object.assign(row, changes));
   }

@@ -32,7 +32,7 @@ const taskHeader = (name: string): string => `json_extract(headers, '$."io.camun
 const epochMsOf = (date: string): string =>
   `CAST(round(1000 * unixepoch(substr(${date}, 1, instr(${date} || '[', '[') - 1), 'subsec')) AS INTEGER)`;
 
-/** One group of statements for each feature. */
+/** The SQL of schema version 8, with one group of statements for each feature. */
 export const VERSION_8 = `
 -- Each group begins with a comment that says what it is for. A new table also needs a rule in table-rules.ts.
 

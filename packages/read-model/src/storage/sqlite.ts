@@ -21,7 +21,7 @@ export interface Statement<Row = unknown> {
   iterate(...parameters: readonly SqlValue[]): Iterable<Row>;
 }
 
-/** All keys and times are below 2^53, so integers come back as exact numbers. */
+/** A connection to SQLite. Integers are returned as numbers, which is exact because all keys and times are below 2^53. */
 export interface Database {
   exec(sql: string): void;
   prepare<Row = unknown>(sql: string): Statement<Row>;

@@ -9,7 +9,7 @@ export const TERMINATED = 2;
 /** The states of process instances and element instances. */
 export const LIFE_STATES = ['ACTIVE', 'COMPLETED', 'TERMINATED'] as const;
 
-/** The counters have this extra state for running instances with an incident. */
+/** The additional state under which the counters count running instances with an incident. */
 export const WITH_INCIDENT = 3;
 
 /** The kinds of actors that change something. Index 0 is the process itself, and the others act from outside. */
@@ -26,7 +26,10 @@ export type { ActorKind };
 /** The measures of `hourlyCounts`. A measure of 0 or more counts the completed instances in that bucket of durations. */
 export const Measure = { STARTED: -1, HAD_INCIDENT: -2, CANCELED: -3, COMPLETED_WITHOUT_START: -4 } as const;
 
-/** Restoring sets this column of process and element instances with a statement of its own, so rows in memory do not have it. */
+/**
+ * The column that marks an unknown outcome of a process or element instance. Only restoring sets it, so rows in memory do not
+ * have it.
+ */
 export interface UnknownOutcome {
   /** 1 if the instance ended in a gap of the history. */
   readonly isOutcomeUnknown: number;
@@ -43,5 +46,5 @@ export function countedState({
   return state === ACTIVE && incidents > 0 ? WITH_INCIDENT : state;
 }
 
-/** `countedState` in SQL. */
+/** The SQL equivalent of `countedState`. */
 export const COUNTED_STATE = `iif(state = ${ACTIVE} AND incidents > 0, ${WITH_INCIDENT}, state)`;

@@ -9,7 +9,10 @@ export class OccasionalThread {
   /** Resolves when all earlier threads have ended. */
   #ended: Promise<unknown> = Promise.resolve();
 
-  /** @param keepAliveMs how long the thread waits for another request after a result. `QueryThread` explains the time slices. */
+  /**
+   * Creates the handle without starting a thread. `QueryThread` explains the time slices.
+   * @param keepAliveMs how long the thread waits for another request after a result
+   */
   constructor(
     private readonly timeSliceMs = Infinity,
     private readonly keepAliveMs = 0,

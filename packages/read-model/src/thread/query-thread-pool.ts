@@ -6,7 +6,10 @@ import { type FileQueries, QueryThreads } from './query-threads.js';
 export class QueryThreadPool {
   readonly #sets: readonly QueryThreads[];
 
-  /** @param size the number of sets of threads. The default leaves one core to the engine. */
+  /**
+   * Creates the pool.
+   * @param size the number of sets of threads. The default leaves one core to the engine.
+   */
   constructor(size = Math.min(availableParallelism() - 1, MAX_QUERY_THREAD_SETS)) {
     this.#sets = Array.from({ length: Math.max(size, 1) }, () => new QueryThreads());
   }

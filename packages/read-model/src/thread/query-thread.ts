@@ -33,6 +33,7 @@ export class QueryThread {
   #endedBecause: Error | undefined;
 
   /**
+   * Starts the thread.
    * @param timeSliceMs after this time, a query that keeps others waiting is rejected with `LongSearch`
    * @param scanSliceMs after this time, a scan of the history that keeps others waiting is rejected with `Scan`
    */

@@ -84,7 +84,7 @@ export class RemoteReadModel extends RequestingReadModel implements ReadModel {
   async reached(partitionId: number, position: number, timeoutMs: number): Promise<boolean> {
     if (this.progressOf(partitionId).position >= position) return true;
     this.#awaitedChannel.postMessage({ partitionId, position } satisfies Awaited);
-    // The file has the progress that was written before this object listened.
+    // Read the progress from the file, because it may have been written before this object began to listen.
     for (const progress of (await this.#read({ kind: 'progress' })) as readonly Progress[])
       this.reach(progress);
     return this.#untilWritten(partitionId, position, timeoutMs);
@@ -155,7 +155,7 @@ export class RemoteReadModel extends RequestingReadModel implements ReadModel {
     const writes = [...this.#announced].map(async ([partitionId, position]) => {
       this.#awaitedChannel.postMessage({ partitionId, position } satisfies Awaited);
       if (await this.#untilWritten(partitionId, position, MAX_ANNOUNCED_WAIT_MS)) return;
-      // The writer is stuck. The next queries do not wait for it again.
+      // The write has timed out, so the writer seems stuck. Later queries do not wait for these changes again.
       this.#announced.delete(partitionId);
       this.#missed.add(partitionId);
     });
@@ -187,10 +187,10 @@ export class RemoteReadModel extends RequestingReadModel implements ReadModel {
       return await this.#execute(request, signal);
     } catch (error) {
       if (!(error instanceof ReadModelUnavailableError)) throw error;
-      // If the query has ended its thread, it is not repeated as the probe.
+      // Repeat the failed query to probe for recovery, unless it has crashed its thread.
       const probe: Request = isQuery && this.queries.isRunning() ? request : { kind: 'progress' };
       this.#reading.failed(error, () => this.#execute(probe));
-      // A replica then fetches another file, and a single broker replaces it at its next start.
+      // Once the file is marked as damaged, a replica fetches another copy, and a single broker replaces it at its next start.
       if (isDamage(error)) markDamaged(this.file);
       throw error;
     }

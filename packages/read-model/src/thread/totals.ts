@@ -45,7 +45,7 @@ export class Totals {
     const known = this.#known.get(name);
     if (known === undefined) this.#known.set(name, { totalItems: 0, staleMs: -Infinity });
     else if (this.runtime.monotonicMs() >= known.staleMs) void this.#count(name, entity, counted);
-    // A total that is not above the capped one is out of date.
+    // A cached total that is not above the page's capped total is out of date, so it is not used.
     if (known === undefined || known.totalItems <= page.totalItems) return page;
     return { ...page, totalItems: known.totalItems, hasMoreTotalItems: false };
   }

@@ -23,8 +23,8 @@ export class WholeFileReads {
   #damage: string | undefined;
   #isClosed = false;
   /**
-   * The descriptor stays open, because closing any descriptor of a file releases the locks that SQLite holds on it in this
-   * process.
+   * A descriptor of the database file. It stays open, because closing any descriptor of a file releases SQLite's locks on it in
+   * this process.
    */
   #descriptor: number | undefined;
 

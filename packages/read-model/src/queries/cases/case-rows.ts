@@ -15,7 +15,7 @@ interface SubjectRow {
   readonly instance: number;
   /** The key of the root instance, or null unless the instance was called. */
   readonly root: number | null;
-  /** The element instance of a user task. Like the two names, it is null for a process instance. */
+  /** The element instance of a user task. This field and the next two are null for a process instance. */
   readonly scope: number | null;
   readonly taskName: string | null;
   readonly processName: string | null;
@@ -26,7 +26,7 @@ interface SubjectRow {
 }
 
 export interface CaseRow extends SubjectRow, CaseSources {
-  /** The local display name of a user task, or the first one of a process instance. */
+  /** The local variable with the display name: the user task's own, or the first one in a process instance. */
   readonly localVariables: readonly CaseVariable[];
 }
 

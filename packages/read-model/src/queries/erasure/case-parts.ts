@@ -19,7 +19,9 @@ export interface CaseInstance {
 }
 
 export interface MessageAddress extends Pick<MessageRow, 'tenantId' | 'messageName' | 'correlationKey'> {
-  /** The message that an instance has received at this address; null for a subscription. */
+  /**
+   * The key of the message that an instance has received with this name and correlation key, or null if it has only subscribed.
+   */
   readonly message: number | null;
 }
 
@@ -50,7 +52,7 @@ export const CASE_INSTANCES = internalQuery((database, { keys }: KeysQuery) =>
     .all(JSON.stringify(keys)),
 );
 
-/** The addresses at which the instances have received a message, or have waited for one. */
+/** Finds the message names and correlation keys with which the instances have received a message, or have waited for one. */
 export const CASE_ADDRESSES = internalQuery((database, { keys }: KeysQuery) =>
   database
     .prepare<MessageAddress>(

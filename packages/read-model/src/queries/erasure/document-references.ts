@@ -91,7 +91,10 @@ const HELD = `SELECT d.key AS place FROM json_each(?2) d WHERE EXISTS (
 
 const CLUSTER_VALUES = `SELECT value FROM clusterVariables WHERE instr(value, '${TYPE_FIELD}')`;
 
-/** The indexes of the documents that an instance, a message, a cluster variable or a deployed resource refers to. */
+/**
+ * Returns the indexes of the given documents that an instance, a message, a cluster variable or a deployed resource still refers
+ * to.
+ */
 export const HELD_DOCUMENTS = internalQuery(
   (database, { documents, ignoredHolders, nowMs }: HeldDocumentsQuery) => {
     checkComplete(database);

@@ -9,7 +9,7 @@ export interface Arrival {
   readonly correlation: number | null;
   readonly position: number;
   readonly ms: number;
-  /** The element instance that has waited. It is the receiver only for a receive task and a plain catch event. */
+  /** The element instance that has subscribed. Only a receive task or a plain catch event is itself the receiver. */
   readonly scope: number | null;
   readonly elementId: string;
   readonly name: string;
@@ -85,7 +85,7 @@ function paired(arrivals: readonly Arrival[], receivers: readonly Receiver[]): R
       const queue = waiting.get(elementId);
       if (scope !== null && elementIds.get(scope) === elementId) pairs.set(scope, each);
       else if (queue?.[0]?.ms === ms) queue.push(each);
-      // The queue is replaced, because an interruption has discarded the earlier arrivals that no element has consumed.
+      // Start a new queue, because an interruption has discarded any earlier messages and signals that no element has consumed.
       else waiting.set(elementId, [each]);
     }
   };

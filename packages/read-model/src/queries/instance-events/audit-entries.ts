@@ -37,7 +37,10 @@ const PROCESS = `SELECT coalesce(nullif(trim(name), ''), processId) AS name, ver
 export class AuditEntries {
   readonly #entries: readonly Entry[];
 
-  /** @param keys the keys of the audit entries to read, and of the entities whose actors are needed */
+  /**
+   * Reads the audit entries for one page of events.
+   * @param keys the keys of the audit entries to read, and of the entities whose actors are needed
+   */
   constructor(
     private readonly database: Database,
     private readonly tree: CallTree,

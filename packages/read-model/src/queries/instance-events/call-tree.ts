@@ -27,7 +27,7 @@ export interface CallTree {
   /** The elements of processes that an instance has left by a migration, and that the caller may not read. */
   readonly hiddenElements: ReadonlySet<number>;
   /**
-   * Defines the table `tree` with the keys of the instances, `audit` with their audit entries that the caller may read, and
+   * SQL that defines the common table expressions `tree` (the instance keys), `audit` (their readable audit entries),
    * `hiddenDefinitions` and `hiddenElements`.
    */
   readonly tables: Condition;
@@ -48,7 +48,7 @@ const LOSSES = `SELECT
       AND NOT EXISTS (SELECT 1 FROM processInstances WHERE key = e.called)) AS hasRemovals,
   (SELECT count(*) FROM auditLog WHERE instance IN tree AND result IS NOT NULL) > (SELECT count(*) FROM audit) AS hasHiddenEntries`;
 
-/** The definitions on which the instances `?` have run. */
+/** Selects the definitions on which the instances in the JSON list `?` have run. */
 const DEFINITIONS = `WITH tree AS MATERIALIZED (SELECT value FROM json_each(?)), used AS MATERIALIZED (
   SELECT definition FROM elements WHERE id IN (
     SELECT element FROM elementInstances WHERE instance IN tree UNION SELECT element FROM incidents WHERE instance IN tree

@@ -57,8 +57,8 @@ export const SUCCEEDED = `result = ${AuditResult.SUCCESS}`;
 export const IS_VARIABLE_ENTRY = `${isAbout('VARIABLE')} AND description IS NOT NULL`;
 
 /**
- * The condition for folded elements, which other events already describe: the events inside them, in their called instance, or of
- * their message.
+ * The condition for elements that are folded (hidden by default), mostly because other events already describe them: the events
+ * inside them, in their called instance, or of their message.
  */
 const IS_FOLDED_ELEMENT = `
   ${isType('MULTI_INSTANCE_BODY', 'SUB_PROCESS', 'EVENT_SUB_PROCESS', 'AD_HOC_SUB_PROCESS', 'AD_HOC_SUB_PROCESS_INNER_INSTANCE')}
@@ -103,7 +103,8 @@ const SELECTIONS: Readonly<Record<Exclude<EventSource, 'miss'>, string>> = {
   start: `since, key, key, startedMs, coalesce(parent IN tree, 0) FROM processInstances WHERE key IN tree`,
   audit: `${AUDIT_POSITION}, key, instance, timestampMs, description IS NULL AND ${isAbout('JOB', 'VARIABLE')}
     FROM audit l WHERE ${IS_AUDIT_EVENT}`,
-  // The message of a start event is correlated before its instance is activated.
+  // Use at least the instance's start position, because the message of a start event is correlated before the instance is
+  // activated.
   message: `max(c.key % ${KEYS_PER_PARTITION}, i.since), c.key, instance, correlatedMs, 0
     FROM correlations c CROSS JOIN processInstances i ON i.key = c.instance
     WHERE instance IN tree AND c.definition NOT IN hiddenDefinitions`,
@@ -139,8 +140,8 @@ const MISSES = `SELECT ${EVENT_SOURCES.indexOf('miss')}, (SELECT max(position) F
   value ->> 'id', value ->> 'instance', value ->> 'publishedMs', 0 FROM json_each(?)`;
 
 /**
- * Positions give the true order, also if a clock was changed. An instance that began before the kept history has rows without a
- * position, so its events are ordered by time. An event without a time is a resolution, and gets the time of its incident.
+ * Returns SQL for the latest events. They are ordered by position, which stays correct if a clock was changed, or by time if the
+ * instance began before the kept history. A resolution without a time gets the time of its incident.
  */
 const latest = (
   hasMisses: boolean,

@@ -22,7 +22,7 @@ export interface EventSender {
 const SENDERS = `SELECT key, publisher AS sender FROM messages WHERE key IN (SELECT value FROM json_each(?1))
   UNION ALL SELECT signal, sender FROM signalSenders WHERE signal IN (SELECT value FROM json_each(?1))`;
 
-/** This query is a step of `instance-events`. */
+/** The query that finds the senders of messages and signals. `instance-events` runs it as one of its steps. */
 export const EVENT_SENDERS: QueryDefinition<EventSendersQuery, readonly EventSender[]> = {
   permission: READ_INSTANCES,
   run: eventSenders,

@@ -29,7 +29,7 @@ export interface EventContext {
 const FIRST_START_EVENT = `SELECT min(key) AS key FROM elementInstances
   WHERE instance = ? AND scope IS NULL AND ${isType('START_EVENT')}`;
 
-/** The task and the job of each of the element instances `?2`, which are among those of the instances `?1`. */
+/** The condition for the tasks and jobs of the element instances `?2`, which belong to the process instances `?1`. */
 const OF_ELEMENTS = `instance IN (SELECT value FROM json_each(?1)) AND +elementInstance IN (SELECT value FROM json_each(?2))`;
 const WORK = `
   SELECT key, element, elementInstance, (SELECT assignee FROM userTasks WHERE key = jobs.key) AS assignee, worker, state, errorCode, errorMessage
@@ -96,7 +96,7 @@ export class EventSources implements Record<
 
   start({ key }: EventRow): EventFacts {
     const restart = restartOf(this.database, key);
-    // A restart keeps the requester of its source, so only the audit log knows who has sent it.
+    // A restarted instance keeps the starter of its source, so the person who restarted it is read from the audit log.
     if (restart !== undefined)
       return {
         kind: 'INSTANCE_STARTED',
@@ -202,7 +202,7 @@ export class EventSources implements Record<
       return { kind: 'ERROR_THROWN', elementInstance, errorCode, text, actor: workerOf(worker) };
     }
     if (found.state !== COMPLETED) {
-      // The scope that catches an error or an escalation terminates the event that has thrown it.
+      // A terminated event may have thrown an error or an escalation, because the catching scope terminates the throwing event.
       const thrown = this.#thrownAt(elementInstance);
       if (thrown?.kind === 'unknown')
         return { kind: 'ELEMENT_OUTCOME_UNKNOWN', elementInstance, text: WITHOUT_MODEL };
@@ -240,7 +240,7 @@ export class EventSources implements Record<
         elementInstance: elementBy(`SELECT ${outcomeElement('?1')} AS key`),
       };
     const canceled = { kind: 'INSTANCE_CANCELED', ...this.#audit.about(key, 'CANCEL') } as const;
-    // An error that leaves a called instance terminates it.
+    // A terminated called instance may have thrown an error to its caller, so its last element is checked.
     const elementInstance = parent === null ? null : elementBy(LAST_ELEMENT);
     const thrown = this.#thrownAt(elementInstance);
     if (thrown?.kind === 'unknown') return { kind: 'INSTANCE_OUTCOME_UNKNOWN', text: WITHOUT_MODEL };

@@ -22,7 +22,7 @@ export interface EventVariables {
   readonly omitted: number;
 }
 
-/** The value that the variable `?1` got at the position `?2`, and the one before. */
+/** Selects the value that the variable `?1` got at the position `?2`, and its previous value. */
 const VALUES = `SELECT (SELECT n.name FROM variables v JOIN names n ON n.id = v.name WHERE key = ?1) AS name, since, value, isTruncated FROM (
   SELECT since, value, isTruncated FROM variables WHERE key = ?1 AND since <= ?2 UNION ALL
   SELECT * FROM (SELECT since, value, isTruncated FROM formerValues WHERE variable = ?1 AND since <= ?2 ORDER BY since DESC LIMIT 2))
@@ -58,10 +58,10 @@ export function variablesOf(database: Database, events: readonly WritesOfEvent[]
       }));
       if (last === undefined) continue;
       const current = isRemoved ? { name: last.name, value: JSON_NULL, isTruncated: false } : last;
-      // The former value of a removal is the last row, unless the removal has written a value of its own.
+      // The former value is the second-newest row. For a removal that wrote no value, it is the newest row.
       const earlier = rows[0]?.since === since ? beforeLast : last;
       omitted -= 1;
-      // An event keeps a local copy of each value that it passes on. The copy is not listed.
+      // A BPMN event keeps a local copy of each value that it propagates. That copy is not listed a second time.
       const isSame = ({ name, value }: FoundVariable) => name === current.name && value === current.value;
       if (!isByHand && !isRemoved && scope !== null && listed.some(isSame)) continue;
       const former = isByHand ? (earlier ?? null) : null;

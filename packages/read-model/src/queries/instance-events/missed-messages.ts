@@ -97,7 +97,7 @@ function missOf(
   { endedMs, nowMs }: MissedMessagesQuery,
 ): MissedMessage | undefined {
   const { key, messageName, correlationKey, tenantId, businessId, publishedMs } = row;
-  // The case may still receive a buffered message.
+  // A message that is still buffered is not missed yet, because the running case may still receive it.
   if (endedMs === null && row.expiryMs > nowMs) return undefined;
   const message: SentMessage = {
     messageName,

@@ -5,10 +5,10 @@ import type { Database } from '../../storage/sqlite.js';
 import { fileOf } from '../definition-resource.js';
 
 export type Thrown =
-  /** The code is null if an expression computes it. */
+  /** The event throws an error. Its code is null if an expression computes it. */
   | { readonly kind: 'error'; readonly code: string | null }
   | { readonly kind: 'escalation' }
-  /** The model has been deleted. */
+  /** It is unknown what the event throws, because its model has been deleted. */
   | { readonly kind: 'unknown' };
 
 export class ThrownEvents {

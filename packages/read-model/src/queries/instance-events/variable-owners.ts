@@ -34,7 +34,7 @@ export interface SeparateWrites {
   readonly position: number;
   readonly ms: number;
   readonly elementInstance: number | null;
-  /** Whether these are the values that a restart has written, but does not continue with. */
+  /** Whether a restart has written these values and then replaced them at once. */
   readonly areReplaced?: boolean;
 }
 
@@ -112,7 +112,7 @@ export class VariableOwners {
     let failure = { position: 0, lastValue: 0 };
     for (const write of this.database.prepare<WriteRow>(WRITES).all(instance.key, after)) {
       const { since, followsFailure, job } = write;
-      // The values of a failed attempt directly follow its failure on the log.
+      // Values that directly follow a job failure in the log were set by that failed attempt.
       if (followsFailure === 1) failure = { position: since - 1, lastValue: since };
       else if (job !== null && since === failure.lastValue + 1) failure.lastValue = since;
       const {

@@ -46,7 +46,10 @@ const ofProcess = (source: Source) => valueOf(ofDefinition('definition', source)
 export class MessageRows {
   readonly #visibleSubscriptions: Condition;
 
-  /** @param nowMs the current time, which determines which messages have expired */
+  /**
+   * Creates the reader for one caller.
+   * @param nowMs the current time, which determines which messages have expired
+   */
   constructor(
     private readonly database: Database,
     private readonly access: Access,
@@ -56,7 +59,7 @@ export class MessageRows {
     this.#visibleSubscriptions = matchingCondition(database, MESSAGE_SUBSCRIPTION_FIELDS, everything, access);
   }
 
-  /** The newest message comes first. */
+  /** Returns the selected messages, newest first. */
   messages({ index, where, limit }: Selection): readonly ListedMessage[] {
     if (!isPermitted(this.access.permissions, 'MESSAGE.READ')) return [];
     const tenants = tenantCondition(this.database, 'tenantId', this.access);

@@ -21,7 +21,7 @@ export interface CandidatesQuery {
   readonly nowMs: number;
 }
 
-/** `ofMessages` and `ofSubscriptions` have one list for each address of the query. */
+/** The candidates for near misses. `ofMessages` and `ofSubscriptions` have one list for each address in the query. */
 export interface Candidates {
   readonly ofMessages: readonly (readonly Subscription[])[];
   readonly ofSubscriptions: readonly (readonly ListedMessage[])[];

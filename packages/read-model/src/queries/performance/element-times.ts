@@ -27,7 +27,7 @@ export interface ElementTimesQuery extends VersionSelection {
   readonly nowMs: number;
 }
 
-/** The counts of a sample are scaled up to all instances. */
+/** The duration histograms of one element. Counts from a sample are scaled up to all instances. */
 export interface ElementHistograms {
   readonly elementId: string;
   readonly finished: Histogram;
@@ -82,7 +82,10 @@ const STARTS_OF_WAITING = `
   SELECT group_concat(startedMs) AS starts FROM elementInstances INDEXED BY runningElementInstancesByElement
   WHERE state = 0 AND element = ? AND ${IS_IN_SHARE} AND type <> ${BODY} AND startedMs > 0`;
 
-/** The counters have the finished element instances. A waiting time keeps growing, so it has to be read from the rows. */
+/**
+ * Reads the times of all instances. Finished durations come from the counters, but waiting times keep growing and are read from
+ * the rows.
+ */
 function ofAllInstances(database: Database, versions: readonly Version[], nowMs: number): ElementTimes {
   const selectCounters = database.prepare<CountersOfElement>(COUNTERS_OF_ELEMENTS);
   const selectStarts = database.prepare<{ starts: string | null }>(STARTS_OF_WAITING);

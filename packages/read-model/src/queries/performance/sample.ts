@@ -32,7 +32,10 @@ export function sampleOf(
   return { total, instances: instances.sort((one, other) => hashOf(one.key) - hashOf(other.key)) };
 }
 
-/** The range is a prime and the factor is its golden section, so that keys at equal distances are spread evenly. */
+/**
+ * The constants of a multiplicative hash. The range is a prime and the factor is its golden section, so that evenly spaced keys
+ * spread evenly.
+ */
 const HASH_RANGE = 1_048_573;
 const HASH_FACTOR = 648_054;
 
@@ -43,5 +46,5 @@ function hashOf(key: number): number {
 /** An SQL condition that holds for a share of all keys. Its parameter is that share, from 0 to 1. */
 export const IS_IN_SHARE = `key % ${HASH_RANGE} * ${HASH_FACTOR} % ${HASH_RANGE} < CAST(? * ${HASH_RANGE} AS INTEGER)`;
 
-/** A parameter for LIMIT or OFFSET. With a plain one, SQLite compiles the statement again for each value. */
+/** A parameter for LIMIT or OFFSET. The cast keeps SQLite from compiling the statement again for each value. */
 export const BOUND_NUMBER = 'CAST(? AS INTEGER)';

@@ -8,7 +8,10 @@ export interface VersionSelection {
   readonly processDefinitionKey: string;
   /** Whether the other versions of the process in the same tenant count too. */
   readonly allVersions: boolean;
-  /** The process of the definition. A partition that was added after the definition's deletion does not know the key. */
+  /**
+   * The process of the definition. It is needed on a partition that was added after the definition's deletion, and so does not
+   * know its key.
+   */
   readonly process?: { readonly processDefinitionId: string; readonly tenantId: string };
 }
 
@@ -101,6 +104,9 @@ export function numbersIn(list: string | null | undefined): readonly number[] {
 /** The condition for the counts of completed instances, whose measure is the bucket of their duration. */
 export const HAS_DURATION = 'measure >= 0';
 
-/** The instances of one definition that were completed in one hour and took at least some time, in the order of their durations. */
+/**
+ * SQL for the instances of one definition that completed in one hour and took at least a given time. Its index orders them by
+ * duration.
+ */
 export const COMPLETED_IN_HOUR = `processInstances INDEXED BY completedInstancesByDuration
   WHERE state = 1 AND startedMs > 0 AND definition = ? AND endedMs / ${HOUR_MS} = ? AND endedMs - startedMs >= ?`;

@@ -62,7 +62,9 @@ function slowestInstances(
   };
 }
 
-/** The counters show which hours have the longest durations, so only those hours are read. */
+/**
+ * Finds the slowest completed instances. The counters show which hours have the longest durations, so only those hours are read.
+ */
 function slowestCompleted(
   database: Database,
   versions: readonly Version[],
@@ -113,7 +115,7 @@ function withCandidates(
     .slice(0, SLOWEST_INSTANCES);
 }
 
-/** Scopes are left out, because their time is the time of the elements inside them. */
+/** The element types that are scopes. They are left out, because their time is the time of the elements inside them. */
 const SCOPES = BPMN_ELEMENT_TYPES.flatMap((type, index) =>
   /SUB_PROCESS|MULTI_INSTANCE_BODY/.test(type) ? [index] : [],
 );

@@ -6,7 +6,8 @@ import { STOPPED_INSTANCES } from './job-group.js';
 import { type ProblemGroup, problemGroupsQuery, PROCESS_COLUMNS } from './problem-group.js';
 
 /**
- * A group of tasks. The names of people are not masked, and must not leave the server. `userTaskKey` is that of the oldest task.
+ * A group of open tasks with the same element, assignee and candidates. The names are not masked, and must not leave the server.
+ * `userTaskKey` is the key of the oldest task.
  */
 export interface AddressedTasks
   extends ProblemGroup, Pick<UserTask, 'userTaskKey' | 'elementId' | 'assignee' | Candidates> {

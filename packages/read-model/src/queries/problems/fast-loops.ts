@@ -38,7 +38,10 @@ const CANDIDATES = `SELECT DISTINCT instance, scope, element FROM (
   WHERE incidents = 0 AND type <> ${typesOf('EVENT_SUB_PROCESS')} AND instance NOT IN ${SUSPENDED_KEYS} AND NOT EXISTS (
     SELECT 1 FROM elementInstances s WHERE s.key = n.scope AND s.type IN (${typesOf('MULTI_INSTANCE_BODY', 'AD_HOC_SUB_PROCESS')}))`;
 
-/** The key of the element instance with which the candidate `c` began the counted rounds; null if it has had fewer. */
+/**
+ * Selects the element instance with which the candidate `c` began its last `FAST_LOOP.rounds` rounds, or null if it has had
+ * fewer.
+ */
 const FIRST_ROUND = `SELECT key FROM (
     SELECT key, element FROM elementInstances INDEXED BY elementInstancesByScope WHERE instance = c.instance AND scope IS c.scope
     ORDER BY key DESC LIMIT ${FAST_LOOP.rounds * FAST_LOOP.maxElementsPerRound})

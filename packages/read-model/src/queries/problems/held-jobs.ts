@@ -11,7 +11,7 @@ export interface HeldJobsQuery extends Pick<ProblemGroupsQuery, 'limit'> {
   readonly sinceMs: number;
 }
 
-/** The queue has grown by about `joined - left` since `sinceMs`. */
+/** The jobs that a pause or a limit holds back. Their queue has grown by about `joined - left` since `sinceMs`. */
 export interface HeldJobs extends JobGroup {
   readonly isPaused: number;
   readonly newestMs: number;

@@ -23,7 +23,7 @@ export interface JobQueue extends JobGroup {
 
 const COUNTS = `count(*) AS count, min(createdMs) AS oldestMs FROM jobs INDEXED BY runnableJobs WHERE ${IS_RUNNABLE_JOB}`;
 
-/** The activated jobs come first, so that the limit cannot hide a busy worker. */
+/** The query for the job queues. Groups of activated jobs come first, so that the limit cannot hide a busy worker. */
 export const JOB_QUEUES = problemGroupsQuery<JobQueue, JobQueuesQuery>(
   (database, { limit, withPaused = false }, visible) =>
     database

@@ -9,7 +9,9 @@ export interface LateJobsQuery extends Pick<ProblemGroupsQuery, 'limit'> {
   readonly sinceMs: number;
 }
 
-/** `count` is the number of completed jobs that had timed out, and `oldestMs` is the first of these timeouts. */
+/**
+ * The jobs that were completed only after a timeout. `count` is their number, and `oldestMs` is the time of the first timeout.
+ */
 export interface LateJobs extends JobGroup {
   readonly newestMs: number;
   /** An upper bound of the worker's timeout, from the jobs that were activated again. */

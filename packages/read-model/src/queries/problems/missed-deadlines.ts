@@ -18,7 +18,10 @@ export interface DeadlinesQuery extends Pick<ProblemGroupsQuery, 'limit'> {
   readonly nowMs: number;
 }
 
-/** The count is 0 if there are only instances whose start time is unknown, as after a gap in the history. */
+/**
+ * The instances of one version that have missed its deadline. The count is 0 if all start times are unknown, as after a gap in
+ * the history.
+ */
 export interface MissedDeadline extends ProblemGroup {
   /** The deadline as it is written in the model. */
   readonly deadline: string;

@@ -4,15 +4,15 @@ import { COMPLETED_JOB_SAMPLE } from '../../limits.js';
 import { canRun, DEPARTURES, IS_PAUSED, IS_RESTRICTED, JOB_JOINS, RATE_PERIOD_MS } from './job-group.js';
 import { problemGroupsQuery, type ProblemGroupsQuery } from './problem-group.js';
 
-/** All times are by the engine's clock. */
+/** The query for the growth of job queues. All times are by the engine's clock. */
 export interface QueueFlowsQuery extends Pick<ProblemGroupsQuery, 'limit'> {
   readonly queues: readonly (readonly [jobType: string, sinceMs: number])[];
   /**
-   * The latest start of a measurement. A type with many departures is measured from a time after its `sinceMs`, but not after
-   * this one.
+   * The latest time at which a measurement may start. A job type with many finished jobs is measured from later than its
+   * `sinceMs`.
    */
   readonly latestSinceMs: number;
-  /** A job that was younger than this at `sinceMs` has overtaken the queue rather than left it. */
+  /** The minimum age at `sinceMs` of a job that counts as having left the queue. A younger job has overtaken the queue. */
   readonly minAgeMs: number;
 }
 

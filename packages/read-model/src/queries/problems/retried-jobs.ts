@@ -19,7 +19,7 @@ export interface RetriedJob {
   readonly causeHash: string | null;
 }
 
-/** `oldestMs` is the time of the first failure in the sample. */
+/** The jobs of one element that are being retried. `oldestMs` is the time of the first failure in the sample. */
 export interface RetriedJobs extends JobGroup {
   readonly backingOff: number;
   readonly sample: readonly RetriedJob[];

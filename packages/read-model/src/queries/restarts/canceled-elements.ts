@@ -27,7 +27,9 @@ export interface Cancellation {
 /** The element types whose inner elements are not listed, because a restart repeats such an element as a whole or not at all. */
 export const UNLISTED_CONTENT: readonly BpmnElementType[] = ['MULTI_INSTANCE_BODY', 'AD_HOC_SUB_PROCESS'];
 
-/** The statements below have the instance in `?1`, the keys of element instances in `?2`, and a position in `?3`. */
+/**
+ * SQL for the element instance keys in `?2`. The statements below also take the process instance as `?1` and a position as `?3`.
+ */
 const LISTED = '(SELECT value FROM json_each(?2))';
 
 /**
@@ -85,10 +87,7 @@ export const WAS_ACTIVATED = `(worker <> '' OR deadlineMs IS NOT NULL OR jobs.ke
 
 const WAS_ENDING = `value ->> 'phase' IN ('BEFORE_OUTPUTS', 'END_LISTENERS')`;
 
-/**
- * Counts the jobs of each element by kind. Listeners that ran before an earlier restart count too, and an element that was ending
- * at that restart has done its work.
- */
+/** Counts the jobs of each element by kind. It includes the listeners that had already run before an earlier restart. */
 const JOBS = `
   SELECT owner, kind, listenerEventType, sum(completed) AS completed, sum(open) AS open, sum(activated) AS activated FROM (
     SELECT elementInstance AS owner, kind, listenerEventType, ${IS_DONE} AS completed, NOT ${IS_DONE} AS open,

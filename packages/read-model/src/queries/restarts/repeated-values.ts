@@ -38,7 +38,7 @@ export function repeatedValuesOf(
     for (const prefix of finder.prefixesIn(text)) repeated.add(prefix);
 
   const partsOf = ({ value }: Copy) => [
-    // A copied object is also recognized as a whole, however short its values are.
+    // Keep a copied object or list whole too, because masking recognizes it even if its values are too short.
     ...(isStructure(value) && copied.has(value) ? [value] : []),
     ...leavesOf(value, (scalar) => repeated.has(prefixOf(scalar))),
   ];

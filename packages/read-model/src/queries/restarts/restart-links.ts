@@ -21,7 +21,7 @@ export interface FoundRestarts {
     readonly processInstanceKey: string;
     readonly from: RestartPoint;
   }[];
-  /** A restart before this time may be missing, because the history has a gap. */
+  /** The time since which the history is complete. Earlier restarts may be missing. */
   readonly completeSinceMs: number;
 }
 

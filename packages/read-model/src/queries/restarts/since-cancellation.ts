@@ -48,7 +48,8 @@ export const SINCE_CANCELLATION = internalQuery<SinceCancellationQuery, SinceCan
           const isForAnother = row.businessId !== null && row.businessId !== businessId;
           if (isForAnother || receivers.some((each) => each.processInstanceKey === processInstanceKey))
             return [];
-          // A message reaches each process only once.
+          // The message is no longer available if another instance of the process has received it, because each process gets it
+          // only once.
           const isTaken = receivers.some((each) => each.processDefinitionId === id);
           return { elementId, messageName, isBuffered: row.expiryMs > nowMs && !isTaken };
         }),

@@ -101,7 +101,7 @@ export function detailsOf(
   const inherited = JSON.parse(restoredActivities ?? '[]') as readonly RestoredActivity[];
   const steps = elements.length === 0 ? [] : read<SourceStep>(STEPS);
   return {
-    // A cancellation begins by ending an element or by calling a listener.
+    // The source stopped at the first sign of its cancellation, which is an ended element or a listener's job.
     stoppedMs: Math.min(firstEnd?.ms ?? endedMs ?? 0, ...listeners.map(({ createdMs }) => createdMs)),
     changedWhileSuspended:
       suspendedAt === null

@@ -19,7 +19,9 @@ import { maskEachEntry, type QueryDefinition } from '../query-definition.js';
 import { WAIT_KINDS, type WaitKind } from './wait-kinds.js';
 
 export interface WaitStatesQuery extends Pick<Query, 'filter' | 'sort' | 'page'> {
-  /** If set, the result has the rows that one of several read models can contribute to the page. */
+  /**
+   * Whether this query goes to one of several shards, which then returns all rows that it could contribute to the merged page.
+   */
   readonly isPart?: true;
 }
 
@@ -70,7 +72,7 @@ const FIELDS: Searchable = {
     processInstanceKey: key('instance'),
     elementInstanceKey: {
       ...key('elementInstance'),
-      // Most of the tables have an index of process instances, but none of element instances.
+      // The condition also names the process instance, because most of the tables have no index of element instances.
       equals: (value) => ({
         sql: 'elementInstance = ? AND instance = coalesce((SELECT instance FROM elementInstances WHERE key = ?), ?)',
         parameters: [value, value, value],
@@ -84,7 +86,7 @@ const FIELDS: Searchable = {
   },
 };
 
-/** The rows of one read model from the cursor, or from the first row, up to the end of the page. */
+/** Returns one read model's wait states from the cursor, or from the first row, up to the end of the requested page. */
 function firstWaitStates(database: Database, query: WaitStatesQuery, access: Access): Page<PlacedWaitState> {
   const { filter, page } = query;
   refuseLimit(page.limit);

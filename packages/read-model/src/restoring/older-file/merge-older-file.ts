@@ -95,7 +95,7 @@ function checkSameOrigin(older: Database): void {
   }
 }
 
-/** The parts of the gaps that the older file lacks too: its own gaps, and everything after its last record. */
+/** Returns the parts of the gaps that the older file cannot fill: its own gaps, and everything after its last record. */
 function remainingGaps(gaps: readonly HistoryGap[], older: Progress): readonly HistoryGap[] {
   const afterEnd = {
     fromPosition: older.position,

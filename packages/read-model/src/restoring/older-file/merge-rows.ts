@@ -67,8 +67,8 @@ function valueOf(table: string, column: string): string {
 }
 
 /**
- * Raises each sum to its highest lower bound, which is never too high. The sums are not added, because both files may have
- * counted the same record.
+ * Raises each sum to the highest of its lower bounds. The sums of both files are not added, because they may have counted the
+ * same record.
  */
 function raiseSums(database: Database): void {
   for (const [table, rule] of Object.entries(MERGE_RULES)) {

@@ -9,12 +9,12 @@ function tablesOf(kind: MergeRule['kind']): readonly string[] {
 export const HISTORY_TABLES = tablesOf('history');
 export const SUM_TABLES = tablesOf('sums');
 
-/** A table comes after the tables that it refers to. */
+/** The tables whose rows each file numbers independently. A table comes after the tables that it refers to. */
 export const NUMBERED_TABLES: Readonly<Record<string, NumberedTable>> = Object.fromEntries(
   Object.entries(MERGE_RULES).flatMap(([table, rule]) => (rule.kind === 'numbered' ? [[table, rule]] : [])),
 );
 
-/** These columns refer to the same numbered table wherever they occur. */
+/** Maps each column name that refers to the same numbered table wherever it occurs to that table. */
 const REFERENCES: Readonly<Record<string, string>> = {
   process: 'processes',
   element: 'elements',

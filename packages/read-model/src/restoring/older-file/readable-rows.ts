@@ -5,7 +5,7 @@ import type { Database, SqlRow, SqlValue } from '../../storage/sqlite.js';
 
 type Cursor = readonly SqlValue[];
 
-/** The rows from a cursor on; undefined if a page on the way is damaged. */
+/** Reads rows from a cursor on, and returns undefined if it meets a damaged page. */
 type Read = (cursor: Cursor, limit: number) => readonly SqlRow[] | undefined;
 
 /** A number below every key and position, including the negated positions of rejected messages. */
@@ -79,7 +79,10 @@ function isBehind(next: Cursor, cursor: Cursor): boolean {
   return typeof value === 'string' && (typeof before !== 'string' || value > before);
 }
 
-/** The nearest cursor from which reading works again, found with doubling steps and then by bisection. */
+/**
+ * Returns the nearest cursor after a damaged page from which reading works again. It searches with doubling steps, then by
+ * bisection.
+ */
 function behindDamage(cursor: Cursor, read: Read): Cursor | undefined {
   for (let column = cursor.length - 1; column >= 0; column -= 1) {
     const start = cursor[column];

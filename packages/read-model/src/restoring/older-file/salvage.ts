@@ -75,7 +75,7 @@ async function openCopy(damagedFile: string, copy: string): Promise<Database> {
   }
 }
 
-/** The bytes of an empty read model, and of a copy of it, which has its tables in other pages. */
+/** Returns the bytes of an empty read model and of a compacted copy of it, which has its tables in different pages. */
 async function newFilesAt(file: string): Promise<readonly Buffer[]> {
   const copy = `${file}.copy`;
   const files = [file, copy];
@@ -101,7 +101,7 @@ function copyReadableTables(damaged: Database, target: string): readonly string[
       const has = (table: string) =>
         damaged.prepare('SELECT 1 FROM sqlite_master WHERE name = ?').get(table) !== undefined;
       return inTransaction(database, () => {
-        // The sums can be counted again, so no history is lost with them.
+        // Damage in the tables of sums is not reported, because they can be counted again.
         for (const table of SUM_TABLES.filter(has)) copyTable(damaged, database, table);
         return SAVED_TABLES.filter((table) => has(table) && !copyTable(damaged, database, table));
       });
