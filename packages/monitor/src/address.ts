@@ -1,6 +1,6 @@
 /**
- * The address holds the whole view, so that every view can be shared. Its form is that which other tools open:
- * `/operate/processes?process=ID&version=N`, `/operate/processes/KEY`, `/operate/decisions?name=ID&version=N`.
+ * Routing for the web pages. The URL holds the whole view, so every view can be shared. URLs have the form that other tools link
+ * to: `/operate/processes?process=ID&version=N`, `/operate/processes/KEY`, `/operate/decisions?name=ID&version=N`.
  */
 import { BASE_PATH, withoutBasePath } from './base-path.js';
 import { SharedValue, useSharedValue } from './parts/shared-value.js';
@@ -8,13 +8,16 @@ import { SharedValue, useSharedValue } from './parts/shared-value.js';
 export const ROOT = `${BASE_PATH}/operate`;
 
 const PAGE = withoutBasePath(location.pathname).split('/')[1] ?? '';
-/** The root of the page that is open: the monitor's, the task list's or the admin page's. */
+/** The root path of the open web page, which is the monitor, the task list or the admin page. */
 export const OWN_ROOT = `${BASE_PATH}/${PAGE}`;
-/** The server asks a page for a sign-in even if its API is open, and checks that the person may open this page. */
+/**
+ * The request header that names this web page. It makes the server require a sign-in even if the API is open, and check that the
+ * user may open the page.
+ */
 export const PAGE_HEADERS = { 'grevy-page': PAGE };
 
 export interface Address {
-  /** Below the root, such as `['processes', '2251799813685251']`. */
+  /** The path segments below the page's root, such as `['processes', '2251799813685251']`. */
   readonly path: readonly string[];
   readonly query: URLSearchParams;
 }
@@ -31,7 +34,7 @@ export function useAddress(): Address {
   return useSharedValue(address);
 }
 
-/** Runs when another page is opened, not when the same one shows something else. */
+/** Calls the listener whenever the URL's path changes. A change of the query string alone does not call it. */
 export function onLeave(listener: () => void): void {
   let page = location.pathname;
   address.onChange(() => {
@@ -45,13 +48,13 @@ export function go(to: string): void {
   address.value = current();
 }
 
-/** Like `go`, but the Back button skips the present address. */
+/** Navigates like `go`, but replaces the current entry of the browser history, so the Back button skips that entry. */
 export function redirect(to: string): void {
   history.replaceState(null, '', to);
   address.value = current();
 }
 
-/** Empty values are taken out. */
+/** Changes parameters of the URL's query string. An empty value removes its parameter. */
 export function setQuery(changes: Readonly<Record<string, string>>): void {
   const query = new URLSearchParams(location.search);
   for (const [name, value] of Object.entries(changes)) {
@@ -61,7 +64,7 @@ export function setQuery(changes: Readonly<Record<string, string>>): void {
   go(withQuery(location.pathname, query));
 }
 
-/** Lets links of this site open without loading the page anew. */
+/** Handles clicks on internal links by client-side navigation, so that the browser does not reload the page. */
 export function followLinks(): void {
   document.addEventListener('click', (event) => {
     if (event.defaultPrevented || event.button !== 0 || event.ctrlKey || event.metaKey || event.shiftKey)
@@ -90,7 +93,7 @@ const to = (path: string, query: Readonly<Record<string, string | undefined>> = 
 export const HOME = ROOT;
 export const toInstances = (filter = '') => to('/processes', { q: filter });
 export const DEFAULT_TENANT = '<default>';
-/** Without a version, it is all versions. */
+/** Returns the URL of a process's page. If no version is given, the page shows all versions. */
 export const toProcess = (process: string, filter = '', version?: number, tenant = DEFAULT_TENANT) =>
   to('/processes', {
     process,
@@ -116,7 +119,10 @@ export const toOperations = () => to('/operations');
 export const toOperation = (key: string) => to(`/operations/${encodeURIComponent(key)}`);
 export const toConnectors = () => to('/connectors');
 export const toCluster = () => to('/cluster');
-/** The server takes this address to the issuer of tokens, and comes back to the page that is open now. */
+/**
+ * The path at which the server redirects the browser to the identity provider. After the sign-in, the browser returns to the page
+ * that was open.
+ */
 export const SIGN_IN_PAGE = 'sign-in';
 export function toSignIn(): string {
   const query = new URLSearchParams(location.search);

@@ -1,4 +1,4 @@
-/** Which screen an address shows, and the places of dialogs and notices. */
+/** The root component of the monitor. It renders the screen that the URL selects, and the open dialog and notice. */
 import { Fragment } from 'preact';
 import { useEffect } from 'preact/hooks';
 import { onLeave, toProcess, useAddress } from './address.js';
@@ -78,7 +78,10 @@ export function App() {
   );
 }
 
-/** Whoever may read only some processes has no permission for a mistyped ID either. */
+/**
+ * Suggests a similar process ID on the page that denies access. A user who may read only some processes also lands on that page
+ * after mistyping an ID.
+ */
 function DeniedProcessHint({ query }: { query: URLSearchParams }) {
   const typed = query.get('process');
   if (typed === null) return null;

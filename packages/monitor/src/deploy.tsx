@@ -1,4 +1,4 @@
-/** Deploys files: those that are dropped on a page, and the example. */
+/** Deploys files from the browser: files that the user drops on the page, and the example process. */
 import type { Deployment, SignedInUser } from '@grevy/api';
 import { resourceNameOf } from '@grevy/protocol/resource-name';
 import { useLayoutEffect } from 'preact/hooks';
@@ -12,7 +12,10 @@ import { formatRejection } from './format/rejections.js';
 
 const DEPLOYED = /\.(bpmn|dmn|form|rpa|xml)$/i;
 
-/** @param next what is opened afterwards; by default what was deployed */
+/**
+ * Deploys the files, after asking for the tenant if the user has several.
+ * @param next the URL to open afterwards; by default, the page of the deployed process or decision
+ */
 export function deploy(user: SignedInUser | null, files: readonly File[], next?: string): void {
   chooseTenant(user, 'Deploy', (tenantId) => void deployTo(tenantId, files, next));
 }
@@ -34,7 +37,7 @@ async function deployTo(tenantId: string, files: readonly File[], next: string |
     const process = first && toProcess(first.processDefinitionId, '', undefined, tenantId);
     const to = next ?? process ?? (hasDecision ? toDecisions() : undefined);
     if (to !== undefined) go(to);
-    // After the new page is shown: leaving a page closes its dialog.
+    // The warnings dialog opens after the navigation above, because navigating closes any open dialog.
     const messages = deployments.flatMap(({ warnings = [] }) => warnings.map(({ message }) => message));
     if (messages.length > 0) openDialog(<ModelWarnings messages={messages} />);
   } catch (error) {
@@ -43,8 +46,8 @@ async function deployTo(tenantId: string, files: readonly File[], next: string |
 }
 
 /**
- * A file that is dropped anywhere is deployed, instead of replacing the page as browsers do.
- * @param obstacle why nothing can be deployed; it is shown while the file is still being dragged
+ * Deploys files that are dropped anywhere on the page. By default, the browser would open them instead.
+ * @param obstacle why the user cannot deploy, if so; it is shown while the file is still being dragged
  */
 export function useDroppedFiles(user: SignedInUser | null, obstacle: string | undefined): void {
   useLayoutEffect(() => {
@@ -64,7 +67,8 @@ export function useDroppedFiles(user: SignedInUser | null, obstacle: string | un
       if (!hasFiles(event)) return;
       event.preventDefault();
       const files = [...(event.dataTransfer?.files ?? [])];
-      // Other files are deployed only beside a model, so that a document that is dropped by mistake is not stored.
+      // A file of another type is deployed only together with a model, so that a document that is dropped by mistake is not
+      // stored.
       const unknown = files.some(({ name }) => DEPLOYED.test(name)) ? undefined : files[0];
       if (refusal !== undefined) tell({ text: refusal });
       else if (unknown !== undefined)

@@ -1,4 +1,4 @@
-/** Which screen of the admin page an address shows, and the places of dialogs and notices. */
+/** The root component of the admin page. It renders the screen that the URL selects, and the open dialog and notice. */
 import type { SecuritySettings } from '@grevy/api';
 import { IDENTITY_KINDS, STORED_TYPES, whyPermissionsAreUnchecked } from '@grevy/api/identity';
 import { Fragment } from 'preact';

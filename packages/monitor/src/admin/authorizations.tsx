@@ -1,4 +1,4 @@
-/** Authorizations in plain words: who may do what with which resources. */
+/** The page and the table that list authorizations: who has which permissions on which resources. */
 import type { AuthorizationResult } from '@grevy/api';
 import {
   formatIdentity,
@@ -47,7 +47,7 @@ export function AuthorizationsPage() {
 
 interface AuthorizationTableProps {
   readonly rows: readonly AuthorizationResult[];
-  /** Whose page it is. What it has through others is changed on their pages. */
+  /** The identity whose page shows the table. Authorizations that it inherits can only be changed on their owner's page. */
   readonly of?: Identity;
   readonly whenEmpty: string;
 }

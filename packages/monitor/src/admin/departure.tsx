@@ -1,4 +1,6 @@
-/** Marks a user of a provider as having left, and shows the tasks that somebody else has to take over. */
+/**
+ * Marks an OpenID Connect user as having left the organization, and lists their open tasks, which somebody else has to take over.
+ */
 import type { Person, SearchPage, UserTask } from '@grevy/api';
 import { departurePathOf, tasksWaitingFor } from '@grevy/api/identity';
 import { ActionFoot } from '../dialogs/action-foot.js';

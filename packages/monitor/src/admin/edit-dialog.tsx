@@ -19,7 +19,7 @@ import type { Needs } from '../sign-in/permissions.js';
 import { toIdentity } from './address.js';
 import { change } from './identity-data.js';
 
-/** Without an item, it creates one. */
+/** The dialog that edits `item`, or creates a new entity if `item` is undefined. */
 export function EditDialog({ type, item }: { type: StoredType; item?: IdentityItem }) {
   const { noun, plural, id: idField, fields } = IDENTITY_KINDS[type];
   const [values, setValues] = useState<IdentityItem>(item ?? {});

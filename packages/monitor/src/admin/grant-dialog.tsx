@@ -1,4 +1,4 @@
-/** Grants permissions, and changes or revokes those of an authorization. */
+/** The dialogs that grant permissions, and that change or revoke the permissions of an existing authorization. */
 import type { AuthorizationResult, OwnerAccess } from '@grevy/api';
 import {
   accessPathOf,
@@ -24,10 +24,10 @@ import { IdField } from './known-ids.js';
 import { capitalized } from './words.js';
 
 const ALL = '*';
-/** The choice that asks for an id. */
+/** The value of the option for a single resource. Choosing it shows a field for the resource's ID. */
 const ONE = '';
 
-/** Without an owner, it asks for one. */
+/** The dialog that grants permissions to an owner. If no owner is given, the user chooses one in the dialog. */
 export function GrantDialog({ owner: given }: { owner?: Identity<OwnerType> }) {
   const [owner, setOwner] = useState<Identity<OwnerType>>(given ?? { type: 'GROUP', id: '' });
   const [resourceType, setResourceType] = useState('PROCESS_DEFINITION');
@@ -109,7 +109,7 @@ export function ChangeGrantDialog({ authorization }: { authorization: Authorizat
   );
 }
 
-/** The narrowest comes first. */
+/** Returns the options for which resources of a type a grant covers, from the narrowest to all resources. */
 function scopesOf(resourceType: string): readonly (readonly [string, string])[] {
   const words = RESOURCE_WORDS.get(resourceType);
   return [

@@ -14,7 +14,7 @@ import { capitalized, isExternal } from './words.js';
 
 const SUGGESTIONS = 50;
 
-/** The words for kinds and scopes are in lower case, because sentences use them too. */
+/** A select field that capitalizes its option labels. The labels are defined in lower case, because sentences use them too. */
 export function Choice<Value extends string>({ options, ...field }: SelectFieldProps<Value>) {
   return <SelectField {...field} options={options.map(([value, text]) => [value, capitalized(text)])} />;
 }

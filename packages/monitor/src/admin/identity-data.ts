@@ -1,4 +1,7 @@
-/** Reads and changes identity data. No event tells of its changes, so it is read again after each own one and on return to the window. */
+/**
+ * Reads and changes identity data. The server sends no events when this data changes, so the page reloads it after each of its
+ * own changes and when the window regains the focus.
+ */
 import type { SearchPage, SecuritySettings } from '@grevy/api';
 import { SECURITY_PATH } from '@grevy/api/identity';
 import { useEffect } from 'preact/hooks';
@@ -25,7 +28,10 @@ export function useSecurity(): QueryState<SecuritySettings> {
   return useIdentityData(SECURITY_PATH, (signal) => get(SECURITY_PATH, signal));
 }
 
-/** Most fields can only be searched by their whole value, so the page gets everything and filters by itself. */
+/**
+ * Fetches all pages of a search. The server matches most fields only by their whole value, so the admin page loads everything and
+ * filters in the browser.
+ */
 export async function searchAll<Item>(
   path: string,
   signal: AbortSignal,
@@ -42,6 +48,6 @@ export async function searchAll<Item>(
 }
 
 export async function change(method: 'POST' | 'PUT' | 'DELETE', path: string, body?: object): Promise<void> {
-  // A rejection may mean that somebody else has changed the data.
+  // The data is reloaded after a rejection too, because the rejection may mean that somebody else has changed it.
   await send(method, path, body).finally(noteChange);
 }

@@ -1,4 +1,4 @@
-/** All users, groups, roles, tenants or mapping rules. */
+/** The screen that lists all users, groups, roles, tenants or mapping rules. */
 import type { SecuritySettings } from '@grevy/api';
 import {
   IDENTITY_KINDS,

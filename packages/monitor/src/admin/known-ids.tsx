@@ -6,7 +6,10 @@ import { searchAll, useIdentityData } from './identity-data.js';
 
 const MAX_OFFERED = 50;
 
-/** By resource type: the search, and the field of its items that an authorization names. */
+/**
+ * For each resource type: the path of the search that lists its resources, and the result fields that hold a resource's ID and
+ * name.
+ */
 const SEARCHES: Readonly<Record<string, readonly [path: string, idName: string, nameName: string]>> = {
   PROCESS_DEFINITION: ['/process-definitions/search', 'processDefinitionId', 'name'],
   RESOURCE: ['/process-definitions/search', 'processDefinitionId', 'name'],
@@ -18,7 +21,10 @@ const SEARCHES: Readonly<Record<string, readonly [path: string, idName: string, 
   ],
 };
 
-/** The names by their IDs. Undefined while they load, and for a type whose IDs cannot be listed. */
+/**
+ * Returns the names of the deployed resources of a type, keyed by ID. Returns undefined while they load, or if the type cannot be
+ * listed.
+ */
 export function useKnownIds(resourceType: string): ReadonlyMap<string, string> | undefined {
   const search = SEARCHES[resourceType];
   const { value } = useIdentityData(search && resourceType, async (signal) => {
@@ -48,7 +54,7 @@ export function IdField({ label, resourceType, value, onChange }: IdFieldProps) 
   const known = useKnownIds(resourceType);
   const typed = value.trim();
   const offered = matching(known ?? [], typed);
-  // The IDs of forms and scripts are resources too, and cannot be listed.
+  // The type RESOURCE also covers forms and scripts, which cannot be listed, so an unlisted ID of that type may still exist.
   const isUnknown = known !== undefined && resourceType !== 'RESOURCE' && typed !== '' && !known.has(typed);
   return (
     <>
@@ -76,7 +82,7 @@ export function IdField({ label, resourceType, value, onChange }: IdFieldProps) 
 
 interface IdChecklistProps {
   readonly legend: string;
-  /** The placeholder of the field that finds an item or adds another. */
+  /** The placeholder of the input in which the user filters the list or types a new ID. */
   readonly placeholder: string;
   readonly resourceType: string;
   readonly chosen: readonly string[];
@@ -111,7 +117,7 @@ export function IdChecklist({ legend, placeholder, resourceType, chosen, onChang
         onInput={({ currentTarget }) => setText(currentTarget.value)}
         onKeyDown={(event) => {
           if (event.key !== 'Enter' || typed === '') return;
-          // Enter would grant the role without the ID that has just been typed.
+          // Without this, Enter would submit the dialog and grant the role before the typed ID is added.
           event.stopPropagation();
           if (!chosen.includes(typed)) toggle(typed, true);
         }}

@@ -1,4 +1,7 @@
-/** Adds a member, from the page of the group, role or tenant or from that of the member. */
+/**
+ * The dialogs that add a member to a group, role or tenant. One opens from the group's, role's or tenant's page, the other from
+ * the member's page.
+ */
 import {
   CONTAINER_TYPES,
   type ContainerType,

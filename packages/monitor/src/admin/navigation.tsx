@@ -1,4 +1,4 @@
-/** The screens of the admin page and the links to the other pages, as far as the person may use them. */
+/** The navigation of the admin page. It links only to the screens and other pages that the user may open. */
 import type { SignedInUser } from '@grevy/api';
 import { IDENTITY_KINDS, STORED_TYPES } from '@grevy/api/identity';
 import { Disclosure } from '../parts/disclosure.js';
@@ -8,7 +8,7 @@ import { ADMIN, AUTHORIZATIONS, READY_ROLES_SCREEN } from './address.js';
 import { titleOf } from './words.js';
 
 interface Screen {
-  /** Its part of the address. */
+  /** The screen's path segment in the URL. */
   readonly name: string;
   readonly title: string;
   readonly needs: Needs;
@@ -16,7 +16,7 @@ interface Screen {
 
 const READS_AUTHORIZATIONS: Needs = [['AUTHORIZATION', 'READ', '*']];
 
-/** The admin page opens on the first of these that the person may use. */
+/** All screens of the admin page. The page opens on the first screen that the user may use. */
 export const SCREENS: readonly Screen[] = [
   { name: READY_ROLES_SCREEN, title: 'Ready roles', needs: READS_AUTHORIZATIONS },
   ...STORED_TYPES.map((type): Screen => ({

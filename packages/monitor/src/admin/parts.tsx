@@ -10,7 +10,7 @@ import { toIdentity } from './address.js';
 import { useStoredName } from './stored-names.js';
 
 const SHOWN_ROWS = 200;
-/** Fewer rows are taken in at a glance. */
+/** The number of rows from which a table has a filter field. A shorter table is easy to scan without a filter. */
 const FILTER_FROM_ROWS = 12;
 
 interface PageProps {
@@ -60,7 +60,7 @@ export function Section({
 
 export function IdentityLink({ identity }: { identity: Identity }) {
   const name = useStoredName()(identity);
-  // Names need not be unique, and settings and commands use the ID.
+  // The link shows the ID too, unless it equals the name, because names need not be unique and settings and commands use the ID.
   const isIdEvident = name.toLowerCase() === identity.id.toLowerCase();
   return (
     <a href={toIdentity(identity)}>
@@ -75,7 +75,7 @@ export function IdentityLink({ identity }: { identity: Identity }) {
   );
 }
 
-/** Shows a response once it is there, or why there is none. */
+/** Renders a query's result once it has loaded, or the error message if the query has failed. */
 export function Loaded<Value>({
   query,
   children,
@@ -95,11 +95,11 @@ export interface Column<Row> {
 interface TableProps<Row> {
   readonly rows: readonly Row[];
   readonly columns: readonly Column<Row>[];
-  /** Returns the text that the filter searches. That text also tells the rows apart. */
+  /** Returns the text of a row that the filter searches. It also serves as the row's key, so it must be unique. */
   readonly textOf: (row: Row) => string;
   readonly action?: (row: Row) => ComponentChildren;
   readonly whenEmpty: string;
-  /** False if the rows are only a page of a longer list. */
+  /** Whether the table may show a filter field. Pass false if the rows are only one page of a longer list. */
   readonly hasFilter?: boolean;
 }
 

@@ -1,4 +1,4 @@
-/** The users of an OpenID Connect provider, as the directory of people knows them. */
+/** Lists and shows the users of an OpenID Connect provider, with the data that Grevy stored at their last sign-in. */
 import type { ListedPeople, Person } from '@grevy/api';
 import { PEOPLE_SEARCH_PATH } from '@grevy/api/identity';
 import { useState } from 'preact/hooks';

@@ -1,4 +1,6 @@
-/** Grants a ready role, and revokes one wholly or for some of its processes. */
+/**
+ * The dialogs that grant a ready role (a predefined set of authorizations), and that revoke it entirely or for some processes.
+ */
 import type { HeldReadyRole } from '@grevy/api';
 import {
   ALL_SCOPE,
@@ -51,7 +53,7 @@ const CHECKLISTS = [
   },
 ] as const;
 
-/** It asks for whichever of the owner and the role is not given. */
+/** The dialog that grants a ready role. The user chooses the owner or the role if it is not given. */
 export function GrantRoleDialog(given: { owner?: Identity<OwnerType>; role?: ReadyRoleId }) {
   const [typedOwner, setOwner] = useState<Identity<OwnerType>>({ type: 'GROUP', id: '' });
   const [role, setRole] = useState(given.role ?? 'requester');

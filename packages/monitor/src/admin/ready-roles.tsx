@@ -1,4 +1,4 @@
-/** Who has which ready role, and for which processes. */
+/** Shows who has which ready role (a predefined set of authorizations), and for which processes. */
 import type { HeldReadyRole } from '@grevy/api';
 import {
   formatIdentity,
@@ -57,7 +57,7 @@ export function ReadyRolesPage() {
 
 interface ReadyRoleTableProps {
   readonly rows: readonly HeldReadyRole[];
-  /** Whose page it is. What it has through others is revoked on their pages. */
+  /** The identity whose page shows the table. Roles that it inherits can only be revoked on their owner's page. */
   readonly of?: Identity;
   readonly whenEmpty: string;
 }

@@ -1,4 +1,7 @@
-/** Asks before something is deleted or a member is removed, and warns if that ends the caller's own role `admin`. */
+/**
+ * The confirmation dialogs for deleting an identity and for removing a member. They warn users who would lose their own `admin`
+ * role.
+ */
 import type { SecuritySettings } from '@grevy/api';
 import {
   endsAdminRole,

@@ -18,7 +18,7 @@ export function StoredNames({
 }) {
   const names = useIdentityData('names', async (signal) => {
     const ofEachType = STORED_TYPES.filter((type) => !isExternal(type, security)).map(async (type) => {
-      // Without names, the page shows IDs. The operations on tenants may be disabled.
+      // The search can fail, for example if the tenant API is disabled. The page then shows IDs instead of names.
       const items = await searchAll<IdentityItem>(searchPathOf(type), signal).catch(() => []);
       return items.map((item) => [`${type} ${idOf(type, item)}`, item['name'] ?? ''] as const);
     });
@@ -27,7 +27,7 @@ export function StoredNames({
   return <Names.Provider value={names.value}>{children}</Names.Provider>;
 }
 
-/** The function returns the ID for one without a name. */
+/** Returns a function that gives the display name of an identity, or its ID if it has no name. */
 export function useStoredName(): (identity: Identity) => string {
   const names = useContext(Names);
   const people = useNames();

@@ -1,4 +1,4 @@
-/** The names of screens, and what a screen has to say about the settings of this server. */
+/** The titles of the admin screens, and the notes that explain how the server's security settings affect each screen. */
 import type { SecuritySettings } from '@grevy/api';
 import { type IdentityType, pluralOf } from '@grevy/api/identity';
 
@@ -10,7 +10,7 @@ export function titleOf(type: IdentityType): string {
   return capitalized(pluralOf(type));
 }
 
-/** Whether entities of this type exist only at the issuer of tokens. */
+/** Whether identities of this type exist only at the identity provider, and are not stored in Grevy. */
 export function isExternal(type: IdentityType, { storesUsers }: SecuritySettings): boolean {
   return type === 'CLIENT' || (type === 'USER' && !storesUsers);
 }

@@ -8,7 +8,7 @@ import { Time } from '../parts/time.js';
 import { get } from '../server/request.js';
 import { usePolledQuery } from '../server/use-polled-query.js';
 
-/** A listing reads every manifest in the store. */
+/** Backups are polled rarely, because listing them reads every manifest in the backup store. */
 const POLL_INTERVAL_MS = 30_000;
 const SHOWN_BACKUPS = 10;
 

@@ -1,4 +1,4 @@
-/** The brokers, the partitions with their replicas, the exporters and the backups. */
+/** The cluster screen, which shows the brokers, the partitions with their replicas, the exporters and the backups. */
 import type { ClusterBroker, ClusterPartition, ClusterStatus, PartitionExporter } from '@grevy/api';
 import { exporterName } from '@grevy/api/problem-words';
 import { labelOf } from '@grevy/api/unknown-kind';

@@ -1,4 +1,7 @@
-/** The failing outbound calls, each inbound connector with its state and its last events, and the processes that run the connectors. */
+/**
+ * The connectors screen. It shows the failing outbound calls, each inbound connector with its state and latest events, and the
+ * connector runtimes.
+ */
 import type {
   ConnectorOverview,
   InboundConnectorStatus,

@@ -15,7 +15,10 @@ export interface FailingConnector {
   readonly backingOff: number;
 }
 
-/** One's own connectors are recognized by the name of their worker. */
+/**
+ * Returns the connector job types that have incidents or jobs waiting for a retry. Custom connectors are recognized by their
+ * worker's name.
+ */
 export function failingConnectorsAmong(types: readonly JobType[]): readonly FailingConnector[] {
   return types
     .filter(

@@ -1,4 +1,7 @@
-/** The diagram of a process file: green is passed, red is not, amber is a condition that was never true or never false. */
+/**
+ * Shows the test coverage of a process on its diagram: green is covered, red is not, and amber is a condition that was never true
+ * or never false.
+ */
 import type { CoveredFile, CoveredPart } from '@grevy/testing/coverage';
 import type { Badge } from '../diagram/badges.js';
 import type { Marks } from '../diagram/canvas.js';

@@ -1,6 +1,6 @@
 /**
- * The page of `grevy coverage`: every model with what the tests have passed in it. One file without a server: script, style and
- * data are inside (scripts/build/bundle-report-pages.mjs).
+ * The HTML report of `grevy coverage`, which shows every model with its test coverage. It is a single file that contains its
+ * script, style and data, and needs no server (scripts/build/bundle-report-pages.mjs).
  */
 import type { CoveredFile } from '@grevy/testing/coverage';
 import { render } from 'preact';

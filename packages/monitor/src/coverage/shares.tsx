@@ -1,4 +1,4 @@
-/** How much of a model the tests have passed, in numbers. */
+/** Shows how many elements, sequence flows, condition outcomes and decision rules the tests have covered. */
 import type { CoveredPart, PartKind } from '@grevy/testing/coverage';
 
 const WORDS: Readonly<Record<PartKind, string>> = {

@@ -1,4 +1,4 @@
-/** A deployed decision as it is modelled, whether it was evaluated or not. */
+/** Shows the table or expression of a deployed decision, without any evaluation results. */
 import type { DecisionDefinition, SearchPage } from '@grevy/api';
 import { formatRejection } from '../format/rejections.js';
 import { DownloadModel } from '../parts/download-model.js';
@@ -9,7 +9,7 @@ import { Logic } from './rules.js';
 
 interface DecisionLogicProps {
   readonly decisionId: string;
-  /** Undefined for the latest one. */
+  /** The version to show, or undefined for the latest version. */
   readonly version: number | undefined;
   readonly tenantId: string | undefined;
 }

@@ -1,4 +1,4 @@
-/** A decision table as it stands in DMN. */
+/** Reads decision tables and literal expressions from DMN XML. */
 export interface Column {
   readonly id: string;
   readonly label: string;
@@ -19,7 +19,7 @@ export interface DecisionTable {
   readonly rules: readonly Rule[];
 }
 
-/** Undefined if the decision is no table. */
+/** Returns the table of a decision, or undefined if the decision is not a decision table. */
 export function decisionTableOf(xml: string, decisionId: string): DecisionTable | undefined {
   const table = decisionIn(xml, decisionId)?.querySelector(':scope > decisionTable');
   if (table === undefined || table === null) return undefined;
@@ -47,7 +47,7 @@ export function decisionTableOf(xml: string, decisionId: string): DecisionTable 
   };
 }
 
-/** Empty if the decision is no literal expression. */
+/** Returns the expression of a decision, or an empty string if the decision is not a literal expression. */
 export function literalExpressionOf(xml: string, decisionId: string): string {
   return (
     decisionIn(xml, decisionId)?.querySelector(':scope > literalExpression > text')?.textContent?.trim() ?? ''
@@ -60,7 +60,8 @@ function decisionIn(xml: string, decisionId: string): Element | undefined {
 }
 
 /**
- * Which inputs of a table come from which input data of the model: `invoice.total` from `invoice`. By the id of the data.
+ * Maps the ID of each input data element to the table's input columns that read it. For example, the column `invoice.total` reads
+ * the input data `invoice`.
  */
 export function dataOfInputs(xml: string, table: DecisionTable): ReadonlyMap<string, readonly Column[]> {
   const document = new DOMParser().parseFromString(xml, 'text/xml');

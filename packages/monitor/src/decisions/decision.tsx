@@ -1,4 +1,4 @@
-/** One evaluation: its result, the rules that matched, and what the decision depends on. */
+/** The page of one decision evaluation. It shows the result, the matched rules and the decision requirements diagram. */
 import type { DecisionInstance, ProcessInstance, SearchPage, WholeDecisionInstance } from '@grevy/api';
 import { toInstance } from '../address.js';
 import { hasNestedObject } from '../format/json.js';
@@ -17,9 +17,9 @@ import { Logic } from './rules.js';
 interface Facts {
   readonly evaluation: WholeDecisionInstance;
   readonly xml: string;
-  /** Of the process that has asked for it. */
+  /** The name of the process that evaluated the decision. */
   readonly processName: string;
-  /** Results of all decisions of the same evaluation, by their id. */
+  /** The results of all decisions in the same evaluation, keyed by decision ID. */
   readonly results: ReadonlyMap<string, string>;
 }
 
@@ -91,7 +91,7 @@ export function DecisionPage({ evaluationKey }: { evaluationKey: string }) {
   );
 }
 
-/** Several outputs stand behind the labels that the table gives them. */
+/** Shows the result of a decision. If it has several outputs, each value follows the label of its table column. */
 function Outputs({ table, result }: { table: DecisionTable | undefined; result: string }) {
   if (hasNestedObject(result))
     return (
@@ -114,7 +114,7 @@ function Outputs({ table, result }: { table: DecisionTable | undefined; result: 
   );
 }
 
-/** What came in, by the input data of the picture. */
+/** Returns the evaluated input values as text, keyed by the ID of their input data element in the diagram. */
 function inputTexts(
   xml: string,
   table: DecisionTable | undefined,
@@ -138,7 +138,7 @@ async function factsOf(key: string, signal: AbortSignal): Promise<Facts> {
   const { decisionDefinitionKey, decisionEvaluationKey, processInstanceKey } = evaluation;
   const [xml, instance, others] = await Promise.all([
     getText(`/decision-definitions/${decisionDefinitionKey}/xml`),
-    // It may have been removed since.
+    // The process instance may have been deleted since the evaluation, so a failure to load it is ignored.
     processInstanceKey === null
       ? undefined
       : get<ProcessInstance>(`/process-instances/${processInstanceKey}`, signal).catch(() => undefined),

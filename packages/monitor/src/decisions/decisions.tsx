@@ -1,4 +1,4 @@
-/** The evaluations of decisions, the newest first, below the rules of the decision that is chosen. */
+/** The decisions screen. It lists evaluations, newest first. If a decision is selected, its rules appear above the list. */
 import type { DecisionDefinition, DecisionInstance, SearchPage } from '@grevy/api';
 import { FIRST_SEARCH_DEPTHS } from '@grevy/api/search';
 import { useState } from 'preact/hooks';

@@ -1,4 +1,4 @@
-/** The package comes without types; this is what is used of it. */
+/** Type declarations for the parts of dmn-js that Grevy uses. The package ships without types. */
 declare module 'dmn-js/lib/NavigatedViewer' {
   interface View {
     readonly type: string;

@@ -1,4 +1,4 @@
-/** dmn-js with our colours; it draws the requirements only, not the table. */
+/** Draws a decision requirements diagram with dmn-js, in Grevy's colours. It does not draw decision tables. */
 import NavigatedViewer from 'dmn-js/lib/NavigatedViewer';
 import type { CanvasService, OverlaysService, RegistryService } from '../diagram/services.js';
 
@@ -9,7 +9,7 @@ const COLOURS = {
 };
 const RESULTS = 'grevy-result';
 const EDGE_PX = 20;
-/** For the mark of the library, and the results below the decisions. */
+/** The space below the diagram, which is kept free for the bpmn.io logo and the result badges. */
 const FOOT_PX = 70;
 const MAX_RESULT_LENGTH = 40;
 
@@ -22,7 +22,7 @@ export class RequirementsCanvas {
     this.#watch = new ResizeObserver(() => this.#fit());
   }
 
-  /** Undefined if the model has no such picture. */
+  /** Draws the diagram into `box`. Returns undefined if the model has no decision requirements diagram. */
   static async draw(
     box: HTMLElement,
     xml: string,

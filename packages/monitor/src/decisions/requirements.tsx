@@ -1,4 +1,4 @@
-/** The picture of what a decision depends on. */
+/** The component that shows the decision requirements diagram of a decision. */
 import { useEffect, useRef, useState } from 'preact/hooks';
 import type { RequirementsCanvas } from './requirements-canvas.js';
 

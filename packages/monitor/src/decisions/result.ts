@@ -1,11 +1,11 @@
-/** The result of a decision as text, with every digit of its numbers. */
+/** Formats the result of a decision as text, without rounding its numbers. */
 import { isData } from '../forms/schema.js';
 import { jsonOf, parseExactly } from '../server/json-text.js';
 
-/** A value in a line: without quotes where it is one text. */
+/** Formats a value as JSON on one line, except that a string is shown without quotes. */
 const plain = (value: unknown) => (typeof value === 'string' ? value : jsonOf(value));
 
-/** The outputs of a decision by their names; undefined if it has a single one, or several results. */
+/** Returns the formatted outputs of a result, keyed by name. Returns undefined if the result is a single value or a list. */
 export function outputsOf(json: string): ReadonlyMap<string, string> | undefined {
   try {
     const value = parseExactly(json);
@@ -16,13 +16,13 @@ export function outputsOf(json: string): ReadonlyMap<string, string> | undefined
   }
 }
 
-/** The result of a decision in a line, without the names of its outputs. */
+/** Formats the result of a decision on one line, without the names of its outputs. */
 export function valuesText(json: string): string {
   const outputs = outputsOf(json);
   return outputs === undefined ? resultText(json) : [...outputs.values()].join(', ');
 }
 
-/** The result of a decision in a line. */
+/** Formats the result of a decision on one line. */
 export function resultText(json: string): string {
   try {
     const value = parseExactly(json);
@@ -34,7 +34,7 @@ export function resultText(json: string): string {
         .join(', ');
     }
   } catch {
-    // Shown as it is.
+    // A result that is not valid JSON is shown unchanged.
   }
   return json;
 }

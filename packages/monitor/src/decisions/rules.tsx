@@ -1,4 +1,7 @@
-/** The rules or the expression of a decision, and what one evaluation has made of them. */
+/**
+ * Shows the rules or the expression of a decision. Given an evaluation, it also shows the input values and highlights the matched
+ * rules.
+ */
 import type { PreviewEvaluation } from '@grevy/api/preview';
 import { State } from '../parts/icon.js';
 import { type Column, type DecisionTable, decisionTableOf, literalExpressionOf } from './decision-table.js';
@@ -14,7 +17,10 @@ const HIT_POLICIES: Readonly<Record<string, string>> = {
 /** The parts of a decision instance that a table shows. */
 type Evaluation = Pick<PreviewEvaluation, 'evaluatedInputs' | 'matchedRules'>;
 
-/** Both count from 0, and outputs follow the inputs. */
+/**
+ * An error in one cell of a decision table. `rule` and `column` count from 0, and the output columns come after the input
+ * columns.
+ */
 interface CellError {
   readonly rule: number;
   readonly column: number;

@@ -1,4 +1,4 @@
-/** Numbers and signs at the elements of a diagram. */
+/** Badges: the counts and status icons that are shown on the elements of a diagram. */
 import { shortNumber } from '../format/numbers.js';
 import type { RegistryService, Shape } from './services.js';
 
@@ -7,18 +7,22 @@ export type BadgeKind = 'incident' | 'idle' | 'active' | 'wait' | 'plain';
 export interface Badge {
   readonly elementId: string;
   readonly kind: BadgeKind;
-  /** A number that can be added up, a text, or nothing but the sign. */
+  /**
+   * The badge's content: a count, which can be summed with other counts, or a text. With an empty text, only the icon is shown.
+   */
   readonly shown: number | string;
-  /** Whether it stands for tokens that can be moved. */
+  /** Whether the badge represents tokens that the user can drag to another element. */
   readonly isToken?: boolean;
 }
 
 const ORDER: readonly BadgeKind[] = ['incident', 'idle', 'active', 'wait', 'plain'];
-/** Elements inside a collapsed sub-process are drawn on a plane of their own, which is called after it. */
+/**
+ * bpmn-js draws the content of a collapsed sub-process on a separate plane, whose ID is the sub-process's ID with this suffix.
+ */
 const PLANE = /_plane$/;
 const GAP_PX = 2;
 
-/** By the element that shows them: what happens inside a collapsed sub-process is shown on it too. */
+/** Groups badges by the element that shows them. A badge inside a collapsed sub-process is also shown on the sub-process. */
 export function badgesByElement(
   badges: readonly Badge[],
   registry: RegistryService,
@@ -40,7 +44,7 @@ export function badgesByElement(
   return found;
 }
 
-/** The element itself, and every collapsed sub-process around it. */
+/** Returns the IDs of the element and of every collapsed sub-process that contains it. */
 export function placesOf(elementId: string, registry: RegistryService): readonly string[] {
   const places: string[] = [];
   let shape = registry.get(elementId);
@@ -58,7 +62,7 @@ function rootOf(shape: Shape): Shape {
   return root;
 }
 
-/** Names and texts of models are foreign input, so they are set as text. */
+/** Creates the HTML for a group of badges. Text from models is untrusted, so it is set with `textContent`. */
 export function badgeElement(badges: readonly Badge[]): HTMLElement {
   const group = document.createElement('div');
   group.className = 'badges';
@@ -72,7 +76,9 @@ export function badgeElement(badges: readonly Badge[]): HTMLElement {
   return group;
 }
 
-/** On the upper right corner of a shape, in the middle of the longest part of a connection. */
+/**
+ * Returns where an element's badges go: on the upper right corner of a shape, or in the middle of a connection's longest segment.
+ */
 export function badgePosition(shape: Shape): {
   readonly top: number;
   readonly left: number;

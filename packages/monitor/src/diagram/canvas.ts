@@ -1,4 +1,6 @@
-/** bpmn-js with our colours. They are custom properties, so a change of theme needs no new picture. */
+/**
+ * Draws a process with bpmn-js, in Grevy's colours. The colours are CSS custom properties, so a change of theme needs no redraw.
+ */
 import NavigatedViewer from 'bpmn-js/lib/NavigatedViewer';
 import {
   type Badge,
@@ -19,14 +21,14 @@ import type {
   RegistryService,
 } from './services.js';
 
-/** Style classes by element or flow. */
+/** The CSS classes to apply, keyed by the ID of an element or sequence flow. */
 export type Marks = Readonly<Record<string, readonly string[]>>;
 
-/** What a picture shows at first if it is too large to be read as a whole. */
+/** The initial view of a diagram that is too large to be readable as a whole. */
 export interface Opening {
   readonly focus: string | undefined;
   readonly framing: Framing;
-  /** A file may have one diagram for each of its processes. */
+  /** The process whose diagram is opened. A file may have one diagram for each of its processes. */
   readonly processId?: string | undefined;
 }
 
@@ -42,12 +44,12 @@ const FOCUS_PADDING_PX = 12;
 export class Canvas {
   readonly #viewer: NavigatedViewer;
   readonly #watch: ResizeObserver;
-  /** Element and style class. */
+  /** The markers that are currently applied, each as an element ID and a CSS class. */
   #marked: ReadonlyMap<string, readonly [string, string]> = new Map();
-  /** What is at each element, and its text. */
+  /** The badges that are currently shown, by element ID: their HTML, and their JSON text for detecting changes. */
   readonly #badges = new Map<string, { readonly text: string; readonly html: HTMLElement }>();
   #focus: string | undefined;
-  /** The elements that had tokens last. They stay after the end of an instance, so that the view does not jump. */
+  /** The elements that most recently had tokens. The list is kept after the instance ends, so that the view does not jump. */
   #tokenElementIds: readonly string[] = [];
   #framing: Framing = 'overview';
 
@@ -66,7 +68,10 @@ export class Canvas {
     this.#watch = new ResizeObserver(() => this.fit());
   }
 
-  /** @throws Error when the XML has no picture that can be drawn */
+  /**
+   * Draws the model into `box`.
+   * @throws Error if the XML has no diagram that can be drawn
+   */
   static async draw(
     box: HTMLElement,
     xml: string,
@@ -98,7 +103,10 @@ export class Canvas {
     this.#viewer.destroy();
   }
 
-  /** An overview stays at its first focus, because its numbers change all the time. A detail follows the focus. */
+  /**
+   * Brings an element into view. With the `overview` framing, only the first call has an effect, because the counts change
+   * constantly. With `detail`, every call scrolls.
+   */
   focusOn(elementId: string | undefined): void {
     if (elementId === undefined) return;
     if (this.#focus === undefined) {
@@ -113,7 +121,8 @@ export class Canvas {
   fit(): void {
     const root = this.#canvas.getRootElement();
     if (root === undefined) return;
-    // The elements of a collapsed sub-process have the coordinates of another plane, and the root and the flows have none.
+    // Only shapes on the current plane count: elements inside a collapsed sub-process use other coordinates, and the root and the
+    // flows have none.
     const subjects = [this.#focus ?? [], this.#tokenElementIds]
       .flat()
       .flatMap((id) => placesOf(id, this.#registry))
@@ -132,7 +141,9 @@ export class Canvas {
     this.#canvas.zoom(this.#canvas.zoom() * factor, 'auto');
   }
 
-  /** Touches only what is not as before: while instances run, numbers change all the time. */
+  /**
+   * Shows the markers and badges. It updates only those that have changed, because counts change constantly while instances run.
+   */
   show(marks: Marks, badges: readonly Badge[]): void {
     this.#showMarks(marks);
     this.#showBadges(badgesByElement(badges, this.#registry));
@@ -183,7 +194,7 @@ export class Canvas {
     this.#separateBadges();
   }
 
-  /** The elements with tokens come first, so they keep their places. */
+  /** Moves overlapping badges apart. Badges for tokens are placed first, so they keep their positions. */
   #separateBadges(): void {
     const groups = [...this.#badges.values()].map(({ html }) => html);
     const rankOf = (group: HTMLElement) => Number(group.querySelector('.badge:not(.b-plain)') === null);

@@ -1,4 +1,4 @@
-/** The picture of a process with what happens in it. The library that draws it is loaded when it is first needed. */
+/** The component that shows a process diagram with markers and badges. It loads bpmn-js on first use. */
 import { useEffect, useRef, useState } from 'preact/hooks';
 import { Icon } from '../parts/icon.js';
 import { Loading } from '../parts/loading.js';
@@ -10,22 +10,22 @@ import type { Model } from './model.js';
 
 interface DiagramProps {
   readonly model: Model | undefined;
-  /** Chooses among the diagrams of a file with several processes. */
+  /** The process whose diagram is shown, if the file has several processes. */
   readonly processId?: string | undefined;
   /** Whether the model is missing because this person may not read it. */
   readonly isForbidden?: boolean;
-  /** Style classes of the whole picture. */
+  /** The CSS classes of the whole diagram. */
   readonly look: string;
   readonly marks: Marks;
   readonly badges: readonly Badge[];
-  /** What has to be seen if the picture is too large. */
+  /** The element that must be visible if the diagram is too large to be shown as a whole. */
   readonly focus: string | undefined;
   readonly framing?: Opening['framing'];
   readonly onPick: (elementId: string | undefined) => void;
-  /** Where tokens may be dragged; undefined where they stay. */
+  /** The callbacks for dragging tokens to other elements. If undefined, tokens cannot be moved. */
   readonly moves?: Moves | undefined;
   readonly label: string;
-  /** What is said of a model that cannot be drawn. */
+  /** The message that is shown if the model cannot be drawn. */
   readonly withoutDiagram?: string;
 }
 
@@ -55,7 +55,7 @@ export function Diagram({
   latestMoves.current = moves;
   const [drawing, setDrawing] = useState<Drawing>('drawing');
 
-  // The library comes while the server is asked for the model. Whoever draws hears why it does not.
+  // Preloads bpmn-js while the model is being fetched. A failure is ignored here, because `draw` reports it.
   useEffect(() => void loadCanvas().catch(() => undefined), []);
 
   useEffect(() => {
@@ -93,7 +93,7 @@ export function Diagram({
     [drawing === 'impossible'],
   );
 
-  // The picture may be there before the numbers that say where to look.
+  // The diagram may be drawn before the counts that determine the focus have arrived.
   useEffect(() => canvas.current?.focusOn(focus), [drawing, focus]);
 
   const shown = JSON.stringify([marks, badges]);

@@ -1,4 +1,4 @@
-/** Tokens can be dragged: the badge of a running element onto another element. */
+/** Lets the user move tokens by dragging the badge of an active element onto another element. */
 
 export interface Moves {
   /** Whether a token may be dropped on this element. */
@@ -6,12 +6,12 @@ export interface Moves {
   move(fromElementId: string, toElementId: string): void;
 }
 
-/** Less is a click. */
+/** A pointer movement shorter than this counts as a click, not as a drag. */
 const MIN_DISTANCE_PX = 5;
 const MOVABLE = '.badge[data-token]';
 const TARGET_CLASS = 'is-target';
 
-/** @returns what ends it */
+/** Makes the token badges inside `box` draggable. Returns a function that removes the listener. */
 export function letTokensBeDragged(
   box: HTMLElement,
   moves: () => Moves | undefined,
@@ -21,7 +21,7 @@ export function letTokensBeDragged(
     const badge = event.target instanceof Element ? event.target.closest<HTMLElement>(MOVABLE) : null;
     const from = badge?.dataset['token'];
     if (badge === null || from === undefined || event.button !== 0) return;
-    // Otherwise the whole diagram would move.
+    // Keeps the event from bpmn-js, which would pan the whole diagram.
     event.preventDefault();
     event.stopPropagation();
     drag(badge, event, {

@@ -1,8 +1,11 @@
-/** Which part of a diagram is shown: all of it, or else all of its tokens, as large as they can be. */
+/** Zooms a diagram to fit its container. If the whole diagram would be too small to read, it zooms in on the tokens instead. */
 import type { Box, CanvasService } from './services.js';
 
 const MAX_SCALE = 1.15;
-/** A diagram that would be smaller than `min` as a whole is cropped, and shown at the scale `cropped` at most. */
+/**
+ * The zoom limits of each framing. If the whole diagram would need a scale below `min`, only a part is shown, at a scale of at
+ * most `cropped`.
+ */
 const SCALES = {
   whole: { min: 0, cropped: 0 },
   overview: { min: 0.35, cropped: 0.62 },
@@ -12,10 +15,15 @@ const NARROW_PX = 500;
 /** Cropping hides a part of the diagram, so it has to enlarge the rest by at least this factor. */
 const MIN_ENLARGEMENT = 1.25;
 
-/** `detail` is for pages on which people choose elements by their labels. */
+/**
+ * How a large diagram is zoomed. `detail` is for pages on which users choose elements, and so must be able to read the labels.
+ */
 export type Framing = keyof typeof SCALES;
 
-/** @param subjects the shapes that a cropped diagram shows, however far apart they are. */
+/**
+ * Zooms and scrolls the canvas to show the whole diagram, or a readable part of it.
+ * @param subjects the shapes that must stay visible if only a part is shown
+ */
 export function fit(canvas: CanvasService, subjects: readonly Box[], framing: Framing): void {
   canvas.resized();
   const { inner, outer } = canvas.viewbox();
@@ -66,7 +74,10 @@ function readableCenter(
   };
 }
 
-/** So that the view does not leave the picture; in the middle if all of it fits. */
+/**
+ * Clamps the view's center on one axis, so that the view stays inside the diagram. Returns the diagram's middle if the whole
+ * diagram fits.
+ */
 function within(at: number, start: number, length: number, view: number, edge: number): number {
   if (length + 2 * edge <= view) return start + length / 2;
   return Math.max(start + view / 2 - edge, Math.min(at, start + length - view / 2 + edge));

@@ -1,18 +1,18 @@
 /**
- * Labels as the Modeler draws them. People size shapes and labels for its font, Arial, and bpmn-js splits a word that is
- * wider than its box. Not every computer has that font.
+ * Makes labels wrap as they do in Camunda Modeler. Shapes are sized for the Modeler's font, Arial, which not every computer has.
+ * With a wider substitute font, bpmn-js would split words that no longer fit their box.
  */
 
 const FONT = 'Arial, sans-serif';
-/** In px, as in the Modeler: within shapes, and beside events, gateways and flows. */
+/** The Modeler's font sizes in px, for labels inside shapes and for labels beside events, gateways and flows. */
 const INNER_SIZE = 12;
 const OUTER_SIZE = 11;
 const SAMPLE = 'Approval needed';
-/** Of the sample in Arial of 1 px. */
+/** The width of `SAMPLE` in Arial at a font size of 1 px. */
 const SAMPLE_WIDTH = 7.56;
-/** A word that would need smaller letters than this is split. */
+/** The smallest factor by which a label's font is shrunk. A word that still does not fit is split. */
 const MIN_SCALE = 0.75;
-/** Where lines may break: Chinese, Japanese and Thai do so within what looks like one word. */
+/** Matches the places where a line may break. Chinese, Japanese and Thai text can break without a space. */
 const BREAKS = /[\s\u00ad\p{sc=Han}\p{sc=Hiragana}\p{sc=Katakana}\p{sc=Thai}]|(?<=-)/u;
 
 interface TextOptions {
@@ -33,7 +33,10 @@ function widthOf(text: string, fontSize: number): number {
   return ruler.measureText(text).width;
 }
 
-/** The options of bpmn-js's text renderer. A wider substitute for Arial gets smaller letters. */
+/**
+ * Returns the options for the text renderer of bpmn-js. If Arial is replaced by a wider font, the font size is reduced to
+ * compensate.
+ */
 export function textStyles() {
   const scale = Math.min(1, (SAMPLE_WIDTH * INNER_SIZE) / widthOf(SAMPLE, INNER_SIZE));
   return {

@@ -1,4 +1,4 @@
-/** Names and flows of a process, read from its BPMN. */
+/** Reads the elements and sequence flows of a process from its BPMN XML. */
 import { getText } from '../server/request.js';
 
 export interface Element {
@@ -18,20 +18,20 @@ export interface Model {
   readonly xml: string;
   readonly elements: ReadonlyMap<string, Element>;
   readonly flows: ReadonlyMap<string, Flow>;
-  /** The elements at which instances never stay. */
+  /** The IDs of the elements that tokens pass through without ever waiting. */
   readonly passedIds: ReadonlySet<string>;
-  /** What can be activated in each ad-hoc sub-process. */
+  /** The IDs of the elements that can be activated, keyed by the ID of their ad-hoc sub-process. */
   readonly activatableIds: ReadonlyMap<string, readonly string[]>;
 }
 
 const BPMN = 'http://www.omg.org/spec/BPMN/20100524/MODEL';
-/** Children of a process that instances never stand at. */
+/** The children of a process that are not flow nodes, and so never hold a token. */
 const NO_ELEMENTS = new Set(['sequenceFlow', 'laneSet', 'lane', 'textAnnotation', 'association', 'group']);
 const SCOPES = 'process, subProcess, adHocSubProcess, transaction';
 
 const models = new Map<string, Promise<Model>>();
 
-/** A definition never changes, so it is read once. */
+/** Loads and parses the model of a process definition. The result is cached, because a definition never changes. */
 export function modelOf(processDefinitionKey: string): Promise<Model> {
   const known = models.get(processDefinitionKey);
   if (known !== undefined) return known;
@@ -41,7 +41,7 @@ export function modelOf(processDefinitionKey: string): Promise<Model> {
   return model;
 }
 
-/** Whether other elements are inside of it; these show what happens there. */
+/** Whether the element is a sub-process or a transaction, and so contains other elements. */
 export function isScope(model: Model | undefined, elementId: string): boolean {
   return /subProcess|transaction/i.test(model?.elements.get(elementId)?.type ?? '');
 }
@@ -88,7 +88,10 @@ export function parsed(xml: string): Model {
   return { xml, elements, flows, passedIds, activatableIds };
 }
 
-/** Instances wait at the element that a boundary event belongs to, and in front of a join. */
+/**
+ * Whether a token can wait at this element. It never waits at a boundary event (but at its activity) or at a join (but on its
+ * incoming flows).
+ */
 function canRest(node: globalThis.Element): boolean {
   if (node.querySelector('executionListener') !== null) return true;
   if (/^(endEvent|intermediateThrowEvent)$/.test(node.localName)) {
@@ -106,7 +109,10 @@ function startsFlow(node: globalThis.Element): boolean {
   );
 }
 
-/** An inner instance of an ad-hoc sub-process is not drawn; its sub-process stands for it. */
+/**
+ * Returns the ID of the element that the diagram shows. For the inner instance of an ad-hoc sub-process, which is not drawn, that
+ * is the sub-process.
+ */
 export function drawnIdOf(elementId: string): string {
   return elementId.replace(/#innerInstance$/, '');
 }

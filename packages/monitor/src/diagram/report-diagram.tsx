@@ -1,4 +1,4 @@
-/** A diagram in the page of a report, which has the XML itself and no server. */
+/** A process diagram for standalone HTML reports, which embed the XML and have no server. */
 import { useEffect, useRef, useState } from 'preact/hooks';
 import type { Badge } from './badges.js';
 import { Canvas, type Marks } from './canvas.js';
@@ -12,7 +12,7 @@ export interface ReportDiagramProps {
   readonly badges: readonly Badge[];
 }
 
-/** It is drawn once, so give it a new `key` for other marks. */
+/** Draws the diagram only once. To show other marks or badges, give the component a new `key`. */
 export function ReportDiagram({ xml, name, focus, marks, badges }: ReportDiagramProps) {
   const box = useRef<HTMLDivElement>(null);
   const [isDrawn, setDrawn] = useState<boolean | undefined>(undefined);

@@ -1,4 +1,7 @@
-/** The services of bpmn-js and dmn-js that are used here; their own types lead into packages that are not ours to import. */
+/**
+ * Types for the services of bpmn-js and dmn-js that Grevy uses. The libraries' own types come from packages that are not direct
+ * dependencies.
+ */
 export interface Point {
   readonly x: number;
   readonly y: number;
@@ -9,7 +12,7 @@ export interface Shape extends Point {
   readonly width: number;
   readonly height: number;
   readonly parent?: Shape;
-  /** Only of connections. */
+  /** The points of a connection's line. Other shapes have none. */
   readonly waypoints?: readonly Point[];
 }
 

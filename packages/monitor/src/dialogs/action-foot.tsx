@@ -1,4 +1,7 @@
-/** The foot of every dialog that does something: its effect in a sentence, what the server refused, and the two buttons. */
+/**
+ * The footer of every dialog that performs an action. It shows the action's effect or the server's rejection, and the close and
+ * confirm buttons.
+ */
 import { useState } from 'preact/hooks';
 import { State } from '../parts/icon.js';
 import { closeDialog, type Notice, tell } from '../parts/stage.js';
@@ -11,16 +14,19 @@ const SLOW_MS = 5_000;
 
 interface ActionFootProps {
   readonly effect?: string;
-  /** Stands in place of the effect while an action that takes its time goes on. */
+  /** A progress message that replaces the effect while a long action runs. */
   readonly progress?: string | undefined;
-  /** The verb, with its number. */
+  /** The label of the confirm button, such as "Cancel 3 instances". */
   readonly action: string;
   readonly close?: string;
   readonly isDangerous?: boolean;
   readonly isReady?: boolean;
-  /** For a dialog that a link can open, or whose fields decide which permissions are needed. */
+  /**
+   * The permissions that the action needs. Set this if a link can open the dialog, or if the permissions depend on the dialog's
+   * fields.
+   */
   readonly needs?: Needs;
-  /** Answers what is told when it is done; undefined leaves the dialog open. */
+  /** Performs the action. It resolves with the notice to show, or with undefined to leave the dialog open. */
   readonly send: () => Promise<Notice | undefined>;
 }
 

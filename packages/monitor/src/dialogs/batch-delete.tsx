@@ -1,4 +1,4 @@
-/** Removes the selected instances that have ended from the history. */
+/** The dialog that deletes the selected instances from the history, if they have ended. */
 import { callText } from '../format/commands.js';
 import { counted, numberText } from '../format/numbers.js';
 import { startBatchOperation } from '../operations/start-batch-operation.js';
@@ -10,7 +10,10 @@ import { useItemCount } from './use-item-count.js';
 
 const PATH = '/process-instances/deletion';
 
-/** @param count of the selected instances, of which some may run */
+/**
+ * Asks for confirmation, then starts the batch operation that deletes the instances.
+ * @param count the number of selected instances, including running ones, which are skipped
+ */
 export function DeleteInstances({ count, filter }: { count: number; filter: object }) {
   const body = { filter };
   const { items, status } = useItemCount(PATH, body);

@@ -40,9 +40,9 @@ export function BatchRetry({ problem, causeId, definitionKeys }: BatchRetryProps
 }
 
 interface RetryInstancesProps {
-  /** The selected instances. */
+  /** The number of selected instances. */
   readonly count: number;
-  /** Of `POST /v2/process-instances/search`. */
+  /** The filter that selects the instances, in the format of `POST /v2/process-instances/search`. */
   readonly filter: object;
   readonly where: string;
   readonly message?: string;

@@ -16,7 +16,7 @@ const UNDO = 'You can undo this for 5 seconds.';
 
 interface CancelInstanceProps {
   readonly processInstanceKey: string;
-  /** Names of the elements that run. */
+  /** The names of the instance's active elements. */
   readonly running: readonly string[];
   readonly calledCount: number;
 }
@@ -67,10 +67,10 @@ function namesText(names: readonly string[]): string {
 }
 
 interface CancelInstancesProps {
-  /** The selected instances, of which some may have ended or be called ones. */
+  /** The number of selected instances. It may include ended or called instances, which are skipped. */
   readonly count: number;
   readonly filter: object;
-  /** The same as terms of a search line. */
+  /** The same selection as `filter`, written as search terms for the equivalent `grevy` command. */
   readonly terms: readonly Term[];
 }
 
@@ -119,7 +119,7 @@ export function CancelInstances({ count, filter, terms }: CancelInstancesProps) 
   );
 }
 
-/** The checkbox, and what it adds to the request and to the command line. */
+/** Returns the "Skip listeners" checkbox, with the request option and the command-line flag that match its state. */
 function useSkipListeners() {
   const [isChecked, setChecked] = useState(false);
   return {

@@ -8,7 +8,7 @@ import { ActionFoot } from './action-foot.js';
 
 type TenantAction = (tenantId: string) => void;
 
-/** Asks only a user who has several tenants. */
+/** Runs the action with the user's tenant. A user who has several tenants chooses one in a dialog first. */
 export function chooseTenant(user: SignedInUser | null, verb: string, action: TenantAction): void {
   const tenantIds = user?.tenantIds ?? [];
   if (tenantIds.length > 1) openDialog(<ChooseTenant tenantIds={tenantIds} verb={verb} action={action} />);

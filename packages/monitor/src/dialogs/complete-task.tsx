@@ -18,7 +18,10 @@ import { VariablesField } from './variables-field.js';
 
 const completionOf = (userTaskKey: string) => `/user-tasks/${userTaskKey}/completion`;
 
-/** @param withoutForm what happens to a task that has no form: while playing, nothing needs to be asked */
+/**
+ * Opens the dialog that completes a user task.
+ * @param withoutForm whether a task that has no form also opens the dialog, or is completed immediately
+ */
 export async function openTask(
   userTaskKey: string,
   elementName: string,

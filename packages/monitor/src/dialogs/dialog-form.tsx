@@ -7,7 +7,7 @@ interface DialogFormProps {
   readonly content: FormContent;
   readonly viewer: RefObject<FormViewer | null>;
   readonly onOpenChange: (isOpen: boolean) => void;
-  /** For those who want to send what the form does not allow. */
+  /** Called when the user switches from the form to raw JSON, to send values that the form does not allow. */
   readonly onLeave: () => void;
 }
 

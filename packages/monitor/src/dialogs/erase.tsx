@@ -1,4 +1,6 @@
-/** Erases finished cases, after it has shown what goes and what stays. */
+/**
+ * The dialog that permanently erases finished process instances. It first shows which data will be erased and which will be kept.
+ */
 import type { ErasurePreview, ErasureResult } from '@grevy/api';
 import { formatErased, formatLinked, formatRemains } from '@grevy/api/erasure-words';
 import { previewedCases } from '@grevy/api/search';

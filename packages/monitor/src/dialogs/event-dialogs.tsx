@@ -1,4 +1,4 @@
-/** Sends what an event waits for. */
+/** The dialogs that trigger a waiting event by publishing a message, broadcasting a signal or setting variables. */
 import { useState } from 'preact/hooks';
 import { SameAs } from '../parts/copy.js';
 import { Dialog } from '../parts/dialog.js';

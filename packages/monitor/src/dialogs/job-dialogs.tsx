@@ -1,4 +1,4 @@
-/** What a worker would do to a job, done by hand. */
+/** The dialogs in which an operator completes or fails a job, throws a BPMN error for it, or changes its priority. */
 import { useState } from 'preact/hooks';
 import { SameAs } from '../parts/copy.js';
 import { Dialog } from '../parts/dialog.js';
@@ -13,7 +13,10 @@ import { TextField, VariablesField } from './variables-field.js';
 interface JobDialogProps {
   readonly jobKey: string;
   readonly elementName: string;
-  /** Whether a worker has activated the job with a lease, whose token an operator does not have. */
+  /**
+   * Whether a worker has activated the job with a lease. An operator does not have the lease token, so the request must ignore
+   * the lease.
+   */
   readonly isLeased: boolean;
 }
 
@@ -22,7 +25,7 @@ const MAX_PRIORITY = 2 ** 31 - 1;
 const variablesOf = (text: string) => new JsonText(text.trim() === '' ? '{}' : text);
 
 interface CompleteJobProps extends JobDialogProps {
-  /** For the job of an ad-hoc sub-process. */
+  /** The job result to send with the completion. Only the job of an ad-hoc sub-process has one. */
   readonly result: object | undefined;
 }
 

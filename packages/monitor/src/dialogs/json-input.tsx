@@ -5,7 +5,10 @@ const MIN_ROWS = 4;
 const MAX_ROWS = 16;
 
 interface JsonInputProps {
-  /** The value before any edit. It chooses the control, which therefore keeps the focus while somebody types. */
+  /**
+   * The value before any edit. It decides between input and text area, so the control is not swapped, and keeps the focus, while
+   * the user types.
+   */
   readonly old: string;
   readonly value: string;
   readonly isWrong: boolean;

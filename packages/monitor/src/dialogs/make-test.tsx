@@ -1,4 +1,7 @@
-/** An instance as a test: its records to download, and the command that makes a test of them. */
+/**
+ * The dialog that turns an instance into a test. It offers the instance's records for download, and shows the command that
+ * generates the test.
+ */
 import { Copy } from '../parts/copy.js';
 import { Dialog } from '../parts/dialog.js';
 import { Icon } from '../parts/icon.js';

@@ -1,4 +1,7 @@
-/** What the files of a deployment have that is not executed. A dialog, because a notice goes away before it is read. */
+/**
+ * Lists the parts of deployed files that the engine does not execute. It is a dialog, because a notice would disappear before it
+ * is read.
+ */
 import { Dialog } from '../parts/dialog.js';
 import { counted } from '../format/numbers.js';
 

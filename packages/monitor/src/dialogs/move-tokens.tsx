@@ -21,14 +21,14 @@ interface MoveTokensProps {
   readonly processInstanceKey: string;
   readonly running: readonly MovedElement[];
   readonly model: Model;
-  /** Ids of elements, when a token was dragged. */
+  /** The source and target element IDs to preselect, if the user has dragged a token. */
   readonly fromId?: string;
   readonly toId?: string;
 }
 
-/** One token, or all of an element. */
+/** An option of the "From" field: a single token, or all tokens at one element. */
 interface Source {
-  /** Of the element instance, or id of the element. */
+  /** The element instance key for a single token, or the element ID for all tokens. */
   readonly value: string;
   readonly text: string;
   readonly count: number;
@@ -36,7 +36,7 @@ interface Source {
   readonly elementName: string;
 }
 
-/** The engine starts none of these by a modification: they need the event that they belong to. */
+/** The element types that a modification cannot activate, because only their event can trigger them. */
 const NEVER_STARTED = new Set(['startEvent', 'boundaryEvent']);
 
 export function canStart(model: Model | undefined, elementId: string): boolean {
@@ -70,7 +70,7 @@ export function MoveTokens({ processInstanceKey, running, model, fromId, toId }:
           send={async () => ({
             text: `Moving ${tokens}`,
             held: async () => {
-              // The standard operation does not say whether a token was there.
+              // Uses Grevy's own endpoint, because the standard one does not report whether a token was actually moved.
               const { activatedElements } = await post<ModificationResult>(`/grevy${path}`, body);
               if (activatedElements === 0)
                 return { text: 'Nothing was moved. The element is no longer active.' };

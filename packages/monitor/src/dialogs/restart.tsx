@@ -1,4 +1,7 @@
-/** Starts an ended process instance again, after it has shown where that goes on and what differs. */
+/**
+ * The dialog that restarts an ended process instance. It first shows where the new instance will continue, and how it will
+ * differ.
+ */
 import type {
   RestartDifference,
   RestartPoint,

@@ -1,4 +1,7 @@
-/** Starts an instance: with its start form or with variables, which a server without sign-in takes from the last instance. */
+/**
+ * The dialog that starts an instance with its start form or with variables. On a server without sign-in, the variables are
+ * prefilled from the last instance.
+ */
 import type { InstanceAt, InstanceSteps, ProcessDefinition, ProcessInstance, SearchPage } from '@grevy/api';
 import { useContext, useEffect, useRef, useState } from 'preact/hooks';
 import { go, toInstance } from '../address.js';
@@ -35,14 +38,14 @@ interface Field {
   readonly value: string;
 }
 
-/** More than these are easier to change as one text. */
+/** The most variables that get one field each. More variables are edited as a single JSON text. */
 const MAX_FIELDS = 12;
 
 interface StartInstanceProps {
   readonly definition: ProcessDefinition;
-  /** Variables to begin with when there was no instance before. */
+  /** The JSON text of the variables to prefill if the process has no earlier instance. */
   readonly example?: string;
-  /** Whether the new instance is opened at once, to be played. */
+  /** Whether the page of the new instance opens immediately, in play mode. */
   readonly opensIt?: boolean;
 }
 
@@ -105,9 +108,9 @@ function StartWithVariables({ definition, example = '{}', start }: StartWithVari
   const [text, setText] = useState(example);
   const hasSignIn = useContext(CurrentUser) !== null;
   useEffect(() => {
-    // Where people sign in, the last instance is probably another customer's.
+    // On a server with sign-in, nothing is prefilled, because the last instance probably holds another customer's data.
     if (hasSignIn) return;
-    // Without a former instance, or if it cannot be read, there is an empty text.
+    // If there is no earlier instance, or it cannot be read, the variables are not prefilled.
     lastVariables(processDefinitionKey).then(
       (found) => (found.length > MAX_FIELDS ? setText(objectText(found)) : setFields(found)),
       () => undefined,
@@ -193,7 +196,9 @@ function objectText(fields: readonly Field[]): string {
   return jsonOf(Object.fromEntries(entries), 2);
 }
 
-/** Returns the variables with which the newest instance of this definition began. Later ones are the work of the process. */
+/**
+ * Returns the variables with which the newest instance of this definition was started, without those that the process set later.
+ */
 async function lastVariables(processDefinitionKey: string): Promise<readonly Field[]> {
   const { items } = await post<SearchPage<ProcessInstance>>('/process-instances/search', {
     filter: { processDefinitionKey },

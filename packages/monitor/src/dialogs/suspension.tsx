@@ -69,10 +69,10 @@ export function ChangeSuspension({ change, processInstanceKey, hasCalledInstance
 
 interface ChangeSuspensionsProps {
   readonly change: SuspensionChange;
-  /** The selected instances, of which some may be in another state. */
+  /** The number of selected instances, including those whose state does not allow the change. */
   readonly count: number;
   readonly filter: object;
-  /** The same as terms of a search line. */
+  /** The same selection as `filter`, written as search terms for the equivalent `grevy` command. */
   readonly terms: readonly Term[];
 }
 

@@ -73,7 +73,7 @@ export function RescheduleTimer({ timerKey, dueDate, repetitions }: TimerProps) 
   );
 }
 
-/** As an input of the type `datetime-local` takes it: without a zone. */
+/** Formats a date for a `datetime-local` input: in local time, without a time zone. */
 function localDateOf(date: string): string {
   const due = new Date(date);
   return new Date(due.getTime() - due.getTimezoneOffset() * 60_000).toISOString().replace(/\.\d+Z$/, '');

@@ -1,4 +1,4 @@
-/** How many items a batch operation would touch. It may be fewer or more than the instances that were selected. */
+/** Counts the items that a batch operation would affect. The count may differ from the number of selected instances. */
 import { formatRejection } from '../format/rejections.js';
 import { post } from '../server/request.js';
 import { useQuery } from '../server/use-query.js';
@@ -10,7 +10,10 @@ interface ItemCount {
   readonly status: string;
 }
 
-/** @param path that starts the batch operation */
+/**
+ * Asks the server how many items a batch operation would affect.
+ * @param path the REST path that starts the batch operation
+ */
 export function useItemCount(path: string, body: object): ItemCount {
   const { value, rejection } = useQuery(path, (signal) =>
     post<{ count: number }>(`/grevy${path}/count`, body, signal),

@@ -1,4 +1,4 @@
-/** The field of a dialog for variables. */
+/** The input fields that dialogs share: one for variables as JSON, and one for a line of text. */
 import { validationErrorOfVariables } from '../format/json.js';
 
 interface VariablesFieldProps {
@@ -7,7 +7,7 @@ interface VariablesFieldProps {
   readonly rows?: number;
 }
 
-/** The variables of a command, as a JSON object. */
+/** A text area in which the user enters the variables of a command as a JSON object. */
 export function VariablesField({ text, onChange, rows = 4 }: VariablesFieldProps) {
   const validationError = validationErrorOfVariables(text);
   return (

@@ -1,4 +1,4 @@
-/** An element as it is modelled. */
+/** Shows the properties that a BPMN element has in the model. */
 import { toDecisionDefinition, toProcess } from '../address.js';
 import type { Model } from '../diagram/model.js';
 import { useScrollArea } from '../parts/scroll-area.js';
@@ -9,7 +9,7 @@ interface ElementDefinitionProps {
   readonly model: Model;
   readonly elementId: string;
   readonly tenantId: string;
-  /** Of one instance. */
+  /** The IDs of the sequence flows that the displayed instance has taken. */
   readonly takenFlowIds?: readonly string[];
 }
 
@@ -44,7 +44,10 @@ export function ElementDefinition({ model, elementId, tenantId, takenFlowIds = [
   );
 }
 
-/** Undefined for an expression, since only an instance knows what it names. */
+/**
+ * Returns the URL of the process or decision that a setting names. Returns undefined for an expression, whose value is known only
+ * at run time.
+ */
 function addressOf({ label, value }: Setting, tenantId: string): string | undefined {
   if (value.startsWith('=')) return undefined;
   if (label === 'Called process') return toProcess(value, '', undefined, tenantId);

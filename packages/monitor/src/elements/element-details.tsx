@@ -78,10 +78,10 @@ export function ElementDetails({ facts, model, elementId }: ElementDetailsProps)
 
 interface RunProps {
   readonly run: HistoryEntry;
-  /** Those of its listeners too. */
+  /** The jobs of this element instance, including the jobs of its listeners. */
   readonly jobs: readonly Job[];
   readonly task: UserTask | undefined;
-  /** Its local ones, which input mappings have made. */
+  /** The local variables of this element instance, which its input mappings have created. */
   readonly variables: readonly Variable[];
 }
 

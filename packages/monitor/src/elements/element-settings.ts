@@ -9,7 +9,7 @@ export interface Setting {
   readonly flowId?: string;
 }
 
-/** Labels by the name of an element in BPMN or in Zeebe's extensions, and of its attribute. */
+/** The label of each setting, keyed by the name of its XML element (in BPMN or Zeebe's extensions) and then by attribute name. */
 const ATTRIBUTES: Readonly<Record<string, Readonly<Record<string, string>>>> = {
   taskDefinition: { type: 'Job type', retries: 'Retries' },
   jobPriorityDefinition: { priority: 'Job priority' },
@@ -50,7 +50,7 @@ const ATTRIBUTES: Readonly<Record<string, Readonly<Record<string, string>>>> = {
   linkEventDefinition: { name: 'Link' },
 };
 
-/** Labels of the elements whose text is the value. */
+/** The labels of the settings whose value is the text content of an XML element, keyed by that element's name. */
 const TEXTS: Readonly<Record<string, string>> = {
   timeDuration: 'Duration',
   timeDate: 'Date',
@@ -59,7 +59,10 @@ const TEXTS: Readonly<Record<string, string>> = {
   completionCondition: 'Completion condition',
 };
 
-/** The label, and the two attributes of a pair. */
+/**
+ * The settings that are shown as two attributes of an XML element. Each entry has the label, the left attribute, a symbol and the
+ * right attribute.
+ */
 const PAIRS: Readonly<Record<string, readonly [string, string, string, string]>> = {
   input: ['Input', 'target', '←', 'source'],
   output: ['Output', 'target', '←', 'source'],
@@ -76,7 +79,7 @@ export function settingsOf(model: Model, elementId: string): readonly Setting[] 
   const byId = indexOf(model);
   const element = byId.get(elementId);
   if (element === undefined) return [];
-  // The elements inside a sub-process have settings of their own.
+  // Collects the XML nodes that describe this element. It skips the elements inside a sub-process, whose settings are their own.
   const partsOf = (node: Element): readonly Element[] => [
     node,
     ...[

@@ -1,4 +1,7 @@
-/** From an empty server to the first finished instance. It goes on by itself, and ends when there is something to look at. */
+/**
+ * The getting-started screen of an empty server. It guides the user to a first instance, and advances automatically after each
+ * step.
+ */
 import type { ProcessDefinition } from '@grevy/api';
 import { useContext } from 'preact/hooks';
 import { HOME } from '../address.js';

@@ -1,4 +1,7 @@
-/** The messages that people read when somebody else was quicker. The engine only says that it cannot find the entity. */
+/**
+ * Readable messages for an action that fails because somebody else has already done it. The engine itself only reports that it
+ * cannot find the entity.
+ */
 const ALREADY_DONE: Readonly<Record<string, string>> = {
   process: 'This instance has already ended.',
   element: 'This step or instance has already ended.',
@@ -6,11 +9,14 @@ const ALREADY_DONE: Readonly<Record<string, string>> = {
   incident: 'This incident is already resolved.',
 };
 
-/** The whole message, because other rejections quote names and expressions that may have the same words. */
+/**
+ * Matches the engine's whole "not found" message, because other rejections quote names and expressions that may contain the same
+ * words.
+ */
 const NOT_FOUND =
   /^(?:Command '\w+' rejected with code 'NOT_FOUND': )?Expected to [a-z ]+ with key '-?\d+', but no such (process|element|job|incident) was found$/;
 
-/** Undefined for every other rejection. */
+/** Returns a readable message if the rejection says that the entity no longer exists, and undefined for any other rejection. */
 export function alreadyDoneText(message: string): string | undefined {
   return ALREADY_DONE[NOT_FOUND.exec(message)?.[1] ?? ''];
 }

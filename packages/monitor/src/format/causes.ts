@@ -1,16 +1,22 @@
-/** A group of incidents with one cause: its title, and the search that finds exactly its instances. */
+/** Builds the title of a group of incidents that have the same cause, and the link to the group's instances. */
 import type { IncidentGroup } from '@grevy/api';
 import { lineOf } from '@grevy/api/search';
 import { summaryOf } from '@grevy/api/error-messages';
 import { incidentInPlainWords } from '@grevy/api/plain-words';
 import { toProcess } from '../address.js';
 
-/** The newest message stands for all, because it reads better than the cause with its placeholders. */
+/**
+ * Returns the title of a group. It uses the newest error message, which reads better than the normalized cause with its
+ * placeholders.
+ */
 export function titleOf({ errorType, errorMessage }: IncidentGroup): string {
   return summaryOf(incidentInPlainWords(errorType, errorMessage)) || 'No error message';
 }
 
-/** A cause that is masked has no id, so its link lists all instances that are blocked at its element. */
+/**
+ * Returns the URL that lists the group's instances. A masked cause has no ID, so its URL lists all instances that are blocked at
+ * the element.
+ */
 export function toCause(group: IncidentGroup): string {
   const { causeId, elementId, processDefinitionId, processDefinitionVersion, tenantId } = group;
   const line = lineOf([

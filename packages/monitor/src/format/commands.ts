@@ -1,4 +1,4 @@
-/** The same actions as commands of `grevy`, to be pasted into a shell. */
+/** Builds the `grevy` commands that are equivalent to the monitor's actions, for pasting into a shell. */
 import { type ExportContent, exportFileName, type ExportFormat } from '@grevy/api/history-exports';
 import { lineOf, type Term } from '@grevy/api/search';
 import { shellWord } from '@grevy/api/shell-word';
@@ -7,13 +7,16 @@ export function commandLine(...words: readonly string[]): string {
   return ['grevy', ...words.map(shellWord)].join(' ');
 }
 
-/** The commands of `zbctl` take their tenant from the environment. */
+/**
+ * Builds a command line that sets the tenant in an environment variable, because the `zbctl`-compatible commands read it from
+ * there.
+ */
 export function commandInTenant(tenantId: string | undefined, ...words: readonly string[]): string {
   const variable = tenantId === undefined ? '' : `ZEEBE_DEFAULT_TENANT_ID=${shellWord(tenantId)} `;
   return variable + commandLine(...words);
 }
 
-/** Terms of the search line as words of a command; `state:any` is what a command means without a state. */
+/** Builds a command line from search terms. It omits `state:any`, which is the default on the command line. */
 export function searchCommand(verb: string, terms: readonly Term[]): string {
   return commandLine(verb, ...wordsOf(terms));
 }
@@ -36,7 +39,10 @@ export function exportCommand(
   );
 }
 
-/** Which term of incidents says the same as one of instances. Those with an incident are active, so `state` says nothing. */
+/**
+ * Maps each instance search term to the equivalent incident search term. `state` is not needed, because an instance with an
+ * incident is always active.
+ */
 const INCIDENT_TERMS: Readonly<Record<string, string>> = {
   process: 'process',
   tenant: 'tenant',
@@ -46,7 +52,10 @@ const INCIDENT_TERMS: Readonly<Record<string, string>> = {
   key: 'instance',
 };
 
-/** @param processDefinitionKey of the version that the terms name */
+/**
+ * Builds the command line that resolves the incidents of the instances that the terms select.
+ * @param processDefinitionKey the key of the process version that the terms name
+ */
 export function resolveCommand(terms: readonly Term[], processDefinitionKey?: string): string {
   const said = terms.flatMap(({ name, value }): readonly Term[] => {
     if (name === 'state') return [];
@@ -55,7 +64,7 @@ export function resolveCommand(terms: readonly Term[], processDefinitionKey?: st
     return [{ name: INCIDENT_TERMS[name] ?? '', value }];
   });
   if (said.every(({ name }) => name !== '')) return searchCommand('resolve', said);
-  // Incidents know nothing of variables or dates of their instance.
+  // Incidents cannot be searched by their instance's variables or dates, so the command finds the instances first.
   const instances = searchCommand('instances', [
     ...terms.filter(({ name }) => name !== 'state'),
     { name: 'state', value: 'incident' },
@@ -63,7 +72,7 @@ export function resolveCommand(terms: readonly Term[], processDefinitionKey?: st
   return `${instances} --limit 10000 --json |\n  jq -r '.items[].processInstanceKey' | xargs -n 1 grevy resolve`;
 }
 
-/** A call as the documentation of the API writes it. */
+/** Formats a REST request for display: the method and path, and the body on the following lines. */
 export function callText(method: string, path: string, body?: string): string {
   return `${method} /v2${path}${body === undefined ? '' : `\n${body}`}`;
 }

@@ -1,4 +1,4 @@
-/** Values that people type and read. */
+/** Validates and formats the JSON values that users type and read. */
 import { PLACEHOLDER_REJECTION } from '@grevy/protocol/masked-placeholder';
 import { MAX_JSON_INDENT } from '../limits.js';
 import { hasHiddenPart } from '../server/masks.js';
@@ -19,7 +19,7 @@ export function validationErrorOf(text: string): string | undefined {
   }
 }
 
-/** Validates a value that is stored as it is. */
+/** Validates a value that will be stored. It must be valid JSON, and must not contain the placeholder of a masked value. */
 export function validationErrorOfNewValue(text: string): string | undefined {
   return hasHiddenPart(text) ? PLACEHOLDER_REJECTION : validationErrorOf(text);
 }
@@ -36,12 +36,12 @@ export function validationErrorOfObject(text: string): string | undefined {
   return text.trim().startsWith('{') ? undefined : 'Enter an object, such as {"total": 10}';
 }
 
-/** The last string may lack its end, because the server truncates long values. */
+/** Splits JSON text into tokens. The last string may lack its closing quote, because the server truncates long values. */
 function tokensOf(text: string): readonly string[] {
   return text.match(/"[^"\\]*(?:\\.[^"\\]*)*"?|[{}[\],:]|[^\s{}[\],:"]+/g) ?? [];
 }
 
-/** Valid JSON without its white space; numbers and the order of keys stay as they are written. */
+/** Removes the white space from valid JSON. Numbers and the order of keys stay as they are written. */
 export function compactJson(text: string): string {
   return tokensOf(text).join('');
 }

@@ -9,7 +9,7 @@ export const OUTCOME_WORDS: Readonly<Record<Outcome, string>> = {
   unknown: STATE_WORDS.unknown,
 };
 
-/** Undefined while it is active or suspended. */
+/** Returns how an instance has ended, or undefined while it is active or suspended. */
 export function outcomeOf(instance: {
   readonly state: string;
   readonly isOutcomeUnknown: boolean;

@@ -1,4 +1,4 @@
-/** Why a place waits, in words, and what moves it. */
+/** Explains in words why an element instance is waiting, and lists the actions that can make it continue. */
 import type { JobType, ListedProblem, WaitingReason, WaitState, Worker } from '@grevy/api';
 import { CONNECTOR_NAMES, connectorAdvice, HOW_TO_START_CONNECTORS } from '@grevy/api/connector-types';
 import { summaryOf } from '@grevy/api/error-messages';
@@ -31,7 +31,7 @@ export type ActionName =
 export interface ReasonMessages {
   readonly state: StateName;
   readonly title: string;
-  /** The short form, for a list that names the element beside it. */
+  /** A short form of the title without the element's name, for lists that show the name separately. */
   readonly short: string;
   readonly detail: string;
   /** The whole message of an incident or a failed job. */
@@ -42,16 +42,16 @@ export interface ReasonMessages {
 }
 
 interface MonitorContext {
-  /** Undefined until they are known. */
+  /** The status of all job types, or undefined while it is loading. */
   readonly jobTypes: readonly JobType[] | undefined;
   readonly problems: readonly ListedProblem[] | undefined;
   readonly process: ProcessOfJob | undefined;
   /** Returns the name of an element or a flow of this process. */
   nameOf(id: string): string;
-  /** Names of the elements that the flows come from. */
+  /** Returns the names of the source elements of these sequence flows. */
   sourcesOf(flowIds: readonly string[]): readonly string[];
   readonly names: Names;
-  /** Absent where no advice is shown. */
+  /** Checks whether the user may repair a kind of problem. It is absent on screens that show no repair advice. */
   readonly mayRepair?: MayRepair;
   readonly now: number;
 }
@@ -63,7 +63,10 @@ const JOB_ACTIONS: Readonly<Record<string, readonly ActionName[]>> = {
   AD_HOC_SUB_PROCESS: ['activate', ...WITH_JOB],
 };
 
-/** In a suspended instance no wait ends, by itself or by hand, and no worker is missing. */
+/**
+ * Describes a wait state of a suspended instance. It offers no actions and reports no missing worker, because nothing continues
+ * until the instance is resumed.
+ */
 export function whileSuspended(place: WaitState, around: MonitorContext): ReasonMessages {
   const words = messageOf(place, { ...around, jobTypes: undefined, problems: undefined });
   if (words.state === 'suspended') return words;
@@ -238,7 +241,7 @@ export function messageOf(place: WaitState, around: MonitorContext): ReasonMessa
   }
 }
 
-/** The element, or the listener of it whose job is open. */
+/** Returns the subject of the message: the element's name, or its listener if the element is waiting for a listener's job. */
 function subjectOf({ elementName, reason }: WaitState): string {
   if (!('listenerEventType' in reason) || reason.listenerEventType === 'UNSPECIFIED') return elementName;
   return `The ${formatListenerEvent(reason.listenerEventType)} listener of ${elementName}`;
@@ -275,7 +278,10 @@ function openTask(elementName: string, task: UserTaskReason, { names, now }: Mon
   };
 }
 
-/** The page knows neither the model nor the problems of the called process. */
+/**
+ * Describes a call activity by the wait state of its called instance. It falls back to IDs, because the called process's model
+ * and problems are not loaded.
+ */
 function calledWait(elementName: string, inner: WaitState, around: MonitorContext): ReasonMessages {
   const { short, title } = messageOf(inner, {
     ...around,
@@ -322,7 +328,7 @@ function lastErrorOf({ errorMessage }: { readonly errorMessage: string }): Pick<
   return errorMessage === '' ? {} : { error: errorMessage };
 }
 
-/** `failed`, `failed 3 times` */
+/** Returns `failed`, or a text such as `failed 3 times` after several failures. */
 function failedText(failures: number): string {
   return failures > 1 ? `failed ${numberText(failures)} times` : 'failed';
 }
@@ -401,7 +407,10 @@ function job(
   };
 }
 
-/** The workers of one gateway. Only the list of problems can say that there is none. */
+/**
+ * Says how many workers are polling, or nothing if none is. The status covers only one gateway, so it cannot prove that there is
+ * no worker.
+ */
 function pollingText(status: JobType | undefined, now: number): readonly string[] {
   const count = status?.workers.filter((worker) => isThere(worker, now)).length ?? 0;
   return status && count > 0
@@ -409,7 +418,7 @@ function pollingText(status: JobType | undefined, now: number): readonly string[
     : [];
 }
 
-/** Workers are known since the server's start only. */
+/** Returns the worker that polled most recently. The server only knows the workers that have polled since it started. */
 export function lastWorkerOf(status: JobType | undefined): Worker | undefined {
   return [...(status?.workers ?? [])].sort((a, b) => a.lastAskedDate.localeCompare(b.lastAskedDate)).at(-1);
 }
@@ -430,7 +439,7 @@ function lastWorkerText(status: JobType, process: ProcessOfJob, now: number): st
 
 type UserTaskReason = Extract<WaitingReason, { kind: 'USER_TASK' }>;
 
-/** `group Warehouse, Mia Torres`; empty if the task names nobody. */
+/** Formats the candidates of a task, such as `group Warehouse, Mia Torres`. Returns an empty string if there are none. */
 function candidatesText({ candidateGroups, candidateUsers }: UserTaskReason, names: Names): string {
   return [
     ...candidateGroups.map((group) => `group ${names.group(group)}`),
@@ -454,7 +463,7 @@ function backoffText(reason: Extract<WaitingReason, { kind: 'JOB_BACKOFF' }>): s
   ].join(' ');
 }
 
-/** `Failed once, 2 retries left.` */
+/** Formats the failures and retries of a job, such as `Failed once, 2 retries left.` */
 function triesText({ failures, retries }: { failures: number; retries: number }): string {
   const times = failures === 1 ? 'once' : `${numberText(failures)} times`;
   return `Failed ${times}, ${retries === 1 ? '1 retry' : `${retries} retries`} left.`;

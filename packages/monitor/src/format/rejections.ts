@@ -1,4 +1,4 @@
-/** Why an action was not done, in words that say what to do. */
+/** Turns the server's rejection of an action into a message that tells the user what to do. */
 import { formatCorrectionReason } from '@grevy/protocol/correction-words';
 import { messageOf } from '@grevy/protocol/message-of';
 import { inPlainWords } from '@grevy/api/plain-words';
@@ -18,6 +18,6 @@ export function formatRejection(error: unknown, mayModify = true): string {
 }
 
 export function formatMissingPermission([type, permission, id]: Need): string {
-  // These two have no IDs, and are always granted for `*`.
+  // The resource types BATCH and SYSTEM have no IDs and are always granted for `*`, so the message names no ID.
   return texts.missingPermission(type, permission, type === 'BATCH' || type === 'SYSTEM' ? undefined : id);
 }

@@ -1,4 +1,7 @@
-/** The one word for each state of an instance, an element, a batch operation or its items. "Canceled" is spelled as in the API. */
+/**
+ * The display label of each state of an instance, an element, a batch operation or a batch item. "Canceled" is spelled as in the
+ * API.
+ */
 
 export const STATE_WORDS = {
   active: 'Active',

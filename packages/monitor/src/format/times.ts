@@ -1,4 +1,4 @@
-/** Times and durations as people read them, in the time zone of the reader. */
+/** Formats times and durations for display, in the browser's time zone. */
 import { knownDate } from '@grevy/api/unknown-date';
 
 const SECOND = 1_000;
@@ -6,7 +6,7 @@ const MINUTE = 60 * SECOND;
 const HOUR = 60 * MINUTE;
 const DAY = 24 * HOUR;
 
-/** For scales and axes, in ascending order. */
+/** Round durations for the ticks of scales and axes, in ascending order. */
 export const ROUND_DURATIONS_MS: readonly number[] = [
   ...[1, 2, 5, 10, 20, 50, 100, 200, 500],
   ...[1, 2, 5, 10, 30].map((seconds) => seconds * SECOND),
@@ -18,7 +18,9 @@ export const ROUND_DURATIONS_MS: readonly number[] = [
 const two = (value: number) => String(value).padStart(2, '0');
 const MONTHS = ['Jan', 'Feb', 'Mar', 'Apr', 'May', 'Jun', 'Jul', 'Aug', 'Sep', 'Oct', 'Nov', 'Dec'];
 
-/** Today `14:52:11`, other days `16 Dec 10:40`, other years with the year. */
+/**
+ * Formats a time as `14:52:11` if it is today, and otherwise as `16 Dec 10:40`. The year is added if it is not the current one.
+ */
 export function timeText(date: string, now = new Date()): string {
   const at = new Date(date);
   if (Number.isNaN(at.getTime()) || knownDate(date) === null) return '–';
@@ -28,7 +30,7 @@ export function timeText(date: string, now = new Date()): string {
   return at.getFullYear() === now.getFullYear() ? `${day} ${clock}` : `${day} ${at.getFullYear()} ${clock}`;
 }
 
-/** Without seconds: today `14:52`, other days `16 Dec`. */
+/** Formats a time briefly: as `14:52` if it is today, and otherwise as `16 Dec`. */
 export function clockText(date: string, now = new Date()): string {
   const text = timeText(date, now);
   if (knownDate(date) === null) return text;
@@ -36,7 +38,7 @@ export function clockText(date: string, now = new Date()): string {
   return isToday ? text.slice(0, -3) : text.slice(0, -6);
 }
 
-/** `20 min ago`, `yesterday`, `3 d ago` */
+/** Formats a time relative to now: `20 min ago`, `yesterday`, `3 d ago`. */
 export function agoText(date: string, now = new Date()): string {
   const yesterday = new Date(now);
   yesterday.setDate(now.getDate() - 1);
@@ -44,7 +46,7 @@ export function agoText(date: string, now = new Date()): string {
   return `${durationText(between(date, null, now.getTime()))} ago`;
 }
 
-/** With the zone, for the hint. */
+/** Formats the full date and time with the time zone, for tooltips. */
 export function fullTime(date: string): string {
   const at = new Date(date);
   return Number.isNaN(at.getTime()) || knownDate(date) === null
@@ -52,7 +54,7 @@ export function fullTime(date: string): string {
     : at.toLocaleString('en-GB', { dateStyle: 'full', timeStyle: 'long' });
 }
 
-/** Two units at most: `4 ms`, `0.8 s`, `12 min`, `3 h 3 min`, `1 d 4 h`. */
+/** Formats a duration with at most two units: `4 ms`, `0.8 s`, `12 min`, `3 h 3 min`, `1 d 4 h`. */
 export function durationText(ms: number): string {
   if (Number.isNaN(ms)) return 'an unknown time';
   if (ms < 100) return `${Math.max(0, Math.round(ms))} ms`;
@@ -63,7 +65,7 @@ export function durationText(ms: number): string {
   return units(ms, DAY, 'd', HOUR, 'h');
 }
 
-/** For an estimate: one unit and about two digits, such as `1.9 min` or `17 h`. */
+/** Formats an estimated duration with one unit and about two digits, such as `1.9 min` or `17 h`. */
 export function roughDurationText(ms: number): string {
   if (ms < MINUTE) return ms < SECOND ? `${Math.round(ms)} ms` : durationText(ms);
   const [unitMs, name] = ms < HOUR ? [MINUTE, 'min'] : ms < DAY ? [HOUR, 'h'] : [DAY, 'd'];
@@ -76,12 +78,12 @@ function units(ms: number, large: number, largeName: string, small: number, smal
   return `${Math.floor(ms / large)} ${largeName}${rest === 0 ? '' : ` ${rest} ${smallName}`}`;
 }
 
-/** NaN if the beginning is unknown. */
+/** Returns the milliseconds between two dates, or until now if `to` is null. Returns NaN if the start date is unknown. */
 export function between(from: string, to: string | null, now = Date.now()): number {
   return Math.max(0, (to === null ? now : Date.parse(to)) - Date.parse(knownDate(from) ?? ''));
 }
 
-/** The reader's offset on that date: `UTC`, `UTC+1`, `UTC−3:30` */
+/** Formats the browser's UTC offset on the given date: `UTC`, `UTC+1`, `UTC−3:30`. */
 export function utcOffsetText(at = new Date()): string {
   const west = at.getTimezoneOffset();
   if (west === 0) return 'UTC';
@@ -89,13 +91,13 @@ export function utcOffsetText(at = new Date()): string {
   return `UTC${west < 0 ? '+' : '−'}${Math.floor(Math.abs(west) / 60)}${minutes === 0 ? '' : `:${two(minutes)}`}`;
 }
 
-/** `Europe/Berlin (UTC+1)` */
+/** Formats the browser's time zone, such as `Europe/Berlin (UTC+1)`. */
 export function timeZoneText(at = new Date()): string {
   const { timeZone } = new Intl.DateTimeFormat().resolvedOptions();
   return timeZone === 'UTC' ? timeZone : `${timeZone} (${utcOffsetText(at)})`;
 }
 
-/** As a field of the type `datetime-local` has it. */
+/** Formats a date as the value of a `datetime-local` input. */
 export function fieldValueOf(date: Date): string {
   return new Date(date.getTime() - date.getTimezoneOffset() * 60_000).toISOString().slice(0, 16);
 }

@@ -14,20 +14,22 @@ export interface DateRules {
   readonly format: DateFormat;
   readonly subtype?: 'date' | 'time' | 'datetime' | undefined;
   readonly use24h?: boolean | undefined;
-  /** In minutes. */
+  /** The step between the allowed times, in minutes. */
   readonly timeInterval?: number | undefined;
   readonly timeSerializingFormat?: 'utc_offset' | 'utc_normalized' | 'no_timezone' | undefined;
   readonly disallowPassedDates?: boolean | undefined;
 }
 
-/** A date as `2026-12-31`, a time as minutes since midnight, or why the text is neither. */
+/**
+ * The result of parsing an entry: the value (a date as `2026-12-31`, or a time as minutes since midnight), or an error message.
+ */
 type Reading<Value> = { readonly value: Value } | { readonly problem: string };
 
 const DAY_MINUTES = 24 * 60;
 const DATE = /^(\d{1,4})([./-]) ?(\d{1,2})\2 ?(\d{1,4})\.?$/;
 const TIME = /^(\d{1,2})(?:[:.h]?(\d\d)(?::00)?)?\s*(?:([ap])\.?\s?m?\.?|h|uhr)?$/i;
 
-/** @param locale that of the browser by default */
+/** Returns the order of day, month and year in a locale, and their separator. The default is the browser's locale. */
 export function dateFormatOf(locale?: string): DateFormat {
   const parts = new Intl.DateTimeFormat(locale, { calendar: 'gregory' }).formatToParts(0);
   const order = parts.flatMap(({ type }) =>
@@ -41,7 +43,7 @@ export function patternOf({ order, separator }: DateFormat): string {
   return order.map((part) => texts.form.entry.dateParts[part]).join(separator);
 }
 
-/** @param date as `2026-12-31` */
+/** Converts an ISO date such as `2026-12-31` to the given format. */
 export function dateText(date: string, { order, separator }: DateFormat): string {
   const [year = '', month = '', day = ''] = date.split('-');
   return order.map((part) => ({ year, month, day })[part].padStart(2, '0')).join(separator);
@@ -57,7 +59,7 @@ export function localDateOf(date: Date): string {
   return `${date.getFullYear()}-${twoDigits(date.getMonth() + 1)}-${twoDigits(date.getDate())}`;
 }
 
-/** The texts of the date and of the time that show a field's value in the browser's time zone. */
+/** Returns the texts for a field's date input and time input, which show its value in the browser's time zone. */
 export function dateTimeTexts(
   value: unknown,
   { subtype = 'date', format, use24h }: DateRules,
@@ -78,8 +80,8 @@ export function dateTimeTexts(
 }
 
 /**
- * @param entered the texts of the date and of the time
- * @returns the field's value: null, a text, or an `InvalidEntry`
+ * Parses the texts of a field's date input and time input.
+ * @returns the field's value: null, a string, or an `InvalidEntry`
  */
 export function readDateTime(entered: readonly string[], rules: DateRules, now = new Date()): unknown {
   const [enteredDate = '', enteredTime = ''] = entered.map((text) => text.replace(INVISIBLE, '').trim());
@@ -94,7 +96,7 @@ export function readDateTime(entered: readonly string[], rules: DateRules, now =
     return serializedTime(time.value, -now.getTimezoneOffset(), timeSerializingFormat);
   if (date === undefined || time === undefined) return invalidEntry(entered, texts.form.entry.dateAndTime);
   const at = new Date(`${date.value}T${timeText(time.value, true)}`);
-  // JavaScript moves a time that is skipped when the clocks go forward.
+  // Rejects a time that does not exist because daylight saving time begins. JavaScript would silently shift it.
   if (at.getHours() * 60 + at.getMinutes() !== time.value)
     return invalidEntry(entered, texts.form.entry.skippedTime);
   const day = timeSerializingFormat === 'utc_normalized' ? at.toISOString().slice(0, 10) : date.value;
@@ -111,7 +113,7 @@ export function readDate(
   const monthFirst = existingDate(third, first, second);
   let readings = [dayFirst, monthFirst];
   if (first.length === 4) readings = [existingDate(first, second, third)];
-  // With another separator than the locale's, the date may have been written in another order too.
+  // The locale's order of day and month is assumed only if the separator is the locale's too. Otherwise both orders are tried.
   else if (separator === format.separator && format.order[0] !== 'year')
     readings = [format.order[0] === 'day' ? dayFirst : monthFirst];
   const [value, other] = new Set(readings.filter((reading) => reading !== undefined));
@@ -142,7 +144,10 @@ function readTime(text: string, { use24h, timeInterval }: DateRules): Reading<nu
   return { problem: texts.form.entry.offInterval(nearest(value), nearest(value + timeInterval)) };
 }
 
-/** @param offset of the browser's zone, in minutes east of UTC */
+/**
+ * Writes a time of day in the field's serialization format.
+ * @param offset the offset of the browser's time zone, in minutes east of UTC
+ */
 function serializedTime(minutes: number, offset: number, format: DateRules['timeSerializingFormat']): string {
   if (format === 'utc_normalized') return `${timeText(withinDay(minutes - offset), true)}Z`;
   const zone = format === 'utc_offset' ? `${offset < 0 ? '-' : '+'}${timeText(Math.abs(offset), true)}` : '';

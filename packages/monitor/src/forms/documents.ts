@@ -1,10 +1,13 @@
-/** The files of forms, and their references in variables. */
+/** Uploads the files that are chosen in a form, and handles the document references that variables hold for them. */
 import { BASE_PATH } from '../base-path.js';
 import { post, Rejection } from '../server/request.js';
 import { texts } from '../texts/texts.js';
 import { type Data, isData, valueAt } from './schema.js';
 
-/** A file is uploaded once, however often the form is submitted. */
+/**
+ * The document reference of each uploaded file. It ensures that a file is uploaded only once, however often the form is
+ * submitted.
+ */
 const references = new WeakMap<File, Data>();
 
 export function isDocument(value: unknown): value is Data {
@@ -21,7 +24,7 @@ export function addressOf(document: Data): string {
   return `${location.origin}${BASE_PATH}/v2/documents/${encodeURIComponent(String(document['documentId']))}?${query.toString()}`;
 }
 
-/** An empty file that stands in a file picker for a document that is attached already. */
+/** Returns an empty file that represents an already attached document in a file picker. */
 export function placeholderOf(document: Data): File {
   const file = new File([], fileNameOf(document));
   references.set(file, document);
@@ -32,7 +35,7 @@ export function isUploaded(file: File): boolean {
   return references.has(file);
 }
 
-/** The reference that the file has, or as much of it as is known before the upload. */
+/** Returns the file's document reference. Before the upload, it returns a partial reference with only the metadata. */
 export function expectedReferenceOf(file: File): Data {
   return references.get(file) ?? { 'camunda.document.type': 'camunda', metadata: metadataOf(file) };
 }
@@ -41,7 +44,7 @@ function metadataOf({ name, type }: File): Data {
   return { fileName: name, contentType: type || 'application/octet-stream' };
 }
 
-/** Uploads the file unless the server has it. */
+/** Returns the file's document reference, and uploads the file first if necessary. */
 export async function referenceOf(file: File): Promise<Data> {
   const known = references.get(file);
   if (known !== undefined) return known;

@@ -1,10 +1,10 @@
-/** Translates the values of `@grevy/forms` for form-js, and back. */
+/** Converts values between the representations of `@grevy/forms` and form-js. */
 import { FeelContext, type FeelValue, isList } from '@grevy/feel';
 import { contentKey, type FilledField, itemsOf, readValue, writeValue } from '@grevy/forms';
 import { parseExactly } from '../server/json-text.js';
 import { formValueOf, variableJsonOf } from './form-values.js';
 
-/** The form is drawn at each keystroke, and most variables have not changed. */
+/** Caches converted values, because the form is redrawn at each keystroke and most variables do not change. */
 const DRAWN = new WeakMap<object, unknown>();
 
 export function drawnValueOf(value: FeelValue = null): unknown {
@@ -27,7 +27,10 @@ export function hasOptions({ instance }: FilledField): boolean {
   return instance.binding.type?.offeredPart !== undefined;
 }
 
-/** form-js gets the key of each option instead of its value, so that long numbers and masked properties come back unchanged. */
+/**
+ * Returns a field's options for form-js. Each has a key in place of its value, so that form-js cannot alter long numbers or
+ * masked properties.
+ */
 export function drawnOptionsOf({ instance }: FilledField): readonly object[] {
   return [...(instance.options() ?? [])].map(([key, { value, label }]) => ({
     value: key,

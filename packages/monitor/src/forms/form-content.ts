@@ -5,19 +5,19 @@ import { get, post } from '../server/request.js';
 import type { FormContent } from './form-viewer.js';
 import type { People } from './named-people.js';
 
-/** The largest page of a search. */
+/** The maximum page size of a search. */
 const MAX_VARIABLES = 10_000;
 
 const EMBEDDED_FORM = 'camunda-forms:bpmn:';
 const MISSING_FORM: FormContent = { schema: undefined, variables: new Map() };
 
-/** A response without a body is an empty text. */
+/** The response to a request for a form. It is an empty string if the server sends no body. */
 type FormResponse = { readonly schema: string } | '';
 
 export interface TaskContent {
   /** Undefined for a task that has no form, or an external one. */
   readonly form: FormContent | undefined;
-  /** All that the task sees; long values are cut. */
+  /** All variables that are visible to the task. Long values are truncated. */
   readonly variables: readonly Variable[];
   readonly people: People;
 }
@@ -36,13 +36,13 @@ export async function contentOf(task: UserTask): Promise<TaskContent> {
   const search = () =>
     post<SearchPage<Variable>>(`${path}/effective-variables/search`, { page: { limit: MAX_VARIABLES } });
   const [form, { items: variables }] = await Promise.all([get<FormResponse>(`${path}/form`), search()]);
-  // Whoever may not read the model can still do the task, and sees usernames.
+  // Showing people's names needs the model. A user who may not read the model can still do the task, and sees usernames instead.
   const people = await peopleIn(variables, task.processDefinitionKey).catch((): People => new Map());
   if (form === '') {
     const namesForm = task.formKey !== null || task.externalFormReference?.startsWith(EMBEDDED_FORM) === true;
     return { form: namesForm ? MISSING_FORM : undefined, variables, people };
   }
-  // A form cannot read a variable without naming it, so large values that it does not need are never loaded.
+  // Only variables whose name occurs in the schema are loaded in full, because the form cannot read any others.
   const { schema } = form;
   const unescaped = schema.replace(/\\u([\da-f]{4})/gi, (_escape, code: string) =>
     String.fromCharCode(parseInt(code, 16)),
@@ -55,7 +55,10 @@ export async function contentOf(task: UserTask): Promise<TaskContent> {
   return { form: { schema, variables: await load(variables), people, reload }, variables, people };
 }
 
-/** It is read through the task, because whoever works on a task need not have the permission to read its instance. */
+/**
+ * Loads the untruncated value of a variable. It uses the task's endpoint, because a user who works on a task may lack the
+ * permission to read the instance.
+ */
 async function wholeEntry(
   taskPath: string,
   { name, value, isTruncated }: Variable,
@@ -65,6 +68,7 @@ async function wholeEntry(
     `${taskPath}/effective-variables/search?truncateValues=false`,
     { filter: { name } },
   );
-  // An ended task may have only the beginning of a value that was overwritten later.
+  // For an ended task, the server may have only a truncated copy of a value that was overwritten later. Such a value is read as
+  // null.
   return [name, items[0]?.isTruncated === false ? items[0].value : 'null'];
 }

@@ -1,4 +1,6 @@
-/** A person's entries, with the parts that only a page has: texts that a field cannot read, files, and drafts. */
+/**
+ * Holds the user's form entries, including the state that exists only in the browser: unparsable texts, chosen files and drafts.
+ */
 import type { FilledField, FilledForm, FilledRow } from '@grevy/forms';
 import { expectedReferenceOf, placeholderOf, referenceOf } from './documents.js';
 import { choiceOf, drawnChoiceOf, drawnValueOf, entryOf, hasOptions } from './drawn-values.js';
@@ -7,13 +9,13 @@ import { type Data, isData, listOf, valueAt, withValueAt } from './schema.js';
 
 /** What a person has entered and not submitted. */
 export interface Draft {
-  /** In the shape of the variables. */
+  /** The entered values, structured like the form's variables. */
   readonly data: Data;
-  /** Of the files that were chosen: a page cannot open them again by itself. */
+  /** The names of the chosen files. Only the names are kept, because a web page cannot reopen a file by itself. */
   readonly fileNames: readonly string[];
 }
 
-/** In a draft, each row has its original index, so that it is recognized after rows were removed. */
+/** The property in which a draft stores a row's original index, so that the row is recognized after other rows were removed. */
 const ROW = '__row';
 
 export class FormEntries {
@@ -51,7 +53,10 @@ export class FormEntries {
     this.enter(field, files.length === 0 ? null : files.map(expectedReferenceOf));
   }
 
-  /** @throws Error with a text for the person */
+  /**
+   * Uploads the files that the user has chosen.
+   * @throws Error with a message that can be shown to the user
+   */
   async uploadFiles(): Promise<void> {
     for (const field of this.#changedPickers()) {
       await Promise.all(this.filesOf(field).map(referenceOf));
@@ -87,7 +92,7 @@ export class FormEntries {
     }
   }
 
-  /** Undefined for a row without entries. */
+  /** Returns the draft of a row, or undefined if the user has entered nothing in it. */
   #draftOf(row: FilledRow): unknown {
     return [...row.fields.values()].reduce<unknown>((data, field) => {
       const saved = field.isList ? this.#draftOfList(field) : this.#draftOfField(field);

@@ -1,2 +1,5 @@
-/** Why a form cannot be shown, in the language of the page. Any other error has the English text of a library. */
+/**
+ * An error that says why a form cannot be shown, in the page's language. Errors of other classes carry a library's English
+ * message.
+ */
 export class FormFailure extends Error {}

@@ -1,6 +1,6 @@
 /**
- * Evaluates the expressions that form-js only draws: texts, labels and tables. `scripts/build/bundle-monitor.mjs` gives form-js and
- * its templates this module in place of their own FEEL, so `evaluate` has the signature of that library (ADR 139).
+ * Evaluates the expressions that form-js only displays: texts, labels and tables. `scripts/build/bundle-monitor.mjs` substitutes
+ * this module for the FEEL library of form-js, so `evaluate` has that library's signature (ADR 139).
  */
 import { type Evaluation, type FeelRuntime, type FeelValue, fromJson, type Lookup } from '@grevy/feel';
 import { compileFormExpression, formValueToJson } from '@grevy/feel/forms';
@@ -16,12 +16,15 @@ interface Result {
 
 const ZONE = Intl.DateTimeFormat().resolvedOptions().timeZone;
 
-// Every expression of a form is evaluated again at each keystroke.
+// Compiled expressions are cached, because every expression of a form is evaluated again at each keystroke.
 const compiledExpression = memoized(compileFormExpression);
 
-/** @throws Error for a syntax error */
+/**
+ * Evaluates a FEEL expression with the given variables.
+ * @throws Error if the expression has a syntax error
+ */
 export function evaluate(expression: string, context: Data = {}): Result {
-  // The Modeler leaves `=` in a property that was switched to FEEL and not filled in.
+  // An empty expression is not an error: the Modeler leaves a bare `=` in a property that was switched to FEEL and not filled in.
   if (expression.trim() === '') return { value: null };
   const compiled = compiledExpression(expression);
   if (!compiled.ok) throw new Error(compiled.failure.message);

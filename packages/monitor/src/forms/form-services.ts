@@ -38,8 +38,8 @@ interface FieldFactory {
 }
 
 /**
- * The schema without the rules that form-js would apply itself. Each component has its position in document order, which is also
- * the text of its condition.
+ * Returns the schema for form-js, without the rules that Grevy applies itself. Each component's hide condition is replaced by its
+ * index in document order, by which Grevy looks up whether it is hidden.
  */
 export function drawnSchemaOf(schema: Component): Component {
   let count = 0;
@@ -61,7 +61,7 @@ export function drawnSchemaOf(schema: Component): Component {
   return withDrawnChildren(schema);
 }
 
-/** A module for the injector of form-js. */
+/** Returns the module that overrides services in the dependency injector of form-js. */
 export function servicesOf(schema: Component, people: People, filled: FilledForm): object {
   const visibleData = () => {
     const names = [...filled.variables.keys(), ...filled.layout.tree.keys()];
@@ -81,18 +81,21 @@ export function servicesOf(schema: Component, people: People, filled: FilledForm
   };
 }
 
-/** @param onFailure is told when drawing the form fails */
+/**
+ * Registers Grevy's field components in form-js.
+ * @param onFailure called if rendering the form fails
+ */
 export function replaceFields(form: Form, host: FieldHost, onFailure: (error: unknown) => void): void {
   const fields = form.get<FormFields>('formFields');
   for (const [type, field] of Object.entries({ ...FIELDS, default: rootFieldOf(onFailure) }))
     fields.register(type, field);
   for (const [type, binding] of FORM_FIELD_TYPES)
     if (binding !== undefined) fields.register(type, boundField(fields.get(type) as Field, host));
-  // form-js would apply defaults, and empty the values that it cannot show.
+  // Disables the data initialization of form-js, which would apply defaults and clear the values that it cannot show.
   form._getInitializedFieldData = (data: object) => data;
 }
 
-/** Translates what form-js says of an unknown component, and the label that it gives to a component without one. */
+/** Localizes two texts of the form-js import: the error for an unknown component, and the default label of a component. */
 export function translateImport(form: Form): void {
   const factory = form.get<FieldFactory>('fieldFactory');
   const create = factory.create.bind(factory);
@@ -116,7 +119,10 @@ function expressionLanguageOf(filled: FilledForm, eventBus: unknown): FeelExpres
   return language;
 }
 
-/** Values that a text inserts with `{{…}}` stay text. A text that is one expression is Markdown as a whole. */
+/**
+ * Creates the templating service. It escapes Markdown in values that are inserted with `{{…}}`. A text that is a single
+ * expression is not escaped.
+ */
 function templatingOf(schema: Component, people: People): FeelersTemplating {
   const markdownTexts = new Set(
     allComponents(schema).flatMap(({ type, text = '' }) =>

@@ -1,11 +1,14 @@
-/** The texts of form-js in the language of the page. `scripts/build/form-js-texts.mjs` sends its hard-coded texts here too. */
+/**
+ * Translates the texts of form-js into the page's language. `scripts/build/form-js-texts.mjs` patches form-js so that its
+ * hard-coded texts are translated here too.
+ */
 import type { BrokenRule } from '@grevy/forms';
 import { texts } from '../texts/texts.js';
 import { localNumberText } from './number-entry.js';
 import { patternMessage } from './pattern-message.js';
 import type { Data } from './schema.js';
 
-/** A limit in a message is written as the person would enter it. */
+/** Translates a form-js message and fills in its placeholders. Decimal numbers get the local decimal separator. */
 export function translate(template: string, values: Data = {}): string {
   const text = texts.form.messages[template] ?? template;
   return text.replace(/\{(\w+)\}/g, (placeholder, name: string) => {
@@ -14,7 +17,7 @@ export function translate(template: string, values: Data = {}): string {
   });
 }
 
-/** The texts of form-js, which people know from the Modeler's preview. */
+/** The validation messages, worded as in form-js, because users know them from the Modeler's preview. */
 const RULE_TEXTS = {
   required: 'Field is required.',
   decimalDigits: 'Value is expected to have at most {value} decimal digits.',
@@ -31,7 +34,10 @@ const FEW_DIGITS_TEXTS = [
   'Value is expected to have at most 1 decimal digit.',
 ];
 
-/** @param patternText the message that the author of the form has written for the pattern */
+/**
+ * Returns the error message for a violated validation rule.
+ * @param patternText the form author's own message for a pattern mismatch
+ */
 export function formatBrokenRule(
   { rule, limits: [value = '', nextValue] = [] }: BrokenRule,
   patternText?: string,

@@ -1,18 +1,21 @@
-/** The values that form-js and drafts have. Both copy them as JSON, so long numbers and invalid entries are plain objects. */
+/**
+ * The representation of values in form-js and in drafts. Both copy values as JSON, so long numbers and invalid entries are plain
+ * objects.
+ */
 import { jsonOf, JsonText } from '../server/json-text.js';
 import { type Data, isData } from './schema.js';
 
-/** A number that a variable can hold, but JavaScript cannot. */
+/** A number that has more digits than a JavaScript number can hold, kept as a string of digits. */
 export interface LongNumber extends Data {
   readonly __digits: string;
 }
 
-/** What a person has entered and the field cannot take. A form that has one is not submitted. */
+/** An entry that its field cannot parse or accept. A form cannot be submitted while it has such an entry. */
 export interface InvalidEntry extends Data {
   /** One text for each input of the field. */
   readonly __texts: readonly string[];
   readonly problem: string;
-  /** The options that were chosen before, and still are. */
+  /** The options that were selected before the invalid text was typed. They stay selected. */
   readonly chosen?: unknown;
 }
 
@@ -35,7 +38,7 @@ export function losesDigits(text: string): boolean {
   return (whole + fraction).replace(/^0+/, '').length > 15;
 }
 
-/** @param exact as `parseExactly` reads it */
+/** Converts a value from `parseExactly` for form-js. Numbers that JavaScript cannot hold exactly become `LongNumber`s. */
 export function formValueOf(exact: unknown): unknown {
   return copyWith(exact, (value) => {
     if (!(value instanceof JsonText)) return value;
@@ -44,12 +47,12 @@ export function formValueOf(exact: unknown): unknown {
   });
 }
 
-/** For the parts of form-js that only show a value or compare it. */
+/** Replaces each `LongNumber` with its digits as a string, for the parts of form-js that only display or compare a value. */
 export function withLongNumbersAsText(value: unknown): unknown {
   return copyWith(value, (part) => (isLongNumber(part) ? part.__digits : part));
 }
 
-/** The JSON text that a variable with this value has, and that expressions read. */
+/** Converts a form-js value to the JSON text that is stored in a variable and read by expressions. */
 export function variableJsonOf(value: unknown): string {
   const plain = (part: unknown): unknown => {
     if (isInvalidEntry(part)) return plain(part.chosen ?? null);

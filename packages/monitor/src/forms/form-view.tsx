@@ -1,4 +1,7 @@
-/** A deployed form, for the task list and the monitor. Once it is open, nothing that the server reports resets it. */
+/**
+ * The component that shows a deployed form in the task list and the monitor. Once the form is open, updates from the server never
+ * reset it.
+ */
 import type { RefObject } from 'preact';
 import { useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks';
 import { messageOf } from '@grevy/protocol/message-of';
@@ -9,12 +12,12 @@ import type { Draft, FormContent, FormListeners, FormViewer } from './form-viewe
 
 interface FormViewProps extends Partial<Pick<FormListeners, 'onEdit' | 'onChange' | 'onSubmit'>> {
   readonly content: FormContent;
-  /** Holds the form while it is open. */
+  /** A ref that holds the form's viewer while the form is open. */
   readonly viewer: RefObject<FormViewer | null>;
-  /** Read when the form opens. */
+  /** The draft to restore. It is read only once, when the form opens. */
   readonly draft?: Draft | undefined;
   readonly isReadOnly?: boolean;
-  /** Whether the form is on the page. Until it is, the button that submits it has to be disabled. */
+  /** Called when the form appears or disappears. The caller must disable its submit button while the form is not open. */
   readonly onOpenChange: (isOpen: boolean) => void;
 }
 
@@ -85,7 +88,7 @@ function Failure({ error }: { readonly error: unknown }) {
   );
 }
 
-/** An English message of a library, for the author of the form. */
+/** Shows a library's untranslated error message in a collapsed section, for the author of the form. */
 function TechnicalDetails({ text }: { readonly text: string }) {
   return (
     <details>
@@ -96,14 +99,14 @@ function TechnicalDetails({ text }: { readonly text: string }) {
 }
 
 /**
- * The variables that the form sends.
- * @throws Error with a text for the person
+ * Validates the open form and returns the variables to submit.
+ * @throws Error with a message that can be shown to the user
  */
 export function collectFrom({ current }: RefObject<FormViewer | null>): ReturnType<FormViewer['collect']> {
   return current === null ? Promise.reject(new Error(texts.form.notOpen)) : current.collect();
 }
 
-/** The hosts whose images and frames the content security policy has kept out. */
+/** Returns the hosts whose images and frames the content security policy has blocked. */
 function useBlockedHosts(): readonly string[] {
   const [hosts, setHosts] = useState<readonly string[]>([]);
   useEffect(() => {
@@ -127,7 +130,7 @@ function loadStyles(): Promise<void> {
       BASE_PATH + (document.querySelector<HTMLMetaElement>('meta[name=form-styles]')?.content ?? '');
     link.onload = () => resolve();
     link.onerror = () => {
-      // The form works without them, and the next one tries again.
+      // The form also works without its styles. The next form that opens tries to load them again.
       styles = undefined;
       resolve();
     };

@@ -1,4 +1,4 @@
-/** A form on the page. It is loaded, and form-js with it, when a form opens (ADR 139). */
+/** Renders a form with form-js. This module and form-js are loaded only when a form opens (ADR 139). */
 import { Form } from '@bpmn-io/form-js-viewer';
 import {
   FEEL_PROPERTIES,
@@ -26,16 +26,16 @@ import { type Component, type Data, isData, schemaOf } from './schema.js';
 export type { Draft };
 
 export interface FormContent {
-  /** JSON text. Undefined if the model names a form that is not deployed. */
+  /** The form's schema as JSON text. It is undefined if the model names a form that is not deployed. */
   readonly schema: string | undefined;
   /** The JSON text of each variable. */
   readonly variables: ReadonlyMap<string, string>;
   readonly people?: People;
-  /** Loads the variables again. Absent where nobody else can change them. */
+  /** Loads the variables again. It is absent if nobody else can change them, as for a start form. */
   readonly reload?: () => Promise<FormContent['variables']>;
 }
 
-/** The body of a task's completion. */
+/** The body of the request that completes a task. */
 export interface FormSubmission {
   readonly variables: object;
   readonly keptValues?: object;
@@ -43,13 +43,13 @@ export interface FormSubmission {
 
 export interface FormListeners {
   readonly onEdit: (draft: Draft) => void;
-  /** The form has been drawn with other data, whether the person or an expression has changed it. */
+  /** Called after the form is redrawn with new data, whether the user or an expression has changed it. */
   readonly onChange: (viewer: FormViewer) => void;
-  /** The form's own button, or Enter. */
+  /** Called when the user presses the form's own submit button or Enter. */
   readonly onSubmit: () => void;
-  /** An expression of the form has a syntax error. */
+  /** Called if an expression of the form has a syntax error. */
   readonly onInvalidExpression: (message: string) => void;
-  /** The form cannot be drawn, although it was imported. */
+  /** Called if rendering the form fails after its schema was imported. */
   readonly onFailure: (error: unknown) => void;
 }
 
@@ -59,7 +59,7 @@ interface RowEvent {
 }
 
 export class FormViewer {
-  /** This form only draws, whereas `#filled` has the values and the rules. */
+  /** The form-js instance, which only renders. `#filled` holds the values and applies the rules. */
   readonly #form: Form;
   readonly #filled: FilledForm;
   readonly #entries: FormEntries;
@@ -68,7 +68,7 @@ export class FormViewer {
   readonly #reload: FormContent['reload'];
   #isReadOnly = false;
 
-  /** @throws Error for a missing or invalid schema, and for a variable that is no JSON */
+  /** @throws Error if the schema is missing or invalid, or if a variable is not valid JSON */
   constructor(
     private readonly container: HTMLElement,
     { schema, variables, people = new Map(), reload }: FormContent,
@@ -80,7 +80,7 @@ export class FormViewer {
     this.#entries = new FormEntries(this.#filled);
     const options = {
       container,
-      // Otherwise the last 300 ms of typing are missing from drafts and submissions.
+      // Debouncing is off, because it would leave the last 300 ms of typing out of drafts and submissions.
       debounce: false,
       additionalModules: [servicesOf(this.#schema, people, this.#filled)],
       properties: { ariaLabel: texts.form.label, textLinkTarget: '_blank' },
@@ -89,7 +89,10 @@ export class FormViewer {
     translateImport(this.#form);
   }
 
-  /** @throws Error for a schema that form-js cannot show */
+  /**
+   * Restores the draft, if there is one, and renders the form.
+   * @throws Error if form-js cannot show the schema
+   */
   async open(draft: Draft | undefined, listeners: FormListeners): Promise<void> {
     const [form, entries] = [this.#form, this.#entries];
     const redraw = () => {
@@ -141,14 +144,14 @@ export class FormViewer {
   }
 
   /**
-   * Validates the form and uploads its files.
-   * @throws Error with a text for the person
+   * Validates the form, uploads its files and returns the variables to submit.
+   * @throws Error with a message that can be shown to the user
    */
   async collect(): Promise<FormSubmission> {
     await this.validate();
     await this.#entries.uploadFiles();
     const latest = await this.#reload?.();
-    // The fields have the references of their files now, and the person may have gone on typing.
+    // Validates again, because the upload has changed the file fields and the user may have kept typing meanwhile.
     await this.validate();
     try {
       const { variables, keptValues } = sentVariables(this.#filled, latest);
@@ -168,9 +171,12 @@ export class FormViewer {
     return isData(variables) ? variables : {};
   }
 
-  /** @throws Error with a text for the person, after the invalid fields are marked */
+  /**
+   * Validates the form. If fields are invalid, it marks them and focuses the first.
+   * @throws Error with a message that can be shown to the user
+   */
   async validate(): Promise<void> {
-    // Selects and tag lists report their text when they lose the focus.
+    // Blurs the focused field first, because selects and tag lists report their typed text only when they lose the focus.
     const focused = document.activeElement;
     if (focused instanceof HTMLElement && this.container.contains(focused)) focused.blur();
     this.#redraw();
@@ -185,7 +191,7 @@ export class FormViewer {
     field
       ?.querySelector<HTMLElement>('input:not([type=file]), textarea, button')
       ?.focus({ preventScroll: true });
-    // The page shows the error's text first, which moves the form.
+    // Scrolls one frame later, because the page first shows the error message, which shifts the form.
     void nextFrame().then(() => field?.scrollIntoView({ block: 'center' }));
     throw new Error(texts.form.invalid);
   }
@@ -212,7 +218,7 @@ function syntaxErrorsOf({ layout }: FilledForm): readonly string[] {
 
 function nextFrame(): Promise<void> {
   return new Promise((resolve) => {
-    // A tab in the background has no frames.
+    // Browsers do not run animation frames in a background tab, so a timer is used there.
     if (document.hidden) setTimeout(resolve);
     else requestAnimationFrame(() => setTimeout(resolve));
   });

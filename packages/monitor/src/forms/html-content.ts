@@ -1,15 +1,18 @@
-/** The elements and the style sheets of an HTML component (ADR 139). */
+/** Parses and sanitizes the content of a form's HTML component into elements and style sheets (ADR 139). */
 import DOMPurify from 'dompurify';
 import { withValuesAsCss, withValuesAsText } from './inserted-values.js';
 
 export interface HtmlContent {
   readonly elements: DocumentFragment;
   readonly sheets: readonly CSSStyleSheet[];
-  /** Whether the author has chosen a colour, which was then chosen for a white page. */
+  /** Whether the author has set any colour. Such content is assumed to be designed for a white background. */
   readonly hasColours: boolean;
 }
 
-/** Popovers, dialogs and the list of a select are drawn above the whole page, where no container can clip them. */
+/**
+ * The DOMPurify options. Popovers, dialogs and selects are forbidden, because they draw above the whole page, where no container
+ * can clip them.
+ */
 const SANITIZING = {
   FORBID_TAGS: ['style', 'template', 'form', 'dialog', 'select'],
   FORBID_ATTR: ['popover', 'popovertarget', 'command', 'commandfor'],
@@ -18,9 +21,13 @@ const SANITIZING = {
 const COLOUR = /(?:^|[\s;{])(?:color|background(?:-color|-image)?|fill)\s*:/i;
 const DARK_SCHEME = /prefers-color-scheme:\s*dark/;
 
-/** @param html with its inserted values still encoded */
+/**
+ * Parses and sanitizes the HTML.
+ * @param html the HTML, whose inserted values are still encoded by `encodeValue`
+ */
 export function htmlContentOf(html: string): HtmlContent {
-  // In a template nothing loads, and a style element does not violate the content security policy.
+  // The HTML is parsed in a template element, where it loads no resources and its style elements do not violate the content
+  // security policy.
   const template = document.createElement('template');
   template.innerHTML = html;
   const styles = [...template.content.querySelectorAll('style')];
@@ -47,14 +54,14 @@ function insertValues(node: Node): void {
   node.childNodes.forEach(insertValues);
 }
 
-/** A constructed sheet ignores `@import`. */
+/** Converts a style element to a constructed style sheet. Such a sheet ignores `@import` rules. */
 function sheetOf(style: Element): CSSStyleSheet {
   const sheet = new CSSStyleSheet({ media: style.getAttribute('media') ?? '' });
   sheet.replaceSync(withValuesAsCss(style.textContent ?? ''));
   for (const rule of sheet.cssRules) {
-    // Authors declare their custom properties on the root.
+    // Authors declare custom properties on `:root`, which matches nothing in a shadow tree, so it becomes `:host`.
     if (rule instanceof CSSStyleRule) rule.selectorText = rule.selectorText.replaceAll(':root', ':host');
-    // A component with colours is on white in both themes.
+    // Dark-mode rules are disabled, because a component with colours has a white background in both themes.
     if (rule instanceof CSSMediaRule && DARK_SCHEME.test(rule.conditionText))
       rule.media.mediaText = 'not all';
   }

@@ -3,9 +3,9 @@
  * value can become an element, an attribute, a CSS rule or a CSS declaration.
  */
 
-/** The delimiters are characters for private use. */
+/** Matches an encoded value, which is delimited by two Unicode private-use characters. */
 const ENCODED = /\ue000([\w%]*)\ue001/g;
-/** Keywords, numbers, lengths and colours, which may stand for themselves in a style. */
+/** Matches keywords, numbers, lengths and colours, which are safe to insert into CSS without escaping. */
 const PLAIN_CSS = /^(?:[\w #.,%+-]|\b(?:rgb|hsl)a?\([\w .,%/]*\))*$/;
 
 export function encodeValue(value: unknown): string {

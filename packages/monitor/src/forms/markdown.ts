@@ -1,9 +1,12 @@
-/** Values that a form inserts into its Markdown. */
+/** Escapes the values that a form inserts into its Markdown texts. */
 
-/** Underscores within words and ampersands that begin no entity mean nothing, and addresses have many of them. */
+/**
+ * Matches the characters to escape. It leaves out underscores within words and ampersands that begin no entity, which are not
+ * markup and are common in URLs.
+ */
 const MARKUP = /[\\`*[\]<>"|~]|&(?=#?\w+;)|(?<![\p{L}\p{N}])_|_(?![\p{L}\p{N}])|^#/gmu;
 
-/** Entities are read the same way in Markdown and in the HTML that it may contain. */
+/** Escapes markup characters as HTML entities, which work both in Markdown and in embedded HTML. */
 export function escapeMarkdown(text: string): string {
   return text.replace(MARKUP, (character) => `&#${character.charCodeAt(0)};`);
 }

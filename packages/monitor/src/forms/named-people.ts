@@ -6,15 +6,18 @@ export interface NamedPerson {
   readonly name: string;
 }
 
-/** By the variable or the path that holds the username. */
+/** The people that a form refers to, keyed by the variable or path that holds each username. */
 export type People = ReadonlyMap<string, NamedPerson>;
 
-/** The templates of a form find the list of its people under this name. */
+/** The name of the variable through which a form's templates read the list of people. */
 export const PEOPLE_VARIABLE = '_people_';
 
 const TEMPLATES = ['text', 'content', 'label', 'description'];
 
-/** Tags, link targets and code keep the username. So does an insertion that is no word of its own, as in an e-mail address. */
+/**
+ * Matches each `{{…}}` in which a display name may replace a username. It skips HTML tags, link targets, code, and insertions
+ * that are part of a longer word, such as an e-mail address.
+ */
 const INSERTION =
   /<\w[^<>]*>|\]\([^()]*\)|`[^`]*`|(?<=(?:^|[\s>(|"“„])[*_]{0,3})\{\{([^{}]+)\}\}(?![@/]|[._-]?[\p{L}\p{N}])/gu;
 
@@ -23,7 +26,8 @@ export function withNamesOfPeople(component: Component, people: People): Compone
   const named = (written: string, path = ''): string => {
     const position = [...people.keys()].indexOf(path.trim()) + 1;
     const person = `${PEOPLE_VARIABLE}[${position}]`;
-    // The value may be another one after an edit, or in a row of a list.
+    // The template compares the username again when it is rendered, because the value may differ after an edit or in a row of a
+    // list.
     return position === 0 ? written : `{{if ${path} = ${person}.username then ${person}.name else ${path}}}`;
   };
   const templates = Object.entries(component).flatMap(([property, text]) =>

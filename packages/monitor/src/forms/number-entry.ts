@@ -14,20 +14,23 @@ export interface NumberRules {
   readonly units?: readonly string[];
 }
 
-/** Spreadsheets and web pages put these marks around numbers and dates. */
+/** Matches the invisible Unicode characters that spreadsheets and web pages put around numbers and dates. */
 export const INVISIBLE = /[\u200b\u200e\u200f\u202a-\u202e\u2060-\u2069\ufeff]/g;
 const MINUS_SIGNS = /[\u2010-\u2015\u2212\uff0d]/g;
 const SPACES = /[\u00a0\u2007\u2009\u202f]/g;
 const APOSTROPHES = /[\u2018\u2019\u02bc]/g;
 
 const NUMBER = /^([+-]?) *([\d.,' ]+?)(?:e([+-]?\d{1,3}))?$/i;
-/** In thousands, or in lakhs as in India, with one kind of separator. */
+/** Matches digits that are grouped in thousands, or in lakhs as in India, with a single kind of separator. */
 const GROUPED = /^[1-9](?:\d{0,2}([.,' ])\d{3}(?:\1\d{3})*|\d?,(?:\d\d,)+\d{3})$/;
 const TWO_READINGS = /^([1-9]\d{0,2})([.,])(\d{3})$/;
 const SMALLEST_INTEGER = -(2n ** 63n);
 const LARGEST_INTEGER = 2n ** 63n - 1n;
 
-/** @returns the field's value: null, a number, a `LongNumber`, the text for `serializeToString`, or an `InvalidEntry` */
+/**
+ * Parses the text of a number field.
+ * @returns null, a number, a `LongNumber`, a string if `serializeToString` is set, or an `InvalidEntry`
+ */
 export function readNumber(entered: string, rules: NumberRules): unknown {
   const invalid = (problem: string) => invalidEntry([entered], problem);
   const text = normalized(entered);
@@ -39,7 +42,8 @@ export function readNumber(entered: string, rules: NumberRules): unknown {
   const [, before, separator = '', after] = (exponent === undefined && TWO_READINGS.exec(digits)) || [];
   let parts = partsOf(digits);
   if (before !== undefined && after !== undefined && !rules.separators.every((own) => own === separator)) {
-    // The separator groups thousands only if the locale and the field both leave no other reading.
+    // In an entry such as `1,234`, the separator groups thousands only if it is not a local decimal separator and the field
+    // allows fewer than three decimals.
     const isGrouped = !rules.separators.includes(separator) && (rules.decimalDigits ?? 3) < 3;
     if (!isGrouped) {
       const [own, other] = rules.separators;
@@ -86,13 +90,19 @@ function normalized(text: string): string {
     .trim();
 }
 
-/** A unit with a digit, as in `.00` or `,000`, cannot be told from a part of the number. */
+/**
+ * Whether the entry begins or ends with this unit. A unit that contains digits, such as `.00`, never matches, because it could be
+ * part of the number.
+ */
 function isUnitOf(text: string, unit: string): boolean {
   if (!/^[^\d]*[\p{L}\p{Sc}%°][^\d]*$/u.test(unit) || /^[+-]|[+-]$/.test(unit)) return false;
   return text.endsWith(unit) || text.replace(/^[+-] */, '').startsWith(unit);
 }
 
-/** The digits before and after the decimal separator, which is the last point or comma unless that one is repeated. */
+/**
+ * Splits a number into the digits before and after its decimal separator. That is the last point or comma, unless the same
+ * character occurs earlier too.
+ */
 function partsOf(digits: string): readonly [string, string] | undefined {
   const [, head = '', separator, tail = ''] = /^(.*)([.,])(\d*)$/.exec(digits) ?? [];
   const [whole, fraction] = separator === undefined || head.includes(separator) ? [digits, ''] : [head, tail];
@@ -107,7 +117,10 @@ function shifted([whole, fraction]: readonly [string, string], exponent: number)
   return [digits.slice(0, at).replace(/^0+/, '') || '0', digits.slice(at)];
 }
 
-/** Undefined if a variable cannot hold it: whole numbers have 64 bits there, and other numbers are doubles. */
+/**
+ * Converts decimal text to a number or a `LongNumber`. Returns undefined if a variable, which stores 64-bit integers and doubles,
+ * cannot hold it exactly.
+ */
 function numberOf(decimal: string): unknown {
   const shortest = decimal.replace(/^(-?)0+(?=\d)/, '$1').replace(/\.0*$|(\.\d*[1-9])0+$/, '$1');
   if (shortest === '-0') return 0;

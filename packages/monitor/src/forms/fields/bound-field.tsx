@@ -10,14 +10,14 @@ import type { NamedPerson } from '../named-people.js';
 import { FieldFrame, type FieldProps } from './field.js';
 
 interface Settings {
-  /** Among all components of the form, in document order. */
+  /** The field's index among all components of the form, in document order. */
   readonly position: number;
   readonly person?: NamedPerson;
   readonly validate?: { readonly patternErrorMessage?: string };
 }
 
 interface Props extends FieldProps<Settings> {
-  /** `i` has the indexes of the rows around the field, from 1. */
+  /** The field's context in form-js. `i` lists the 1-based indexes of the dynamic list rows that contain the field. */
   readonly fieldInstance: { readonly expressionContextInfo: { readonly i: readonly number[] } };
 }
 
@@ -34,7 +34,7 @@ export interface FileRegistry {
 export interface FieldHost {
   readonly entries: FormEntries;
   readonly files: FileRegistry;
-  /** The fields that the person has left or has tried to submit. Other fields have errors only if they have a value. */
+  /** The fields that the user has left or has tried to submit. Any other field shows its errors only if it has a value. */
   readonly visited: Set<FilledField>;
   redraw(): void;
   onEdit(): void;
@@ -49,7 +49,7 @@ export function boundField(Inner: Field, host: FieldHost): Field {
     if (filled === undefined) return props.field.type === 'expression' ? null : <Inner {...props} />;
     const bound = boundProps(props, filled, host);
     const hasErrors = bound.errors.length > 0;
-    // form-js has no place for the messages of computed fields and lists.
+    // form-js cannot show validation errors for computed fields and lists, so a separate notice shows them.
     if (filled.isComputed) return hasErrors && <Notice {...bound} label={filled.path.join('.')} />;
     if (filled.isList && (hasErrors || filled.value instanceof Masked))
       return <Notice {...bound} label={props.field.label} />;
@@ -92,7 +92,8 @@ function boundProps(props: Props, filled: FilledField, host: FieldHost): Props {
     disabled,
     readonly: isLocked && !disabled,
     onChange(update) {
-      // An update that names its field is form-js's own removal of a choice. Rows are changed by the events of their list.
+      // Ignores updates that have a `field` property, which form-js sends when it clears a choice by itself. Lists are ignored
+      // too, because separate events add and remove their rows.
       if (isLocked || filled.isList || 'field' in update) return;
       if (isPicker(filled)) entries.chooseFiles(filled, files.getFiles(update.value));
       else entries.enter(filled, update.value);
@@ -117,7 +118,7 @@ function withName(value: unknown, person: NamedPerson | undefined): unknown {
   return person !== undefined && person.username === value ? `${person.name} (${person.username})` : value;
 }
 
-/** @returns the key under which the file picker of form-js finds the files */
+/** Puts a field's files into the file registry of form-js, and returns the key under which the file picker finds them. */
 function registerFiles(filled: FilledField, { entries, files }: FieldHost): string {
   const key = `files::${filled.path.join('.')}`;
   files.setFiles(key, entries.filesOf(filled));

@@ -1,4 +1,7 @@
-/** The field for a date, a time or both. That of form-js turns 31 February into 3 March, rounds times and clears the rest. */
+/**
+ * The field for a date, a time or both. It replaces the form-js field, which turns 31 February into 3 March, rounds times and
+ * clears other invalid entries.
+ */
 import { Datetime, Label } from '@bpmn-io/form-js-viewer';
 import { useRef } from 'preact/hooks';
 import { texts } from '../../texts/texts.js';
@@ -22,7 +25,7 @@ interface DateTimeSettings extends Omit<DateRules, 'format'> {
 
 const FORMAT = dateFormatOf(navigator.language);
 const [DATE, TIME] = [0, 1];
-/** Of the times that are suggested. A list of every minute would help nobody. */
+/** The default step between the suggested times. A list of every minute would be too long to use. */
 const DEFAULT_INTERVAL_MINUTES = 15;
 
 export function DateTimeField(props: FieldProps<DateTimeSettings>) {
@@ -101,7 +104,7 @@ interface CalendarProps {
   readonly onChoose: (date: string) => void;
 }
 
-/** Opens the browser's own calendar. Its input is not shown, because nothing can be pasted into one. */
+/** A button that opens the browser's date picker. The native date input stays hidden, because users cannot paste into it. */
 function Calendar({ text, rules, onChoose }: CalendarProps) {
   const picker = useRef<HTMLInputElement>(null);
   const now = new Date();

@@ -1,6 +1,6 @@
 /**
- * Documents in a form, each with its name and a link. form-js shows an image or a PDF without either, and at a height that pushes
- * the fields off the screen, so its preview opens only on request.
+ * Shows the documents of a form, each with its name and a link. The form-js preview has neither, and is so tall that it pushes
+ * the fields off the screen, so it opens only on request.
  */
 import {
   DocumentPreview,

@@ -1,6 +1,7 @@
 /**
- * What Grevy's own fields have in common. form-js draws them with its own version of Preact, which
- * `scripts/build/bundle-monitor.mjs` gives to the files of this folder. So they cannot use the components of the monitor.
+ * Shared code of Grevy's own form fields. form-js renders them with its own version of Preact, so
+ * `scripts/build/bundle-monitor.mjs` bundles this folder with that version. These fields therefore cannot use the monitor's
+ * components.
  */
 import { Description, Errors } from '@bpmn-io/form-js-viewer';
 import type { ComponentChildren } from 'preact';
@@ -29,19 +30,22 @@ export function errorsOf({ value, errors }: Pick<FieldProps<object>, 'value' | '
 }
 
 interface Notation {
-  /** The value that the texts of the inputs stand for. */
+  /** Parses the texts of the field's inputs into the field's value. */
   read(texts: readonly string[]): unknown;
   write(value: unknown): readonly string[];
 }
 
-/** The texts of a field's inputs. They stay as they are typed, and show how they were understood when the person leaves. */
+/**
+ * Manages the texts of a field's inputs. A text stays as it is typed until the input loses the focus, and is then replaced by the
+ * formatted value.
+ */
 export function useEntry(props: FieldProps<object>, notation: Notation) {
   const { value, domId, disabled, readonly, field, onChange, onBlur } = props;
   const [typed, setTyped] = useState<{ readonly texts: readonly string[]; readonly json: string }>();
   const isTyping = typed?.json === JSON.stringify(value);
   const written = isInvalidEntry(value) ? value.__texts : notation.write(value);
   const texts = isTyping ? typed.texts : written;
-  // Most beginnings of a valid entry are not valid.
+  // A parse error is hidden while the user types, because an unfinished entry is usually invalid.
   const errors = isTyping && isInvalidEntry(value) ? [] : errorsOf(props);
   const type = (index: number, text: string) => {
     const changed = texts.with(index, text);
@@ -52,7 +56,7 @@ export function useEntry(props: FieldProps<object>, notation: Notation) {
   return {
     texts,
     errors,
-    /** For a text that a button or a picker has chosen. */
+    /** Sets the text of an input to a value that was chosen with a button or a picker. */
     choose: (index: number, text: string) => {
       setTyped(undefined);
       onChange({ value: notation.read(texts.with(index, text)) });
@@ -70,7 +74,8 @@ export function useEntry(props: FieldProps<object>, notation: Notation) {
       onPaste: (event: ClipboardEvent & { currentTarget: HTMLInputElement }) => {
         const lines = (event.clipboardData?.getData('text') ?? '').trim().split(/[\r\n]+/);
         if (lines.length === 1 || readonly) return;
-        // The browser would join the lines with spaces, and the cells 12 and 345 would become the number 12 345.
+        // Joins pasted lines with semicolons. The browser would use spaces, which would turn the spreadsheet cells 12 and 345
+        // into the number 12 345.
         event.preventDefault();
         const input = event.currentTarget;
         input.setRangeText(lines.join('; '), input.selectionStart ?? 0, input.selectionEnd ?? 0, 'end');
@@ -88,7 +93,10 @@ interface FrameProps extends FieldProps<object> {
   readonly children: ComponentChildren;
 }
 
-/** Has the class names of form-js, whose styles apply. */
+/**
+ * Wraps a field's input and adds its description and errors. It uses the class names of form-js, so that the form-js styles
+ * apply.
+ */
 export function FieldFrame({ field, domId, errors, disabled, readonly, children }: FrameProps) {
   const hasErrors = errors.length > 0 ? 'fjs-has-errors' : '';
   return (

@@ -1,4 +1,7 @@
-/** The HTML component. That of form-js needs style elements, which the content security policy forbids (ADR 139). */
+/**
+ * The HTML component of a form. It replaces the form-js component, whose style elements the content security policy forbids (ADR
+ * 139).
+ */
 import { Html, useTemplateEvaluation } from '@bpmn-io/form-js-viewer';
 import { useEffect, useLayoutEffect, useMemo, useRef } from 'preact/hooks';
 import textStyles from '../../style/form-text.css' with { type: 'text' };
@@ -7,7 +10,10 @@ import { htmlContentOf } from '../html-content.js';
 import { encodeValue } from '../inserted-values.js';
 import type { FieldProps } from './field.js';
 
-/** The styles of Markdown texts. They are in a layer, so every rule of the author wins. */
+/**
+ * The default styles of the HTML, which are those of Markdown texts. They are in a cascade layer, so that the form author's rules
+ * always win.
+ */
 const TEXT_SHEET = new CSSStyleSheet();
 TEXT_SHEET.replaceSync(
   `@layer { ${textStyles.replaceAll('.form .fjs-form .fjs-form-field-text', ':host')} }`,
@@ -24,10 +30,11 @@ export function HtmlField({ field }: FieldProps<{ readonly content?: string; rea
     root.adoptedStyleSheets = [TEXT_SHEET, ...sheets];
     root.replaceChildren(elements);
   }, [elements]);
-  // `useScrollArea` has the hooks of the pages' Preact, whereas form-js draws this component with its own.
+  // `useScrollArea` cannot be used here: it calls the hooks of the monitor's Preact, and form-js renders this component with its
+  // own Preact.
   const area = useRef<HTMLDivElement>(null);
   useEffect(() => focusableWhileScrolling(area.current));
-  // The author can style the host of the shadow tree, so the element around the host does the clipping.
+  // The outer element clips the content, because the form's author can restyle the shadow host inside it.
   return (
     <div class={`fjs-form-field form-html${hasColours ? ' on-white' : ''}`} ref={area}>
       <div ref={host} />

@@ -1,4 +1,4 @@
-/** The number field. That of form-js drops keystrokes, and takes every comma for a decimal point. */
+/** The number field. It replaces the form-js field, which drops keystrokes and reads every comma as a decimal point. */
 import { Label, Numberfield, useSingleLineTemplateEvaluation } from '@bpmn-io/form-js-viewer';
 import { texts } from '../../texts/texts.js';
 import { evaluate } from '../form-feel.js';

@@ -1,4 +1,7 @@
-/** The select and the tag list of form-js. On their own, they forget a typed text when the person leaves without choosing. */
+/**
+ * Wraps the select and the tag list of form-js to show an error if the user types a text and leaves without choosing an option.
+ * form-js would silently discard the text.
+ */
 import { Select, Taglist } from '@bpmn-io/form-js-viewer';
 import type { ComponentChild } from 'preact';
 import { useRef } from 'preact/hooks';
@@ -21,7 +24,7 @@ function reportingTypedText(Options: OptionField): OptionField {
     const { field, value, onChange } = props;
     const isTagList = field.type === 'taglist';
     const chosen = isInvalidEntry(value) ? value.chosen : value;
-    /** Whether the input has a text of the person's, and not the label of the chosen option. */
+    /** Whether the input holds text that the user has typed, rather than the label of the chosen option. */
     const isTyped = useRef(false);
     const reject = (text: string, problem: string) =>
       onChange({ value: { ...invalidEntry([text], problem), chosen } });

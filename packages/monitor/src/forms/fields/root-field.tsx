@@ -1,4 +1,7 @@
-/** The root of a form. form-js draws after its import has succeeded, and would leave a half-drawn form if that fails. */
+/**
+ * The root component of a form, with an error boundary. form-js renders only after its import has succeeded, so a rendering error
+ * would otherwise leave a half-drawn form.
+ */
 import { Default } from '@bpmn-io/form-js-viewer';
 import { useErrorBoundary } from 'preact/hooks';
 
