@@ -1,4 +1,4 @@
-/** Starts the page. */
+/** The entry point of the monitor. */
 import { followLinks } from './address.js';
 import { App } from './app.js';
 import { followKeys } from './frame/keyboard.js';

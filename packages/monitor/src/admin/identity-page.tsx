@@ -107,7 +107,7 @@ export function IdentityPage({ identity, security }: { identity: Identity; secur
       {isContainer(identity) && rejection === undefined && (
         <Members container={identity} security={security} />
       )}
-      {/* A member or an owner need not be stored. */}
+      {/* Shown even for an unknown ID, because a member or an owner need not be a stored identity. */}
       {isOwner(identity) && <Access owner={identity} security={security} isMissing={isMissing} />}
     </Page>
   );

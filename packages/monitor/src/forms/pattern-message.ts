@@ -2,7 +2,7 @@
 import type { CharacterKind } from '../texts/pattern-texts.js';
 import { texts } from '../texts/texts.js';
 
-/** A kind of characters, or one character or range as it is written. */
+/** A member of a character set in a pattern: a class of characters, such as digits, or a literal character or range. */
 type Member = CharacterKind | { readonly written: string };
 
 interface Part {
@@ -11,10 +11,15 @@ interface Part {
   readonly max: number;
 }
 
-/** A longer description is harder to follow than a plain sentence. */
+/**
+ * The most parts that are described. A longer pattern gets a generic message, because its description would be hard to follow.
+ */
 const MAX_PARTS = 5;
 
-/** A set, an escape or a literal character, and then its quantifier. Groups, alternatives and negated sets do not match. */
+/**
+ * Matches one part of a pattern: a set, an escape or a literal character, with its quantifier. Groups, alternatives and negated
+ * sets are not supported.
+ */
 const PART =
   /(?:\[(?!\^)((?:\\.|[^\\\]])+)\]|(\\.|[^\\^$|()[\]{}*+?]))(?:(?:([*+?])|\{(\d+)(,(\d*))?\})\??)?/gy;
 const SET_MEMBER = /([^\\])-([^\\])|\\?./g;
@@ -42,7 +47,7 @@ export function patternMessage(pattern: string): string {
   return hasAnyLength ? words.only(listOf(first.members)) : words.enter(expected);
 }
 
-/** Empty if the pattern has anything that cannot be described. */
+/** Splits a pattern into its parts. Returns an empty list if the pattern uses syntax that cannot be described. */
 function partsOf(body: string): readonly Part[] {
   const matches = [...body.matchAll(PART)];
   if (matches.map(([text]) => text).join('') !== body) return [];
@@ -73,7 +78,7 @@ function membersOf(set: string | undefined, single: string): readonly Member[] |
   return [...new Set(members.map((member) => (hasBothCases && isCase(member) ? 'letter' : member)))];
 }
 
-/** `DE` is one text, and `\d\d` is two digits. */
+/** Merges two adjacent parts if possible: `D` and `E` become the literal `DE`, and `\d\d` becomes two digits. */
 function joinedWith(previous: Part | undefined, next: Part): Part | undefined {
   if (previous === undefined) return undefined;
   const [before, after] = [previous, next].map((part) => (part.min === 1 ? literalOf(part) : undefined));

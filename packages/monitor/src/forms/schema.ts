@@ -1,10 +1,10 @@
-/** The schema of a form and its data, as form-js has them. */
+/** Types and helpers for a form's schema and data, in the representation of form-js. */
 import { fieldsOfForm, type FormField, hasRows, hasValue } from '@grevy/forms/fields';
 import { JsonText } from '../server/json-text.js';
 
 export interface Component {
   readonly type: string;
-  /** Of a field: where its value is, with dots. */
+  /** The dotted path of the variable that holds a field's value. */
   readonly key?: string;
   readonly components?: readonly Component[];
   readonly label?: string;
@@ -19,18 +19,24 @@ export interface Component {
 
 export type Data = Readonly<Record<string, unknown>>;
 
-/** Some editors begin a file with a byte order mark, and forms that are written by hand may lack their type. */
+/**
+ * Parses a form's schema. It tolerates a byte order mark, which some editors write, and a missing `type`, which hand-written
+ * forms may lack.
+ */
 export function schemaOf(json: string): Component {
   return { type: 'default', ...(JSON.parse(json.trimStart()) as Partial<Component>) };
 }
 
-/** A field with a value, or a list whose rows have fields of their own. */
+/** A form component that is bound to a variable, with the variable's path. The component is a field or a dynamic list. */
 export interface Binding {
   readonly component: Component;
   readonly path: readonly string[];
 }
 
-/** The fields and lists of a form, or of one row of a list, for labelling its variables. */
+/**
+ * Returns the fields and lists of a form, or of one row of a list, with their variable paths. Callers use them to label
+ * variables.
+ */
 export function bindingsOf({ components }: Component): readonly Binding[] {
   const chainOf = (field: FormField | undefined): readonly FormField[] =>
     field === undefined ? [] : [...chainOf(field.parent), field];
@@ -64,7 +70,7 @@ export function valueAt(data: unknown, path: readonly string[]): unknown {
   );
 }
 
-/** A copy with another value at the path. */
+/** Returns a copy of the data in which the value at the path is replaced. */
 export function withValueAt(data: unknown, [name, ...rest]: readonly string[], value: unknown): unknown {
   if (name === undefined) return value;
   return { ...(isData(data) && data), [name]: withValueAt(valueAt(data, [name]), rest, value) };

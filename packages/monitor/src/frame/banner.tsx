@@ -1,4 +1,7 @@
-/** What limits the whole page: no connection, an old state, a partition that is down, a hold, history that is missing. */
+/**
+ * The banner for problems that affect the whole page: a lost connection, stale data, a partition that is down, a server on hold,
+ * or missing history.
+ */
 import { State, type StateName } from '../parts/icon.js';
 import { openDialog } from '../parts/stage.js';
 import { durationText, timeText } from '../format/times.js';

@@ -1,4 +1,4 @@
-/** How the server is, as the page shows it on top of every screen. */
+/** Polls the server's health, and shows it in the top bar of every screen and in a dialog. */
 import type { HoldPurpose, ServerHealth } from '@grevy/api';
 import { useLayoutEffect, useState } from 'preact/hooks';
 import { toCluster } from '../address.js';
@@ -16,7 +16,7 @@ import { durationText, timeZoneText } from '../format/times.js';
 import { MissingHistoryDetails } from './missing-history.js';
 
 const POLL_INTERVAL_MS = 5_000;
-/** A break that is over before is not worth a word. */
+/** How long the connection must be down before the page reports it. Shorter interruptions are ignored. */
 const LOST_AFTER_MS = 3_000;
 const BEHIND_FROM_MS = 10_000;
 
@@ -26,15 +26,15 @@ export interface Health {
   readonly state: HealthState;
   readonly word: string;
   readonly response: ServerHealth | undefined;
-  /** Since when there is no connection; undefined if there is. */
+  /** When the connection to the server was lost, or undefined while the page is connected. */
   readonly lostSince: Date | undefined;
-  /** Why the server, which does respond, cannot tell its state. A gateway that reaches no broker says so here. */
+  /** The error message of a server that responds but is unavailable, such as a gateway that reaches no broker. */
   readonly outage: string | undefined;
   readonly behindMs: number;
   readonly downPartitionIds: readonly number[];
   readonly hold: HoldPurpose | undefined;
   readonly canWrite: boolean;
-  /** Why this person may not even look; undefined if they may. */
+  /** Why the user may not use the monitor at all, or undefined if they may. */
   readonly rejection: string | undefined;
 }
 
@@ -43,7 +43,7 @@ export function useHealth(): Health {
   const [lostSince, setLostSince] = useState<Date>();
   const [rejection, setRejection] = useState<string>();
   const [outage, setOutage] = useState<string>();
-  // The navigation waits for the first response, which says what the person may use.
+  // A layout effect starts the request early, because the navigation needs the user's permissions from the first response.
   useLayoutEffect(() => {
     let lostTimer: ReturnType<typeof setTimeout> | undefined;
     const connected = () => {
@@ -91,7 +91,7 @@ function healthOf(
 ): Omit<Health, 'rejection'> {
   const partitions = response?.partitions ?? [];
   const behindMs = Math.max(0, ...partitions.map(({ behindMs }) => behindMs));
-  // A partition without a leader is not in the list.
+  // The response omits partitions that have no leader, so a missing partition counts as down.
   const downPartitionIds = Array.from(
     { length: response?.partitionsCount ?? 0 },
     (_, index) => index + 1,

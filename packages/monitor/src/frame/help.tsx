@@ -1,4 +1,4 @@
-/** The keys of the monitor. */
+/** The help dialog that lists the monitor's keyboard shortcuts. */
 import { useContext } from 'preact/hooks';
 import { type KeyGroups, KeysDialog } from '../parts/keys-dialog.js';
 import { HasPlay } from '../sign-in/offer.js';

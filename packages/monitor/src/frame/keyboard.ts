@@ -1,15 +1,15 @@
-/** Keys that work everywhere. Single letters do nothing while somebody types. */
+/** The monitor's global keyboard shortcuts. They are ignored while the focus is in an input field or a dialog. */
 import { go, HOME, toDecisions } from '../address.js';
 import { FIELDS, rowOf, step } from '../parts/row-keys.js';
 import { closeDialog, openDialog } from '../parts/stage.js';
 import { helpDialog } from './help.js';
 
-/** How long `g` waits for the letter that says where. */
+/** How long the shortcut `g` ("go to") waits for its second key. */
 const SECOND_KEY_MS = 800;
 
 interface Place {
   readonly to: string;
-  /** What gets the focus. It must not match in the page that is being left. */
+  /** The selector of the row to focus after the navigation. It must not match anything on the page that is being left. */
   readonly row: string;
 }
 
@@ -39,7 +39,7 @@ export function followKeys(): void {
       ACTIONS[event.key]?.(event, rowOf(event.target));
     }
   });
-  // A click anywhere on a row opens it, except on what does something else.
+  // A click anywhere on a row opens the row's link, unless it hits a control in the row.
   document.addEventListener('click', ({ target }) => {
     if (!(target instanceof Element) || target.closest('a, button, input, label') !== null) return;
     const to = target.closest<HTMLElement>('[data-open]')?.dataset['open'];
@@ -75,7 +75,7 @@ const ACTIONS: Readonly<Record<string, Action>> = {
   },
 };
 
-/** Waits however long the list takes to load, but not beyond the next key or click. */
+/** Focuses the element as soon as it appears on the page. It gives up when the user presses a key or clicks. */
 function focusWhenShown(selector: string): void {
   const waiting = new AbortController();
   const focus = () => {

@@ -1,4 +1,4 @@
-/** The periods that the history lacks, and what to do about them. */
+/** Shows the periods for which history data is missing, and how to restore it. */
 import type { MissingHistory } from '@grevy/api';
 import { fullTime } from '../format/times.js';
 

@@ -1,4 +1,4 @@
-/** Draws a page of a server. Above every screen of a restored copy, also the sign-in, a line says that it is one. */
+/** Renders a web page. If the server is a copy that was restored from a backup, a line above every screen says so. */
 import { type ComponentChild, render } from 'preact';
 import { texts } from '../texts/texts.js';
 

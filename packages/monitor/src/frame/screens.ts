@@ -19,7 +19,7 @@ export interface Screen {
   readonly needs: Needs;
 }
 
-/** By the first segment of the address. */
+/** The monitor's screens, keyed by the first segment of their URL path. */
 export const SCREENS = {
   home: { name: 'Home', to: HOME, needs: NEEDS.readInstances(undefined) },
   processes: { name: 'Instances', to: toInstances(), needs: NEEDS.readInstances(undefined) },
@@ -36,7 +36,10 @@ export const OTHER_PAGES: readonly Screen[] = [
   { name: 'Admin', to: `${BASE_PATH}/admin`, needs: NEEDS.openAdmin() },
 ];
 
-/** The entry that is marked for an address. The performance page belongs to a process, and unknown addresses show the home page. */
+/**
+ * Returns the navigation entry to highlight for a path segment. The performance page counts as Instances, and an unknown segment
+ * as Home.
+ */
 export function screenOf(segment: string): Screen {
   if (segment === 'performance') return SCREENS.processes;
   return Object.entries(SCREENS).find(([id]) => id === segment)?.[1] ?? SCREENS.home;

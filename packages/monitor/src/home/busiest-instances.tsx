@@ -1,4 +1,7 @@
-/** The instances that take a large part of the engine's work. Ordinary ones are left out, so the section is usually absent. */
+/**
+ * Lists the instances that have recently activated the most elements. Ordinary instances stay below the threshold, so the section
+ * is usually hidden.
+ */
 import type { BusyInstance, Items } from '@grevy/api';
 import { DEFAULT_TENANT, toInstance } from '../address.js';
 import { numberText } from '../format/numbers.js';

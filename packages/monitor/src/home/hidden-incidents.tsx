@@ -4,7 +4,10 @@ import { toInstances } from '../address.js';
 import { post } from '../server/request.js';
 import { useQuery } from '../server/use-query.js';
 
-/** The hint is missing if only later calls than these are affected. Each instance's own page has it anyway. */
+/**
+ * The most blocked call activities that are checked. If only further ones are affected, the hint appears only on their instances'
+ * own pages.
+ */
 const CHECKED_CALLS = 200;
 
 export function HiddenIncidents() {

@@ -22,18 +22,23 @@ import { NOT_CHECKED, Problems } from './problems.js';
 import { Spark } from './spark.js';
 
 const MAX_PROCESSES = 5_000;
-/** The page shows this many of the processes that are found. A search by name finds the others. */
+/** The most processes that the list shows. The user finds further processes by searching for their name. */
 const SHOWN_PROCESSES = 200;
-/** More than are in sight on a large screen. The others are drawn a moment later. */
+/**
+ * The number of rows in the first render, which is enough to fill a large screen. The remaining rows are rendered a moment later.
+ */
 const FIRST_PROCESSES = 40;
 
-/** Each part is shown as soon as it is there: with thousands of processes, their list takes longest, so it is asked for first. */
+/**
+ * Renders each section as soon as its data arrives. The process list is requested first, because it takes longest with thousands
+ * of processes.
+ */
 export function Home() {
   const { value: processes, rejection: processesRejection } = useQuery('processes', runningProcesses);
   const { value: problems, rejection = processesRejection } = useProblems();
   const suspended = useSuspendedCount(processes && {});
   const newDefinitions = useNewDefinitions();
-  // Only versions come from them: the list does not wait for these.
+  // The definitions supply only the version numbers, so the list is shown without waiting for them.
   const definitions = useQuery(
     processes && 'definitions',
     async (signal) => newDefinitions.list(await latestDefinitions(signal)),
@@ -41,12 +46,13 @@ export function Home() {
   ).value;
   const isUnused = processes?.every((process) => runningOf(process) === 0);
   const hasStarted = useQuery(isUnused === true ? 'instances' : undefined, hasInstances).value;
-  // To a person who sees only some processes, a server in use may look unused.
+  // The getting-started screen needs a user who sees all processes. To anybody else, a server that is in use may look empty.
   const seesAll =
     useMissingPermission(...NEEDS.readInstances('*'), ...NEEDS.readDefinition('*')) === undefined;
   const readsAllInstances = useMissingPermission(...NEEDS.readInstances('*')) === undefined;
   const needsAttention = problems !== undefined && problems.items.length + problems.unchecked.length > 0;
-  // A full disk or a connector that is down may be why nothing has started.
+  // Problems take precedence over the getting-started screen, because a full disk or a failed connector may be why nothing has
+  // started.
   if (
     !problems?.items.length &&
     seesAll &&
@@ -126,7 +132,7 @@ function latestDefinitions(signal: AbortSignal): Promise<SearchPage<ProcessDefin
   return post('/process-definitions/search', latest, signal);
 }
 
-/** Processes of two tenants may have the same id. */
+/** Returns a key that identifies a process. It includes the tenant, because two tenants may use the same process ID. */
 const processOf = ({
   processDefinitionId,
   tenantId,
@@ -177,7 +183,7 @@ function Quiet({
 
 interface ProcessesProps {
   readonly list: readonly ProcessStatistics[] | undefined;
-  /** The newest version of each. */
+  /** The latest version of each process. */
   readonly definitions: readonly ProcessDefinition[];
 }
 
@@ -189,13 +195,13 @@ function Processes({ list, definitions }: ProcessesProps) {
     [definitions],
   );
   const [drawn, setDrawn] = useState(FIRST_PROCESSES);
-  // Runs when the first ones can be seen.
+  // Renders the remaining rows after the first rows have been painted.
   useEffect(() => {
     if (list !== undefined) setDrawn(SHOWN_PROCESSES);
   }, [list === undefined]);
   const [text, setText] = useState('');
   const [chosen, setRunningOnly] = useState<boolean>();
-  // Where nothing runs, nothing would be shown.
+  // "Active only" is the default, unless no process has active instances and the list would be empty.
   const isRunningOnly = chosen ?? list?.some((process) => runningOf(process) > 0) === true;
   const hasWords = containsWords(text);
   const shown = list?.filter(
@@ -257,7 +263,7 @@ const NO_HOURS = Array.from({ length: 24 }, () => 0);
 
 const HOUR_MS = 3_600_000;
 
-/** The server counts whole hours, of which the current one is the last. */
+/** Returns the start of the period that the server's hourly counts cover. The last of these hours is the current one. */
 function firstHour(hours: number): string {
   return new Date((Math.floor(Date.now() / HOUR_MS) - hours + 1) * HOUR_MS)
     .toISOString()
@@ -267,7 +273,7 @@ function firstHour(hours: number): string {
 interface ProcessRowProps {
   readonly process: ProcessStatistics;
   readonly version: number | undefined;
-  /** Undefined if none has ended in the last 24 hours. */
+  /** The process's instances that ended in the last 24 hours, or undefined if there are none. */
   readonly finished: FinishedInstances | undefined;
 }
 

@@ -1,4 +1,4 @@
-/** The rows of the list of problems, each with the action that helps. */
+/** The rows of the home page's problem list. Each row offers the action that fixes its kind of problem. */
 import type { JobType, ListedProblem, ProblemKind, SearchPage } from '@grevy/api';
 import { connectorAdvice } from '@grevy/api/connector-types';
 import { isOutOfRetries } from '@grevy/api/plain-words';
@@ -26,12 +26,15 @@ import { useOffer } from '../sign-in/offer.js';
 import { toList } from '../tasklist/list-address.js';
 import { useMayRepair } from '../sign-in/repairs.js';
 
-/** Each count of instances is a search, so only the largest problems get one. */
+/**
+ * How many rows show a count of affected instances, and how often it is refreshed. Each count costs a search, so only the largest
+ * problems get one.
+ */
 const INSTANCE_COUNTS = { rows: 3, intervalMs: 30_000 };
 
 interface KindProps {
   readonly problem: ListedProblem;
-  /** Explains why jobs have no worker. */
+  /** The status of the problem's job type, from which the row explains why the jobs have no worker. */
   readonly status?: JobType | undefined;
   readonly countsInstances?: boolean;
 }
@@ -82,7 +85,7 @@ interface RowProps extends Pick<KindProps, 'problem'> {
   readonly instances?: number | undefined;
   readonly to?: string;
   readonly when?: ComponentChildren;
-  /** The action. */
+  /** The row's action button. */
   readonly children?: ComponentChildren;
 }
 
@@ -158,7 +161,7 @@ function IncidentAction({ problem }: KindProps) {
   const canWrite = useContext(CanWrite);
   const isOffered = useOffer();
   const mayFix = isOffered(NEEDS.repairInstance(processDefinitionId)) && canWrite;
-  // A retry helps if a worker has failed; other incidents come back until data is changed.
+  // A plain retry only helps if a worker has failed. Other incidents recur until the instance's data is changed.
   const helpsToRetry = isOutOfRetries(errorType) || errorType === 'UNKNOWN';
   const needs = NEEDS.batchRetry(processDefinitionId);
   if (
@@ -208,7 +211,7 @@ function GrowingBacklog({ problem }: KindProps) {
   );
 }
 
-/** The task list hands several tasks over at once. */
+/** The row for user tasks that nobody can see. It links to the task list, which can reassign several tasks at once. */
 function UnreachableTasks({ problem }: KindProps) {
   const { processDefinitionId: process, elementName, elementId, assignee = null, candidateGroups } = problem;
   const filters = { process, task: elementName || elementId, assignee, group: candidateGroups?.[0] };
@@ -227,7 +230,8 @@ function UnreachableTasks({ problem }: KindProps) {
 function UnservedJobs({ problem, status, countsInstances = false }: KindProps) {
   const { jobType = '', missingPermission } = problem;
   const instances = useInstanceCount(problem, countsInstances);
-  // The last poll says nothing while other processes or tenants are served.
+  // The time of the last poll is shown only if all workers are gone. It would mislead while workers poll for other processes or
+  // tenants.
   const isAbandoned = status?.workers.every((worker) => !isThere(worker, Date.now())) === true;
   if (missingPermission !== undefined) return <Row problem={problem} instances={instances} />;
   return (
@@ -240,7 +244,10 @@ function UnservedJobs({ problem, status, countsInstances = false }: KindProps) {
   );
 }
 
-/** One instance may have several of the jobs. Undefined if there are too many instances to count them, or the count is out of date. */
+/**
+ * Counts the instances that wait for the problem's jobs; one instance may have several jobs. Returns undefined if there are too
+ * many to count, or the count is stale.
+ */
 function useInstanceCount(
   { jobType, processDefinitionId, tenantId, count }: ListedProblem,
   isWanted: boolean,

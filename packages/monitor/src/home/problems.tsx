@@ -6,7 +6,10 @@ import { toInstances } from '../address.js';
 import { counted } from '../format/numbers.js';
 import { ProblemRows } from './problem-rows.js';
 
-/** The kinds share these rows, so that none is pushed out of sight. The other problems are shown on request. */
+/**
+ * How many problems are shown at first. Several kinds of problem share the rows, so that every kind stays on screen. "Show more"
+ * reveals the rest.
+ */
 const FIRST_PROBLEMS = { ofOnlyKind: 20, ofAllKinds: 10, minOfKind: 2 };
 
 export const NOT_CHECKED = 'Not everything could be checked';
@@ -39,7 +42,10 @@ export function Problems({ list }: { list: ProblemList }) {
   );
 }
 
-/** A problem of the server or of a connector may cause the others. */
+/**
+ * Returns the sort rank of a kind of problem. Server and connector problems come first, because they may cause the other
+ * problems.
+ */
 function rankOf({ kind }: SectionProps['total']): number {
   return kind === 'server' ? 0 : isOutage(kind) ? 1 : 2;
 }

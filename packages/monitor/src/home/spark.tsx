@@ -1,4 +1,4 @@
-/** A number by hour as small bars; what it says stands beside it as text. */
+/** A sparkline with one bar for each hour. It is hidden from screen readers, because the total is shown beside it as text. */
 const HEIGHT = 18;
 const WIDTH = 72;
 const GAP = 1;
@@ -6,7 +6,7 @@ const GAP = 1;
 export function Spark({ values }: { values: readonly number[] }) {
   const highest = Math.max(1, ...values);
   const step = WIDTH / values.length;
-  // One element for all bars: a page may show hundreds of these.
+  // All bars are drawn as one SVG path, because a page may show hundreds of sparklines.
   const bars = values.map((value, index) => {
     const height = Math.max(1, (value / highest) * (HEIGHT - 1));
     return `M${index * step} ${HEIGHT}v${-height}h${step - GAP}v${height}z`;

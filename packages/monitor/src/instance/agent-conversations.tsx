@@ -1,4 +1,4 @@
-/** What the AI agents of an instance were told, what they answered, and each tool call. All of it is shown as plain text. */
+/** Shows the conversations of an instance's AI agents as plain text: the prompts, the responses and the tool calls. */
 import type { InstanceAt } from '@grevy/api';
 import { useRef, useState } from 'preact/hooks';
 import { type Model, nameIn } from '../diagram/model.js';
@@ -14,7 +14,10 @@ import {
 } from './conversations.js';
 import { loadConversation } from './load-conversation.js';
 
-/** Each may cost a request, and a multi-instance agent has one for each item. */
+/**
+ * How many conversations are loaded at a time. Each may cost a request, and a multi-instance agent has a conversation for each
+ * item.
+ */
 const CONVERSATIONS_AT_ONCE = 3;
 
 interface AgentConversationsProps {
@@ -46,7 +49,7 @@ function AgentConversation({ source, model }: { source: ConversationSource; mode
     (signal) => loadConversation(source, signal),
     never,
   );
-  // What is open stays open while the next revision loads.
+  // The previous revision stays on screen while the next one loads, so that expanded sections stay expanded.
   const last = useRef<Conversation | undefined>(undefined);
   last.current = rejection === undefined ? (value ?? last.current) : undefined;
   const conversation = last.current;

@@ -1,11 +1,14 @@
-/** The conversations of AI agents in the variables of an instance (ADR 161). Anybody may have written these, so no form is assumed. */
+/**
+ * Extracts the conversations of AI agents from an instance's variables (ADR 161). Any client can write these variables, so the
+ * code does not rely on their structure.
+ */
 import type { InstanceAt } from '@grevy/api';
 import { type Data, isData, valueAt } from '../forms/schema.js';
 import { jsonOf } from '../server/json-text.js';
 
 type InstanceVariable = InstanceAt['variables'][number];
 
-/** The copy of an agent's context that a variable holds. */
+/** A variable that holds one revision of an agent's context, which contains the conversation. */
 export interface ConversationSource {
   readonly id: string;
   readonly revision: number;
@@ -14,9 +17,9 @@ export interface ConversationSource {
 
 export interface ShownToolCall {
   readonly name: string;
-  /** JSON */
+  /** The arguments of the call, as JSON text. */
   readonly arguments: string;
-  /** Undefined until the agent has all results of this round. */
+  /** The tool's result. It is undefined until all tool calls of the same turn have returned. */
   readonly result: string | undefined;
   readonly isError: boolean;
 }
@@ -35,10 +38,13 @@ export interface Conversation {
   readonly turns: readonly Turn[];
 }
 
-/** A context begins so, by itself or as the first entry of a result. Of a long value, only the beginning is at hand. */
+/**
+ * Matches the start of an agent context, alone or as the first entry of a result. Only the start is matched, because long values
+ * are truncated.
+ */
 const CONTEXT_START = /^(?:\{"context":)?\{"agentConversationId":"([\w-]+)","revision":(\d+)/;
 
-/** For each conversation the newest copy, in the order in which the variables came. */
+/** Returns the newest revision of each conversation, in the order in which the conversations first appear among the variables. */
 export function conversationSources(variables: readonly InstanceVariable[]): readonly ConversationSource[] {
   const newest = new Map<string, ConversationSource>();
   for (const variable of variables) {
@@ -49,7 +55,7 @@ export function conversationSources(variables: readonly InstanceVariable[]): rea
   return [...newest.values()];
 }
 
-/** Each result stands with its call. */
+/** Converts the messages of a conversation to turns, and attaches each tool result to its tool call. */
 export function turnsOf(conversation: unknown): readonly Turn[] {
   const messages = itemsOf(valueAt(conversation, ['messages']));
   const results = new Map(
@@ -75,7 +81,10 @@ export function turnsOf(conversation: unknown): readonly Turn[] {
     }));
 }
 
-/** A long conversation has only `content`, and one of an earlier release only `text`. */
+/**
+ * Returns the text of a message. Messages of long conversations have only `content`, and messages from earlier releases only
+ * `text`.
+ */
 function textOfMessage({ text, content }: Data): string {
   return (
     textOf(text) ||

@@ -1,4 +1,4 @@
-/** From a business rule task to what it has decided. */
+/** A link from a business rule task to the decision evaluation that it caused. */
 import type { DecisionInstance, SearchPage } from '@grevy/api';
 import { toDecision } from '../address.js';
 import { post } from '../server/request.js';
@@ -26,7 +26,7 @@ export function DecisionLink({ facts, elementId }: DecisionLinkProps) {
   );
 }
 
-/** The one that was called, not those that it needed. */
+/** Returns the evaluation of the decision that the task called, rather than that of a required decision. */
 async function decisionOf(
   elementInstanceKey: string,
   signal: AbortSignal,

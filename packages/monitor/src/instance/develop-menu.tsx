@@ -1,4 +1,4 @@
-/** The actions on an instance that are for developers. */
+/** The "Develop" menu of an instance, with actions for developers: play, make a test, and download the model. */
 import type { ProcessInstance } from '@grevy/api';
 import { useContext } from 'preact/hooks';
 import { setQuery } from '../address.js';
@@ -12,7 +12,10 @@ import { NEEDS } from '../sign-in/needs.js';
 import { HasPlay, useOffer } from '../sign-in/offer.js';
 import { useMissingPermission } from '../sign-in/permissions.js';
 
-/** Where this is false, neither a button nor a link nor a key plays the instance. */
+/**
+ * Whether the user may use Play mode, which steps through an instance by hand. If not, its button, URL parameter and shortcut are
+ * all disabled.
+ */
 export function useMayPlay(instance: ProcessInstance | undefined): boolean {
   const isOffered = useOffer();
   const hasPlay = useContext(HasPlay);
@@ -23,7 +26,7 @@ export function useMayPlay(instance: ProcessInstance | undefined): boolean {
 
 interface DevelopMenuProps {
   readonly instance: ProcessInstance;
-  /** Undefined for a person who may not read it, and so cannot make a test either. */
+  /** The process model. It is undefined if the user may not read it, in which case they cannot make a test either. */
   readonly model: Model | undefined;
   readonly isPlaying: boolean;
 }
@@ -33,7 +36,8 @@ export function DevelopMenu({ instance, model, isPlaying }: DevelopMenuProps) {
   const offersPlay = useMayPlay(instance) && !isPlaying;
   const mayUpdate = useMissingPermission(...NEEDS.updateInstance(processDefinitionId)) === undefined;
   const mayRepair = useMissingPermission(...NEEDS.repairInstance(processDefinitionId)) === undefined;
-  // The role `support` answers customers, and would find this menu as its only button.
+  // The menu is hidden from users who may repair but not update instances. That is the role `support`, whose users are not
+  // developers.
   if (mayRepair && !mayUpdate) return null;
   return (
     <>

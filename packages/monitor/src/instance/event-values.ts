@@ -1,7 +1,10 @@
-/** The variables of an event in words. */
+/** Formats the variables of an instance's event for display. */
 import type { EventVariable, InstanceEvent } from '@grevy/api';
 
-/** The removed variables come last, because one verb introduces all the others. */
+/**
+ * Returns one line for each variable of an event. Removed variables come last, because all the other lines continue one leading
+ * "set" or "with".
+ */
 export function valueLinesOf({ kind, variables, omittedVariables }: InstanceEvent): readonly string[] {
   const verb = kind === 'VARIABLES_SET' ? 'set ' : 'with ';
   return [

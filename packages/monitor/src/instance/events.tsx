@@ -1,4 +1,4 @@
-/** Lists the events of an instance and of those that it has called, in order, with dates and people. */
+/** Lists the events of an instance and of its called instances in chronological order, with their dates and users. */
 import type { InstanceEvent, InstanceEvents } from '@grevy/api';
 import {
   formatScopes,
@@ -20,7 +20,7 @@ import { type Concerns, useQuery } from '../server/use-query.js';
 import { valueLinesOf } from './event-values.js';
 
 const EVENTS_PER_STEP = 200;
-/** Characters of an event's variables that are shown before somebody unfolds them. */
+/** How many characters of an event's variables are shown while they are collapsed. */
 const SUMMARY_LENGTH = 200;
 
 const SIGNS: Partial<Record<InstanceEvent['kind'], StateName>> = {
@@ -42,7 +42,7 @@ interface EventsProps {
 export function Events({ instanceKey, concerns, selected }: EventsProps) {
   const [limit, setLimit] = useState(EVENTS_PER_STEP);
   const [allSteps, setAllSteps] = useState(false);
-  // The list stays while a longer one loads.
+  // The current list stays on screen while a longer one loads.
   const shown = useRef<InstanceEvents | undefined>(undefined);
   const { value, rejection } = useQuery(
     `${instanceKey} ${limit} ${allSteps}`,
@@ -51,7 +51,7 @@ export function Events({ instanceKey, concerns, selected }: EventsProps) {
   );
   const events = (shown.current = value ?? shown.current);
   const list = useRef<HTMLDivElement>(null);
-  // A call is mostly about the latest events, so the list stays at its end until somebody scrolls up.
+  // Users mostly want the latest events, so the list stays scrolled to its end until the user scrolls up.
   const isAtEnd = useRef(true);
   useLayoutEffect(() => {
     if (isAtEnd.current) list.current?.scrollTo(0, list.current.scrollHeight);
@@ -127,7 +127,7 @@ function Event({ event, instanceKey, selected }: Omit<EventsProps, 'concerns'> &
   );
 }
 
-/** One line, which unfolds to a line for each variable. */
+/** Shows an event's variables on one line, which expands on click to one line for each variable. */
 function Values({ event }: { event: InstanceEvent }) {
   const [isOpen, setOpen] = useState(false);
   const lines = valueLinesOf(event);

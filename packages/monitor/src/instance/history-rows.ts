@@ -1,4 +1,4 @@
-/** The history tree of an instance as rows one below the other: what is inside of an element stands below it. */
+/** Loads the tree of an instance's element instances and flattens it into rows. Children follow directly after their parent. */
 import type { HistoryEntry, HistoryPage } from '@grevy/api';
 import { useEffect, useRef, useState } from 'preact/hooks';
 import { get } from '../server/request.js';
@@ -7,27 +7,27 @@ import { ofInstance, useQuery } from '../server/use-query.js';
 export interface HistoryRow {
   readonly entry: HistoryEntry;
   readonly depth: number;
-  /** Of a gateway where tokens wait: the element instance from which the first one came. */
+  /** Set only for a joining gateway with waiting tokens: the key of the element instance that the first token came from. */
   readonly waitsAfterKey?: string;
 }
 
 export interface HistoryRows {
   readonly rows: readonly HistoryRow[];
-  /** More element instances exist. */
+  /** Whether the instance has more element instances than these rows. */
   readonly hasMore: boolean;
 }
 
 const PAGE = 10_000;
-/** Are there at once; a longer history follows. */
+/** The number of rows in the first request. The rest of a longer history is loaded afterwards. */
 const FIRST_ROWS = 500;
 const MAX_ROWS = 30_000;
 
-/** Undefined until the first rows are there. */
+/** Returns the history rows of an instance, or undefined until the first rows have loaded. */
 export function useHistoryRows(
   processInstanceKey: string,
   processDefinitionKey: string | undefined,
 ): HistoryRows | undefined {
-  /** The instance of which all rows are asked for. */
+  /** The key of the instance whose full history is requested, once its first rows have turned out to be incomplete. */
   const [wholeKey, setWholeKey] = useState<string>();
   const isWhole = wholeKey === processInstanceKey;
   const { value } = useQuery(
@@ -39,7 +39,7 @@ export function useHistoryRows(
   useEffect(() => {
     if (isCut) setWholeKey(processInstanceKey);
   }, [isCut, processInstanceKey]);
-  // The first rows stay until all are there.
+  // The first rows stay on screen until the full history has loaded.
   const shown = useRef({ processInstanceKey, value });
   if (value !== undefined || shown.current.processInstanceKey !== processInstanceKey) {
     shown.current = { processInstanceKey, value: value && { ...value, hasMore: isWhole && value.hasMore } };
@@ -47,7 +47,10 @@ export function useHistoryRows(
   return shown.current.value;
 }
 
-/** @param limit rows at the most, those that began first */
+/**
+ * Loads the history page by page.
+ * @param limit the maximum number of rows; the element instances that started first are kept
+ */
 async function historyRows(
   processInstanceKey: string,
   limit: number,

@@ -19,12 +19,12 @@ interface DurationsProps {
   readonly rows: readonly HistoryRow[];
   readonly hasMore: boolean;
   readonly timeline: Timeline;
-  /** Index of the moment that is shown. */
+  /** The index in `timeline.moments` of the point in time that is shown. */
   readonly at: number;
   readonly isPast: boolean;
   readonly selected: string | undefined;
   readonly idleElementIds: ReadonlySet<string>;
-  /** The numbers of loop items, by the keys of their element instances. */
+  /** The `loopCounter` of each multi-instance item, keyed by element instance key. */
   readonly itemNumbers: ReadonlyMap<string, string>;
 }
 
@@ -95,7 +95,7 @@ function Durations({
   const list = useRef<HTMLDivElement>(null);
   const { offsets, spans } = timeline;
   const wanted = text.trim();
-  // Not with every row that comes into sight: there may be 20,000.
+  // The filtered rows are memoized, because scrolling re-renders the list and there may be 20,000 rows.
   const found = useMemo(() => {
     const hasWords = containsWords(wanted);
     return rows.filter(({ entry }) =>
@@ -148,7 +148,10 @@ export function showMoment({ moments }: Timeline, index: number): void {
   setQuery({ at: moment === undefined ? '' : String(moment.position) });
 }
 
-/** Gateways and events without a name say nothing once they are over. */
+/**
+ * Whether the list hides this entry by default. Completed gateways and events without a name are hidden, because they add no
+ * information.
+ */
 function isPassedOver({ elementName, elementId, type, state }: HistoryEntry): boolean {
   return elementName === elementId && state === 'COMPLETED' && /GATEWAY|EVENT$/.test(type);
 }

@@ -1,4 +1,4 @@
-/** All that the page of an instance shows. */
+/** Loads all data that the page of a process instance shows. */
 import type {
   CallingInstance,
   ElementStatistics,
@@ -23,22 +23,22 @@ export interface InstanceFacts {
   readonly instance: ProcessInstance;
   readonly caseName: string | null;
   readonly outcome?: string | undefined;
-  /** From the root down to the one that has called this instance. */
+  /** The chain of calling instances, from the root instance to this instance's parent. */
   readonly callers: readonly CallingInstance[];
   readonly restarts: RestartLinks | undefined;
   readonly places: readonly WaitState[];
   readonly now: InstanceAt;
-  /** By element, if there are more of them than `now` holds. */
+  /** The statistics of each element. They are loaded only if the instance has more element instances than `now` can hold. */
   readonly counts: readonly ElementStatistics[] | undefined;
   readonly steps: InstanceSteps;
   readonly history: HistoryRows;
-  /** Undefined until they are known. */
+  /** The status of all job types, or undefined while it is loading. */
   readonly jobTypes: readonly JobType[] | undefined;
   readonly problems: readonly ListedProblem[] | undefined;
   readonly runningElements: readonly MovedElement[];
 }
 
-/** A long history comes later than the rest. */
+/** The facts that are loaded first. The history is loaded separately, because it may be long. */
 export type FactsWithoutHistory = Omit<
   InstanceFacts,
   'history' | 'runningElements' | 'jobTypes' | 'problems'
@@ -58,11 +58,14 @@ export function withHistory(
 
 const NO_ROWS: HistoryRows = { rows: [], hasMore: false };
 
-/** @throws Refusal when there is no such instance */
+/**
+ * Loads the facts about an instance, except its history.
+ * @throws Rejection if there is no such instance
+ */
 export async function instanceFacts(key: string, signal: AbortSignal): Promise<FactsWithoutHistory> {
   const of = encodeURIComponent(key);
   const found = get<ProcessInstance>(`/process-instances/${of}`, signal);
-  // The diagram takes longest, so its model is asked for as soon as anybody knows which one it is.
+  // The diagram takes longest to appear, so its model is requested as soon as the process definition key is known.
   found.then(({ processDefinitionKey }) => modelOf(processDefinitionKey)).catch(() => undefined);
   const [instance, callers, places, now, steps, restarts, listed] = await Promise.all([
     found,
@@ -70,7 +73,8 @@ export async function instanceFacts(key: string, signal: AbortSignal): Promise<F
     get<Items<WaitState>>(`/grevy/process-instances/${of}/waiting-reasons`, signal),
     momentAt(key, undefined, signal),
     get<InstanceSteps>(`/grevy/process-instances/${of}/steps`, signal),
-    // The links of an ended instance are read from all partitions, and the page is of use while another one is down.
+    // A failure is ignored. The restart links of an ended instance are read from all partitions, and the page must work while an
+    // unrelated partition is down.
     get<RestartLinks>(`/grevy/process-instances/${of}/restart`, signal).catch(() => undefined),
     found.then(({ processInstanceKey }) =>
       post<SearchPage<ListedInstance>>(
@@ -96,7 +100,10 @@ export async function instanceFacts(key: string, signal: AbortSignal): Promise<F
   };
 }
 
-/** @param position undefined for now */
+/**
+ * Loads the state of an instance as it was at a log position.
+ * @param position the log position, or undefined for the current state
+ */
 export function momentAt(
   key: string,
   position: number | undefined,
@@ -106,7 +113,7 @@ export function momentAt(
   return get<InstanceAt>(`/grevy/process-instances/${encodeURIComponent(key)}/moment?position=${at}`, signal);
 }
 
-/** Elements whose jobs nobody asks for. */
+/** Returns the IDs of the elements whose jobs no worker is polling for. */
 export function idleElementIdsOf(facts: InstanceFacts | undefined): ReadonlySet<string> {
   if (facts?.instance.state === 'SUSPENDED') return new Set();
   return new Set(

@@ -1,4 +1,4 @@
-/** One instance: the way it took, why it waits, what happened, and its variables. */
+/** The page of one process instance. It shows the path that the instance took, its wait states, its history and its variables. */
 import type { InstanceAt, InstanceStep, WaitState } from '@grevy/api';
 import { useContext, useEffect, useMemo, useRef } from 'preact/hooks';
 import { setQuery } from '../address.js';
@@ -173,7 +173,8 @@ function Loaded({ instanceKey, query, facts, model, isModelForbidden }: LoadedPr
 
   const itemNumbers = useMemo(() => itemNumbersOf(facts?.now, rows), [facts?.now, rows]);
   const connectorScopeKeys = useMemo(() => connectorScopeKeysOf(moment, model), [moment, model]);
-  // A change in a called instance does not name its callers.
+  // While a call activity is active, the events are reloaded after any change, because a called instance's change notification
+  // does not name its callers.
   const hasCalls = rows.some(({ entry }) => entry.state === 'ACTIVE' && entry.type === 'CALL_ACTIVITY');
   const concerns = ofInstance(instanceKey, facts?.instance.processDefinitionKey);
 
@@ -293,7 +294,10 @@ function itemNumbersOf(
   return new Map(counters?.map(({ scopeKey, value }) => [scopeKey, value]));
 }
 
-/** @param until position up to which changes count; undefined for now */
+/**
+ * Returns the keys of the variables that have been set more than once.
+ * @param until the log position up to which changes count; by default, all changes count
+ */
 function changedVariables(
   instanceKey: string,
   moment: InstanceAt | undefined,
@@ -321,7 +325,7 @@ function connectorScopeKeysOf(moment: InstanceAt | undefined, model: Model | und
   return new Set(tasks.map(({ elementInstanceKey }) => elementInstanceKey));
 }
 
-/** Only variables that the place with the incident can see. */
+/** Returns the scopes whose variables are visible from the element instance that has the incident. */
 function scopesAround(
   instanceKey: string,
   place: WaitState,
@@ -341,7 +345,7 @@ function scopesAround(
   return new Map([...scopes].filter(([key]) => visible.has(key)));
 }
 
-/** Arrows move through time; `e` goes to the next incident. */
+/** Installs the page's keyboard shortcuts: the arrow keys step through the history, and `e` selects the next incident. */
 function useInstanceKeys(timeline: Timeline, at: number, places: readonly WaitState[]): void {
   useEffect(() => {
     const onKey = (event: KeyboardEvent) => {

@@ -1,4 +1,4 @@
-/** One row of the history: an element with a bar from its begin to its end. */
+/** One row of the durations view: an element instance with a bar from its start to its end. */
 import type { HistoryEntry } from '@grevy/api';
 import { Component } from 'preact';
 import { outcomeOf } from '../format/outcome.js';
@@ -13,18 +13,18 @@ const MAX_DEPTH = 8;
 
 interface LaneProps {
   readonly row: HistoryRow;
-  /** The number of a loop item. */
+  /** The `loopCounter` of the element instance, if it is a multi-instance item. */
   readonly item: string | undefined;
-  /** Undefined if it is not among the steps that are known. */
+  /** When the element instance ran, or undefined if the loaded steps do not include it. */
   readonly span: Span | undefined;
   readonly offsets: Timeline['offsets'];
-  /** Index of the moment that is shown; undefined for now. */
+  /** The index of the timeline's point in time that is shown, or undefined for the present. */
   readonly at: number | undefined;
   readonly isSelected: boolean;
   readonly isIdle: boolean;
 }
 
-/** Rows that stay in sight while somebody scrolls are not drawn again. */
+/** A class component, so that `shouldComponentUpdate` can skip re-rendering the unchanged rows while the user scrolls. */
 export class Lane extends Component<LaneProps> {
   override shouldComponentUpdate(next: LaneProps): boolean {
     const now = this.props;
@@ -68,7 +68,7 @@ export class Lane extends Component<LaneProps> {
         <span class="num time">
           {entry.startDate !== null &&
             !(at !== undefined && state !== 'done') &&
-            // Events and gateways that were passed at once took no time worth a number.
+            // No duration is shown for events and gateways that completed instantly.
             entry.startDate !== entry.endDate &&
             durationText(between(entry.startDate, entry.endDate))}
         </span>

@@ -1,4 +1,7 @@
-/** Reads the whole of an agent's conversation: a long variable and a document each take a request. */
+/**
+ * Loads an agent's complete conversation. A truncated variable, and a conversation that is stored as a document, each need an
+ * extra request.
+ */
 import type { Variable } from '@grevy/api';
 import { addressOf, isDocument } from '../forms/documents.js';
 import { type Data, valueAt } from '../forms/schema.js';

@@ -1,4 +1,4 @@
-/** What the diagram of an instance shows: the way that it took, and where it stands. */
+/** Computes the markers and badges for an instance's diagram, which show the path that it took and its current elements. */
 import type { ElementStatistics, InstanceAt, WaitState } from '@grevy/api';
 import type { Badge } from '../diagram/badges.js';
 import type { Marks } from '../diagram/canvas.js';
@@ -16,12 +16,15 @@ const SCOPES = new Set([
 type ElementState = Extract<StateName, 'done' | 'active' | 'idle' | 'incident'>;
 const WEIGHT: readonly ElementState[] = ['done', 'active', 'idle', 'incident'];
 
-/** @param idleElementIds elements whose jobs nobody asks for */
+/**
+ * Returns the markers and badges for the state of an instance at one point in time.
+ * @param idleElementIds the elements whose jobs no worker is polling for
+ */
 export function pictureOf(
   moment: InstanceAt | undefined,
   places: readonly WaitState[],
   idleElementIds: ReadonlySet<string>,
-  /** Exact numbers where the moment does not hold all elements. */
+  /** Exact counts for each element, which are needed if `moment` does not include all element instances. */
   exact: readonly ElementStatistics[],
   selected: string | undefined,
 ): { readonly marks: Marks; readonly badges: readonly Badge[] } {

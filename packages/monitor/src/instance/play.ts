@@ -1,4 +1,7 @@
-/** Playing an instance: each step does what is waited for, with a click and without any worker. */
+/**
+ * Play mode, in which the user advances an instance without workers. Each click completes the job or triggers the event that the
+ * instance waits for.
+ */
 import type { WaitingReason, WaitState } from '@grevy/api';
 import { openTask } from '../dialogs/complete-task.js';
 import { post } from '../server/request.js';
@@ -10,7 +13,7 @@ interface Step {
   readonly run: () => Promise<void>;
 }
 
-/** Undefined for what nobody can do by a click, such as meeting a condition. */
+/** Returns the one-click step that ends a wait state, or undefined if there is none, as for a conditional event. */
 export function stepOf({ reason, elementName }: WaitState, tenantId: string): Step | undefined {
   if (reason.kind === 'USER_TASK') {
     return { text: 'Complete', run: () => openTask(reason.jobKey, elementName, 'complete') };
@@ -28,7 +31,10 @@ export function stepOf({ reason, elementName }: WaitState, tenantId: string): St
   return undefined;
 }
 
-/** Completing the job of an ad-hoc sub-process by hand completes the sub-process: without a result nothing would follow. */
+/**
+ * Returns the job result for completing a job by hand. Only an ad-hoc sub-process needs one: without it, the sub-process would
+ * not complete.
+ */
 export function resultOfCompletion(reason: WaitingReason): object | undefined {
   if (reason.kind !== 'JOB' || reason.jobKind !== 'AD_HOC_SUB_PROCESS') return undefined;
   return { type: 'adHocSubProcess', isCompletionConditionFulfilled: true };

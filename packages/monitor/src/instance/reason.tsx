@@ -1,4 +1,4 @@
-/** Why an instance waits, and the buttons that move it. */
+/** Shows one wait state of an instance, with the buttons that make the instance continue. */
 import type { IncidentGroup, WaitState } from '@grevy/api';
 import { causeOf } from '@grevy/api/error-messages';
 import { setQuery, toInstance, toMessages, toJobTypes } from '../address.js';
@@ -49,11 +49,11 @@ interface ReasonProps {
   readonly place: WaitState;
   readonly words: ReasonMessages;
   readonly model: Model | undefined;
-  /** The incidents of this version of the process. */
+  /** The incidents of this process version, grouped by cause. */
   readonly groups: readonly IncidentGroup[];
   readonly tenantId: string;
   readonly isSelected: boolean;
-  /** Whether a click does what is waited for, without asking for confirmation. */
+  /** Whether the page is in Play mode, where one click ends the wait state without a confirmation. */
   readonly isPlaying: boolean;
   readonly onFix: (place: WaitState) => void;
 }
@@ -174,7 +174,7 @@ export function Reason({
   );
 }
 
-/** The permissions for ending this wait by hand. */
+/** Returns the permissions that are needed to end this wait state by hand. */
 function needsToEnd(processId: string | undefined, reason: WaitState['reason']): Needs {
   if (reason.kind === 'MESSAGE') return NEEDS.publishMessage(reason.messageName);
   return reason.kind === 'USER_TASK'
@@ -185,7 +185,7 @@ function needsToEnd(processId: string | undefined, reason: WaitState['reason']):
 function isInGroup({ elementId, reason }: WaitState, group: IncidentGroup): boolean {
   if (reason.kind !== 'INCIDENT' || group.elementId !== elementId || group.errorType !== reason.errorType)
     return false;
-  // The causes that 1.1.0 has stored have no status code.
+  // The messages are compared too, because causes that version 1.1.0 stored lack the status code that `causeOf` includes.
   return group.cause === causeOf(reason.errorMessage) || group.errorMessage === reason.errorMessage;
 }
 

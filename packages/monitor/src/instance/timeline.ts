@@ -1,41 +1,43 @@
 /**
- * The steps of an instance as a line. The slider moves from change to change, whereas bars are as long as the time that
- * they stand for. What the engine does at once, in the same millisecond, is one change.
+ * Builds the timeline of an instance from its steps. Steps in the same millisecond form one `Moment`. The history slider moves
+ * from moment to moment, whereas the duration bars are proportional to elapsed time.
  */
 import type { InstanceStep } from '@grevy/api';
 import { summaryOf } from '@grevy/api/error-messages';
 import { entryOf, formatUnknownKind } from '@grevy/api/unknown-kind';
 
 export interface Moment {
-  /** Of the last record that belongs to it. */
+  /** The log position of the last record that belongs to this moment. */
   readonly position: number;
   readonly date: string | null;
-  /** What happened, in words. */
+  /** A description of what happened at this moment. */
   readonly text: string;
 }
 
-/** From which moment to which an element instance ran, as indexes of the moments. */
+/** The period in which an element instance was active, as indexes into `Timeline.moments`. */
 export interface Span {
   from: number;
-  /** Undefined if it still runs. */
+  /** The moment at which the element instance ended, or undefined if it is still active. */
   to: number | undefined;
   readonly incidents: {
     readonly from: number;
-    /** Undefined if it is not resolved. */ to: number | undefined;
+    /** When the incident was resolved, or undefined if it is still open. */ to: number | undefined;
   }[];
-  /** Each failed try, those that left others included. */
+  /** The moments at which an attempt failed, including the failures that had retries left. */
   readonly failures: number[];
 }
 
 export interface Timeline {
   readonly moments: readonly Moment[];
-  /** Where each moment lies in time, from 0 for the first to 1 for the last. */
+  /** The relative time of each moment, from 0 for the first to 1 for the last. */
   readonly offsets: readonly number[];
-  /** By the key of the element instance. */
+  /** The span of each element instance, keyed by element instance key. */
   readonly spans: ReadonlyMap<string, Span>;
 }
 
-/** Of several things that happen at once, the one that says most. */
+/**
+ * The importance of each kind of step. If several steps happen at the same moment, the most important one describes the moment.
+ */
 const WEIGHT: Readonly<Record<InstanceStep['kind'], number>> = {
   INCIDENT_CREATED: 6,
   INCIDENT_RESOLVED: 5,
@@ -46,7 +48,10 @@ const WEIGHT: Readonly<Record<InstanceStep['kind'], number>> = {
   VARIABLE_SET: 0,
 };
 
-/** @param isRunning ends the line with the present */
+/**
+ * Builds the timeline from an instance's steps.
+ * @param isRunning whether to append a final moment for the present
+ */
 export function timelineOf(
   steps: readonly InstanceStep[],
   isRunning: boolean,
@@ -68,7 +73,7 @@ export function timelineOf(
     if (span === undefined) continue;
     if (kind === 'ELEMENT_COMPLETED' || kind === 'ELEMENT_TERMINATED') span.to = at;
     if (kind === 'INCIDENT_CREATED') span.incidents.push({ from: at, to: undefined });
-    // The last failure of a job makes an incident at the same moment.
+    // A job's last failure and its incident happen at the same moment, and count as one failure.
     if ((kind === 'INCIDENT_CREATED' || kind === 'JOB_FAILED') && span.failures.at(-1) !== at)
       span.failures.push(at);
     const incident = span.incidents.at(-1);
@@ -83,7 +88,7 @@ function offsetsOf(moments: readonly Moment[], isRunning: boolean): readonly num
   let elapsedMs = 0;
   const times = moments.map(({ date }, index) => {
     const ms = isRunning && index === moments.length - 1 ? Date.now() : Date.parse(date ?? '');
-    // Some moments have no date, and a clock may be set back.
+    // The elapsed time never decreases, even if a moment has no date or the server's clock was set back.
     if (ms - startMs > elapsedMs) elapsedMs = ms - startMs;
     return elapsedMs;
   });

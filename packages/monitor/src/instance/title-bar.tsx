@@ -1,4 +1,6 @@
-/** The bar above an instance: what it is, who called it, and what can be done to all of it. */
+/**
+ * The title bar of an instance's page. It shows the instance's name, state and callers, and the actions on the whole instance.
+ */
 import { ChangeSuspension } from '../dialogs/suspension.js';
 import { OUTCOME_WORDS, outcomeOf } from '../format/outcome.js';
 import { go, setQuery, toInstance, toInstances, toProcess } from '../address.js';

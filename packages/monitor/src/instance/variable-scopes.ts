@@ -1,4 +1,4 @@
-/** The names of the scopes of an instance's variables, by their keys. */
+/** Finds the variable scopes of an instance, as a map from scope key to display name. */
 import type { InstanceAt } from '@grevy/api';
 import { type Model, nameIn } from '../diagram/model.js';
 import type { InstanceFacts } from './instance-facts.js';
@@ -23,7 +23,10 @@ export function scopesOf(
   ]);
 }
 
-/** The history keeps the variables of the elements that have ended, but the engine no longer has them. */
+/**
+ * Returns the scopes whose variables can still be edited. The history also has the scopes of ended elements, which the engine has
+ * deleted.
+ */
 export function editableScopes(
   scopes: ReadonlyMap<string, string>,
   now: InstanceAt | undefined,

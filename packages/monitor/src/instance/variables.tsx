@@ -10,10 +10,12 @@ import { CopyButton } from '../parts/copy-button.js';
 import { type VariableContext, VariableRow } from './variable-row.js';
 import { documentOf, type ShownVariable } from './whole-values.js';
 
-/** From this many variables on, they can be filtered. */
+/** The number of variables from which the filter field is shown. */
 const MANY = 8;
 
-/** The variables of a connector's task that have its last error, its URL or its credentials. */
+/**
+ * The variables of a connector task that are collapsed by default, because they hold its last error, its URL or its credentials.
+ */
 const FOLDED_NAMES: ReadonlySet<string> = new Set([
   ...['error', 'url', 'apiUrl', 'graphql', 'connection', 'provider'],
   ...['authentication', 'headers', 'token', 'apiKey', 'clientTls'],
@@ -21,16 +23,16 @@ const FOLDED_NAMES: ReadonlySet<string> = new Set([
 
 interface VariablesProps {
   readonly processInstanceKey: string;
-  /** Undefined while they load. */
+  /** The variables to show, or undefined while they are loading. */
   readonly variables: readonly ShownVariable[] | undefined;
-  /** Names of scopes by their key, outermost first. */
+  /** The display name of each scope, keyed by scope key, with the outermost scope first. */
   readonly scopes: ReadonlyMap<string, string>;
   /** The keys of the scopes that are tasks of connectors. */
   readonly connectorScopeKeys: ReadonlySet<string>;
   readonly context: VariableContext;
   /** Keys of variables that have had other values before. */
   readonly changed: ReadonlySet<string>;
-  /** Undefined if the variables can no longer be changed. */
+  /** The permissions and callbacks for editing, or undefined if the variables can no longer be changed. */
   readonly editing:
     { readonly needs: Needs; readonly onAdd: () => void; readonly onEdit: () => void } | undefined;
 }

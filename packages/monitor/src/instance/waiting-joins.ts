@@ -1,12 +1,12 @@
 /**
- * Tokens that wait at a joining gateway have no element instance. What there is to say of them comes from the elements that
- * they have left: their ends are the times at which the tokens arrived.
+ * Derives history data for tokens that wait at a joining gateway, which has no element instance yet. A token's arrival time is
+ * the end time of the element that it came from.
  */
 import type { HistoryEntry, WaitState } from '@grevy/api';
 import type { Model } from '../diagram/model.js';
 import type { HistoryRow } from './history-rows.js';
 
-/** The rows with one for each such gateway, below the elements beside it. */
+/** Returns the history rows with an extra row for each gateway at which tokens wait. That row comes after its siblings. */
 export function withJoins(
   rows: readonly HistoryRow[],
   places: readonly WaitState[],
@@ -27,7 +27,7 @@ export function withJoins(
   return all;
 }
 
-/** Since when tokens wait there, as the server does not tell it. */
+/** Fills in since when tokens have been waiting at each joining gateway, which the server does not report. */
 export function withArrivals(
   places: readonly WaitState[],
   rows: readonly HistoryRow[],
@@ -48,7 +48,7 @@ function firstArrival(
   if (reason.kind !== 'JOIN') return undefined;
   const arrived = reason.arrivedFlowIds.flatMap((flowId) => {
     const source = model?.flows.get(flowId)?.source;
-    // In a loop, the last time counts.
+    // If the source element ran several times in a loop, its latest run is used.
     return rows.filter(({ entry }) => entry.elementId === source && entry.endDate !== null).slice(-1);
   });
   return arrived.sort((one, other) => (endOf(one) < endOf(other) ? -1 : 1))[0];

@@ -1,4 +1,4 @@
-/** The whole values of variables. A moment of an instance has only the beginning of a large one. */
+/** Loads the full values of variables. The point-in-time state of an instance contains only the beginning of a large value. */
 import type { InstanceAt, Items, Variable, VariableChange } from '@grevy/api';
 import { prettyJson, validationErrorOf } from '../format/json.js';
 import { get, Rejection } from '../server/request.js';
@@ -13,8 +13,9 @@ export function isTruncated({ value }: ShownVariable): boolean {
 }
 
 /**
- * @param position of the moment that is shown; undefined for now
- * @throws Rejection for a large value that has been overwritten since
+ * Returns the untruncated value of a variable.
+ * @param position the log position that the page shows, or undefined for the present
+ * @throws Rejection if the value is truncated and was overwritten after that position
  */
 export async function wholeValueOf(
   variable: ShownVariable,
@@ -34,12 +35,12 @@ export async function wholeValueOf(
   return (await get<Variable>(`/variables/${variableKey}`, signal)).value;
 }
 
-/** A string is copied without its quotes, and any other value as formatted JSON. */
+/** Returns the clipboard text for a value: a string without its quotes, or any other value as formatted JSON. */
 export function textToCopy(json: string): string {
   return json.startsWith('"') ? String(JSON.parse(json)) : prettyJson(json);
 }
 
-/** One JSON object with all of these variables. */
+/** Returns the text of one JSON object that contains the full values of these variables. */
 export async function documentOf(
   variables: readonly ShownVariable[],
   position: number | undefined,

@@ -1,4 +1,4 @@
-/** Everything that an instance waits for, or what there is to say of one element. */
+/** The status panel of an instance. It lists all wait states, or shows the status of the selected element. */
 import type { IncidentGroup, Items, WaitState } from '@grevy/api';
 import { useState } from 'preact/hooks';
 import { setQuery } from '../address.js';
@@ -41,10 +41,12 @@ interface WhyProps {
   readonly onFix: (place: WaitState) => void;
 }
 
-/** At a time: a task that is repeated for a long list waits for as many things. */
+/** How many wait states are shown at a time. A multi-instance task over a long list has one wait state for each item. */
 const SHOWN_REASONS = 50;
 
-/** A suspension first, then incidents, then what nobody works on, then what goes on by itself. */
+/**
+ * The sort order of wait states: a suspension, then incidents, then work that nobody is doing, then waits that end by themselves.
+ */
 const RANK = ['suspended', 'incident', 'idle', 'active', 'wait'];
 
 export function Why({
@@ -101,7 +103,7 @@ export function Why({
   const past = pastElements.filter(({ elementId }) => selected === undefined || elementId === selected);
   const offersActivation = reasons.some(({ words }) => words.actions.includes('activate'));
   const adHocKey = isPast || isSuspended || offersActivation ? undefined : activeAdHocKey(facts, selected);
-  // A multi-instance element only sums up its items, which are listed too.
+  // The count skips multi-instance bodies, whose items are listed separately, and the entry for a suspension.
   const count = reasons.filter(
     ({ place }) => !['MULTI_INSTANCE', 'SUSPENDED'].includes(place.reason.kind),
   ).length;
@@ -144,7 +146,7 @@ export function Why({
         </p>
       )}
       {facts === undefined && <Loading />}
-      {/* The past has no buttons, through which the keyboard could reach a long list. */}
+      {/* A past state has no buttons, so the list itself is focusable to let the keyboard scroll it. */}
       <ul tabIndex={isPast && past.length > 0 ? 0 : undefined}>
         {reasons.slice(0, limit).map(reasonOf)}
         {isPast &&
@@ -198,7 +200,10 @@ export function Why({
   );
 }
 
-/** Undefined unless the element is an ad-hoc sub-process with exactly one active instance. */
+/**
+ * Returns the element instance key of an ad-hoc sub-process that has exactly one active instance, and undefined for any other
+ * element.
+ */
 function activeAdHocKey(facts: InstanceFacts | undefined, elementId: string | undefined): string | undefined {
   const active = (facts?.history.rows ?? []).filter(
     ({ entry }) =>
@@ -238,7 +243,7 @@ function nothingText(
   if (last.isOutcomeUnknown) return 'The outcome is unknown, because part of the history is missing.';
   if (entries.some(({ state }) => state === 'ACTIVE')) return 'Active. Elements inside it are still running.';
   const took = last.startDate === null ? '' : ` after ${durationText(between(last.startDate, last.endDate))}`;
-  // The body of a multi-instance element is a frame around its runs, and has the same id.
+  // A multi-instance body has the same element ID as its items, but does not count as an execution.
   const runs = entries.filter(({ type }) => type !== 'MULTI_INSTANCE_BODY').length;
   if (runs === 0) return 'Ended without processing any item.';
   const outcome = `${last.state === 'TERMINATED' ? STATE_WORDS.canceled : STATE_WORDS.completed}${took}`;

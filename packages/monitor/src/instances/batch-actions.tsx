@@ -1,4 +1,7 @@
-/** The rarer things to do with selected instances. Moving and migrating need a model, and so one process. */
+/**
+ * The less common batch actions on selected instances. Move and Migrate need a model, so they are offered only in the list of a
+ * single process.
+ */
 import { DeleteInstances } from '../dialogs/batch-delete.js';
 import { MoveInstances } from '../dialogs/batch-move.js';
 import { EraseCases } from '../dialogs/erase.js';

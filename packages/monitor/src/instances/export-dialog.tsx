@@ -40,10 +40,10 @@ const FORMATS: Readonly<Record<ExportFormat, readonly [label: string, hint: stri
 };
 
 interface ExportDialogProps {
-  /** Says which instances are meant, as in `12 selected instances`. */
+  /** Describes the instances that are exported, such as `12 selected instances`. */
   readonly subject: string;
   readonly selection: Selection;
-  /** Why the selection may lack instances that the reader expects. */
+  /** A note that explains why the export may lack instances that the user expects. */
   readonly note?: string | undefined;
   readonly processDefinitionId: string | undefined;
 }

@@ -1,4 +1,7 @@
-/** Filters that need no syntax. Each writes its term into the filter line, which therefore always shows the whole filter. */
+/**
+ * Controls for filtering instances without the search syntax. Each control writes its term into the search box, which therefore
+ * always shows the whole filter.
+ */
 import { lineOf, literalValue, type Operator, type Term } from '@grevy/api/search';
 import { useState } from 'preact/hooks';
 import { setQuery, useAddress } from '../address.js';
@@ -18,7 +21,10 @@ const STATES: Readonly<Record<string, string>> = {
   any: 'Any state',
 };
 
-/** @param text the filter line; undefined for none */
+/**
+ * Shows the state selector and the "Add filter" button.
+ * @param text the text of the search box, or undefined for the default filter
+ */
 export function FilterControls({ text = DEFAULT_FILTER }: { text: string | undefined }) {
   const state = valueOfTerm(text, 'state') ?? 'any';
   return (
@@ -38,7 +44,7 @@ export function FilterControls({ text = DEFAULT_FILTER }: { text: string | undef
 
 interface Field {
   readonly label: string;
-  /** The name of each comparison, by the text that it puts around the value at `_`. */
+  /** The label of each comparison, keyed by its search syntax, in which `_` stands for the value. */
   readonly comparisons: Readonly<Record<string, string>>;
   readonly isDate?: true;
 }
@@ -50,7 +56,7 @@ const VARIABLE: Field = {
   comparisons: { ...MATCHES, '!=_': 'is not', '>_': 'is greater than', '<_': 'is less than' },
 };
 
-/** By the name of their term. */
+/** The fields that the "Add filter" dialog offers, keyed by the name of their search term. */
 const FIELDS: Readonly<Record<string, Field>> = {
   var: VARIABLE,
   case: { label: 'Case name', comparisons: { _: 'contains' } },

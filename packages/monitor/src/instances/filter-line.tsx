@@ -1,11 +1,14 @@
-/** Where terms are typed that narrow a list of instances. Without any, it shows what runs. */
+/** The search box that filters a list of instances. While it is empty, the list shows the active instances. */
 import { useEffect, useState } from 'preact/hooks';
 import { setQuery } from '../address.js';
 import { Icon } from '../parts/icon.js';
 import { isNarrow } from '../parts/narrow.js';
 import { queryOf } from './filter.js';
 
-/** @param text as it stands in the address; undefined for none */
+/**
+ * Shows the search box, and writes its text into the URL when the user presses Enter.
+ * @param text the search text from the URL, or undefined if there is none
+ */
 export function FilterLine({ text = '' }: { text: string | undefined }) {
   const [typed, setTyped] = useState(text);
   useEffect(() => setTyped(text), [text]);

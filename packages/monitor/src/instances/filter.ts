@@ -1,4 +1,4 @@
-/** The filter line of a list of instances, and how it stands in the address. `@grevy/api/search` has its language. */
+/** Parses the search text of an instance list, and maps it to and from the URL. `@grevy/api/search` defines the search syntax. */
 import {
   both,
   type Filter,
@@ -12,25 +12,28 @@ import {
 
 export interface ParsedFilter {
   readonly terms: readonly Term[];
-  /** Without the words of `case:` and `contains:`, which are no part of a filter. */
+  /** The REST filter for the terms. It omits the terms `case:` and `contains:`, which a REST filter cannot express. */
   readonly filter: Filter;
-  /** What cannot be understood, in words. */
+  /** The error message if the search text is invalid. */
   readonly validationError: string | undefined;
 }
 
 /** The terms whose value is the id of an element. */
 export const ELEMENT_TERMS: readonly string[] = ['at', 'blocked', 'element'];
 
-/** Only what runs is shown until somebody asks for more. */
+/** The filter of a list whose URL has none: only active instances are shown. */
 export const DEFAULT_FILTER = 'state:active';
 export const EVERYTHING = 'state:any';
 
-/** For the address: what runs is shown without a filter. */
+/** Returns the URL parameter `q` for a search text. It is empty for the default filter. */
 export function queryOf(text: string): string {
   return text.trim() === DEFAULT_FILTER ? '' : text.trim();
 }
 
-/** As it stands in the address; other tools say with flags which states they mean. */
+/**
+ * Reads the search text from the URL. If there is no `q`, it translates the parameters that other tools' links use, such as
+ * `active=true`.
+ */
 export function filterTextOf(query: URLSearchParams): string | undefined {
   const text = query.get('q');
   if (text !== null) return text;
@@ -57,9 +60,12 @@ export function withoutTerms(text: string, ...names: readonly string[]): string 
   return lineOf(termsOf(text, INSTANCE_TERMS).filter(({ name }) => !names.includes(name)));
 }
 
-/** The line for this element in place of any other, with the term that fits the state that the line asks for. */
+/**
+ * Returns the search text with its element term replaced by one for this element. The state filter decides between `blocked:`,
+ * `at:` and `element:`.
+ */
 export function withElement(text: string, elementId: string | undefined): string {
-  // A cause belongs to one element.
+  // The `cause:` term is removed too, because an incident cause belongs to one element.
   const others = withoutTerms(text, 'cause', ...ELEMENT_TERMS);
   if (elementId === undefined) return others;
   const state = valueOfTerm(text, 'state');
@@ -68,7 +74,10 @@ export function withElement(text: string, elementId: string | undefined): string
   return `${others} ${lineOf([{ name, value: elementId }])}`.trim();
 }
 
-/** @param within the conditions that the page adds */
+/**
+ * Parses a search text into its terms and a REST filter.
+ * @param within further conditions that the page adds, such as the process ID
+ */
 export function parsedFilter(text: string, within: Filter = {}): ParsedFilter {
   const terms = termsOf(text, INSTANCE_TERMS);
   try {

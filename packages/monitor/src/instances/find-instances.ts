@@ -1,4 +1,7 @@
-/** Asks for the rows of a list of instances: first for the exact matches, and then for those that contain the words. */
+/**
+ * Searches for the rows of an instance list: first for exact matches, and then for instances whose values contain the search
+ * words.
+ */
 import type {
   CaseSearch,
   FirstWaitingReason,
@@ -32,11 +35,11 @@ export interface InstanceQuery {
   readonly order: InstanceOrder;
   /** The variables that are shown as columns. */
   readonly columns: readonly string[];
-  /** The number of rows that may be in sight. */
+  /** For how many of the first rows the response includes wait states. It is the number of rows that may be visible. */
   readonly reasonsOf: number;
-  /** Stops a search for parts of values early. */
+  /** The most instances that a substring search in variable values examines. */
   readonly maxSearchedInstances?: number | undefined;
-  /** Searches the tags of only this many instances, the newest first. */
+  /** Limits a search by tag to this many of the newest instances. */
   readonly searchDepth?: number | undefined;
 }
 
@@ -47,13 +50,13 @@ export interface InstanceList {
   readonly variables: readonly ListedVariable[];
   readonly total: number;
   readonly isTotalExact: boolean;
-  /** Null unless words were searched. */
+  /** The result of the search in case names or values, or null if the search text has no free words. */
   readonly caseSearch: CaseSearch | null;
-  /** Null unless words were searched in values. */
+  /** The result of the substring search in variable values, or null if no such search was made. */
   readonly valueSearch: ValueSearch | null;
-  /** The matches that are not listed, because another instance of their case is. */
+  /** The number of matching instances that are left out, because another instance of the same case is listed. */
   readonly omittedInstances: number;
-  /** Only if the tags of older instances were not searched. */
+  /** The date back to which instances were searched. It is set only if `searchDepth` left older instances out. */
   readonly searchedSince?: string;
 }
 
@@ -83,7 +86,10 @@ export async function findInstances(
   return { ...found, ...counted, rows: items };
 }
 
-/** Whoever types words looks for a case. A term such as `process:`, `at:` or `state:incident` asks for particular instances. */
+/**
+ * Whether the list shows only one instance for each case. That is so for a search by words, unless a term such as `process:`,
+ * `at:` or `state:incident` asks for specific instances.
+ */
 export function isSearchForCases(line: string, within: Filter): boolean {
   const terms = termsOf(line, INSTANCE_TERMS);
   const isWords = ({ name }: Term) => [FIND, CONTAINS, CASE, 'anywhere'].includes(name);
@@ -96,14 +102,17 @@ export function isSearchForCases(line: string, within: Filter): boolean {
   );
 }
 
-/** A line with `contains:` has no exact matches. Its filter lacks the words, and so must not select anything. */
+/**
+ * Whether the search text has `contains:`, and so has only substring matches. Its REST filter omits those words, so it must not
+ * be used to select instances.
+ */
 export function isOnlyWider(line: string): boolean {
   return termsOf(line, INSTANCE_TERMS).some(({ name }) => name === CONTAINS);
 }
 
 /**
- * The line whose matches follow the exact ones, as soon as all of those are listed. A key and `anywhere:` are widened only if they
- * have found nothing.
+ * Returns the search text for the substring search, which runs once all exact matches are listed, or undefined if none is needed.
+ * A search for a key or with `anywhere:` is widened only if it has found nothing.
  */
 export function widerLineOf(line: string, exact: InstanceList | undefined): string | undefined {
   if (isOnlyWider(line)) return line;

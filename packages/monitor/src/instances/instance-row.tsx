@@ -14,14 +14,14 @@ interface InstanceRowProps {
   readonly instance: ListedInstance;
   /** The wait state of the instance; undefined until it is known, and null if there is none. */
   readonly place: WaitState | null | undefined;
-  /** From 1, the head of the table included. */
+  /** The row's `aria-rowindex`, which counts from 1 and includes the header row. */
   readonly number: number;
   readonly jobTypes: readonly JobType[] | undefined;
   readonly problems: readonly ListedProblem[] | undefined;
   readonly showsProcess: boolean;
-  /** Whether its time is that of its end. */
+  /** Whether the time column shows the end date instead of the start date. */
   readonly showsEnd: boolean;
-  /** Whether the key has a column of its own, because names of cases are in the first one. */
+  /** Whether the key has a column of its own, because the first column shows case names. */
   readonly showsKey: boolean;
   readonly columns: ValueColumns;
   readonly isChosen: boolean;

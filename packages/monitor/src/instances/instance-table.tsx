@@ -1,4 +1,7 @@
-/** Instances that match a filter, with what each waits for. New rows do not jump in: they wait until somebody wants them. */
+/**
+ * The table of instances that match a filter, with the wait state of each. New matches are inserted only on the user's request,
+ * so that rows do not jump.
+ */
 import type { JobType, ListedProblem, ListedInstance, WaitState } from '@grevy/api';
 import type { InstanceOrder, Term } from '@grevy/api/search';
 import { useEffect, useRef, useState } from 'preact/hooks';
@@ -40,11 +43,11 @@ import {
 import { reasonsFor, useWaitStates } from './wait-states.js';
 
 const ROWS_PER_PAGE = 100;
-/** In px, as in the style sheets. */
+/** The row heights in px. They must match the style sheets. */
 const ROW_HEIGHT = 32;
 const NARROW_ROW_HEIGHT = 60;
 const NARROW_VALUE_HEIGHT = 20;
-/** In sight, before anybody has measured. */
+/** The assumed number of visible rows until the list has been measured. */
 const USUAL_ROWS = 24;
 const USUAL_ROWS_BELOW_DIAGRAM = 12;
 
@@ -57,16 +60,16 @@ interface InstanceTableProps {
     readonly processDefinitionKey?: string;
     readonly tenantId?: string;
   };
-  /** The process and the version as terms of a search line. */
+  /** The process and version of `within`, written as search terms for the equivalent `grevy` commands. */
   readonly withinTerms: readonly Term[];
   /** The label of the list in dialogs, such as "All processes". */
   readonly where: string;
   readonly showsProcess: boolean;
-  /** Undefined until they are known. */
+  /** The status of all job types, or undefined while it is loading. */
   readonly jobTypes: readonly JobType[] | undefined;
   readonly problems: readonly ListedProblem[] | undefined;
   readonly concerns: Concerns;
-  /** The number of tokens in the badges of an element, if the list has all instances at that element. */
+  /** The token count in the selected element's badges. It is set only if the list shows all instances at that element. */
   readonly tokens?: number | undefined;
 }
 
@@ -93,7 +96,7 @@ export function InstanceTable({
   const found = useFoundInstances(validationError === undefined ? query : undefined, concerns);
   const { exact, wider, widerKeys, rejection } = found;
   const columns = valueColumnsOf(names, found);
-  // The matches of a search that is still going on take their places at once.
+  // While a substring search is still running, its new matches are inserted immediately instead of being held back.
   const progress = found.isWiderPending ? widerKeys.length : undefined;
   const shown = useStableRows(JSON.stringify([search, order, progress]), found.rows);
   const list = useRef<HTMLDivElement>(null);
@@ -104,7 +107,7 @@ export function InstanceTable({
     visible.first === 0 && visible.seenEnd > 0 ? reasonsFor(visible.seenEnd) : reasonsOf.current;
   const places = useWaitStates(shown.rows, visible, [...(wider?.reasons ?? []), ...(exact?.reasons ?? [])]);
   const hasCases = shown.rows.some(({ caseName }) => caseName !== null);
-  // The server cannot sort by the names of cases, but it can where they are business IDs.
+  // The server cannot sort by case name, so that column is sortable only if the case names are business IDs.
   const isSortableByCase =
     order.field === 'businessId' || shown.rows.every(({ caseName, businessId }) => caseName === businessId);
   const [picked, setChosen] = useState<ReadonlySet<string> | 'all'>(new Set());
@@ -116,7 +119,7 @@ export function InstanceTable({
   // An instance that has left the list is no longer selected.
   const isShown = new Set(shown.rows.map(({ processInstanceKey }) => processInstanceKey));
   const chosen = picked === 'all' ? picked : new Set([...picked].filter((key) => isShown.has(key)));
-  // An instance that only contains the words may be another customer's, so it is selected only by its own checkbox.
+  // "Select all" skips substring matches, which may belong to another customer. Each must be selected with its own checkbox.
   const isWider = new Set(widerKeys);
   const exactTotal = exact?.total ?? 0;
   const total = exactTotal + widerKeys.length;
@@ -125,7 +128,7 @@ export function InstanceTable({
   const isKnown = found.rows !== undefined && (total > 0 || !found.isWiderPending);
   const count = chosen === 'all' ? exactTotal : chosen.size;
   const processId = within.processDefinitionId;
-  // No filter describes the result of a search in the names of cases, so an operation gets the keys that were found.
+  // A search in case names cannot be expressed as a REST filter, so a batch operation gets the keys that were found.
   const foundKeys = exact === undefined ? [] : exact.caseSearch?.processInstanceKeys;
   const all =
     foundKeys === undefined
@@ -340,7 +343,7 @@ function exportNoteOf(text: string | undefined, { exact, wider }: FoundInstances
     : undefined;
 }
 
-/** In place of the rows that are out of sight. */
+/** An empty row that takes up the height of the rows that are not rendered. */
 function Space({ height }: { height: number }) {
   return <tr class="space" aria-hidden="true" style={`height:${height}px`} />;
 }
@@ -352,7 +355,7 @@ interface WidestProps {
   readonly showsProcess: boolean;
 }
 
-/** Holds the longest texts, so that columns keep their width while rows come and go. */
+/** An invisible row with the longest text of each column, so that column widths stay stable while the user scrolls. */
 function Widest({ rows, places, columns, showsProcess }: WidestProps) {
   const process = showsProcess && longest(rows.map(processNameOf));
   const at = longest([...places.values()].map((place) => place?.elementName ?? ''));
@@ -397,9 +400,9 @@ function MoreRows({ onReached }: { onReached: () => void }) {
 }
 
 /**
- * The instances that have waited longest come first. The others follow, the newest first.
- * @param isOfAll whether the list is of all processes: then those that have ended stand, in the order of their start, behind
- *   everything that runs, which takes long to pass over
+ * Returns the default sort order: oldest first for a list of active instances, and newest first otherwise.
+ * @param isOfAll whether the list covers all processes. Ended instances are then sorted by end date, because a search by start
+ * date would first have to skip all running instances.
  */
 function orderOf(state: unknown, isOfAll: boolean): InstanceOrder {
   if (state === 'ACTIVE') return { field: 'startDate', order: 'ASC' };

@@ -1,4 +1,4 @@
-/** The instances of all processes. */
+/** The screen that lists the instances of all processes. */
 import { anyChange } from '../server/use-query.js';
 import { useJobTypes } from '../server/use-job-types.js';
 import { useProblems } from '../server/use-problems.js';

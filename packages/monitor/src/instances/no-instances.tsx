@@ -4,7 +4,10 @@ import { setQuery, toInstances } from '../address.js';
 import { EVERYTHING } from './filter.js';
 import { ProcessHint } from './process-hint.js';
 
-/** @param text as it stands in the address; undefined for what runs */
+/**
+ * Explains why the list is empty.
+ * @param text the search text from the URL, or undefined for the default list of active instances
+ */
 export function NoInstances({ text, terms }: { text: string | undefined; terms: readonly Term[] }) {
   if (text === EVERYTHING) return <p class="nothing">There are no instances yet.</p>;
   if (text === undefined) return <p class="nothing">There are no active instances.</p>;

@@ -1,4 +1,4 @@
-/** Offers the process whose ID differs from a typed one only in its capitals. */
+/** Suggests the processes whose ID differs from the typed ID only in letter case. */
 import type { ProcessDefinition, SearchPage } from '@grevy/api';
 import { otherSpellingsOf, spellingsRequestOf } from '@grevy/api/search';
 import { post } from '../server/request.js';

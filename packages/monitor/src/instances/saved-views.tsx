@@ -1,4 +1,4 @@
-/** Lists of instances that somebody has named. */
+/** Saved views of the instance list: filters that the user has stored under a name. */
 import { readSavedViews, type SavedView, SavedViewsDialog } from '../parts/saved-views.js';
 import { VIEWS_KEY } from '../sign-in/personal-storage.js';
 

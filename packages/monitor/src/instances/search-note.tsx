@@ -1,4 +1,4 @@
-/** Says how the words of a search were matched and how far the search has looked, because the rows do not show that. */
+/** A note above the instance list that says how the search words were matched, and how many instances were searched. */
 import { setQuery } from '../address.js';
 import { counted, numberText } from '../format/numbers.js';
 import type { FoundInstances } from './use-found-instances.js';

@@ -1,8 +1,8 @@
-/** The instances that a batch operation is for. */
+/** The instances that a batch operation applies to. */
 import type { Term } from '@grevy/api/search';
 
 export interface Selection {
   readonly filter: Readonly<Record<string, unknown>>;
-  /** The same as terms of a search line. */
+  /** The same selection as `filter`, written as search terms for the equivalent `grevy` command. */
   readonly terms: readonly Term[];
 }

@@ -1,4 +1,4 @@
-/** The order of a list of instances, and the controls that change it. It stands in the address as `sort=started:desc`. */
+/** The sort order of an instance list, and the controls that change it. The URL holds it, as in `sort=started:desc`. */
 import {
   INSTANCE_SORT_FIELDS,
   type InstanceOrder,
@@ -9,7 +9,7 @@ import {
 import { setQuery } from '../address.js';
 import { Select } from '../parts/select.js';
 
-/** Undefined if the address names no order, or an unknown one. */
+/** Returns the sort order from the URL, or undefined if the URL has none or an invalid one. */
 export function chosenOrder(query: URLSearchParams): InstanceOrder | undefined {
   try {
     return instanceOrderOf(query.get('sort') ?? '');
@@ -50,7 +50,7 @@ const ORDERS: Readonly<Record<string, string>> = {
   businessId: 'Business ID',
 };
 
-/** A narrow screen has no column heads. */
+/** A drop-down list for the sort order on narrow screens, which have no column headers to click. */
 export function SortChoice({ query }: { query: URLSearchParams }) {
   const sort = query.get('sort') ?? '';
   return (

@@ -1,10 +1,10 @@
-/** The rows of a list that changes under the eyes of its reader. */
+/** Keeps the rows of a list from jumping while its data changes. */
 import type { ListedInstance } from '@grevy/api';
 import { useRef, useState } from 'preact/hooks';
 
 /**
- * Rows stay in their order while the list changes: those that no longer match leave it, those that come behind the last one
- * are added, and all others wait until somebody wants them.
+ * Returns the rows in a stable order. Rows that no longer match are removed, and new rows at the end are appended. Other new rows
+ * are only counted, until `update` is called.
  */
 export function useStableRows(query: string, rows: readonly ListedInstance[] | undefined) {
   const shown = useRef<{ readonly query: string; keys: readonly string[] }>({ query, keys: [] });
@@ -15,7 +15,7 @@ export function useStableRows(query: string, rows: readonly ListedInstance[] | u
   if (rows !== undefined) {
     const kept = shown.current.keys.filter((key) => known.has(key));
     const last = Math.max(-1, ...kept.slice(-1).map((key) => latest.indexOf(key)));
-    // A row whose sort value has changed may now come before rows that are already shown.
+    // The set removes duplicates, because a change of sort values can put a row that is already shown among the appended rows.
     shown.current.keys = [...new Set([...kept, ...latest.slice(last + 1)])];
   }
   const { keys } = shown.current;

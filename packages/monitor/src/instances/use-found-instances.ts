@@ -1,4 +1,7 @@
-/** The instances that a filter line finds: the exact matches, followed by those that only contain its words. */
+/**
+ * Finds the instances for a search text: the exact matches, followed by the "wider" matches, whose values only contain the search
+ * words.
+ */
 import type { ListedInstance } from '@grevy/api';
 import { FIRST_SEARCH_DEPTHS, instanceSearchOf, type SearchWord, wordsIn } from '@grevy/api/search';
 import { useEffect, useRef, useState } from 'preact/hooks';
@@ -14,23 +17,26 @@ import {
 } from './find-instances.js';
 
 export interface FoundInstances {
-  /** Only these may be selected as a whole. Undefined until they are known, and for a line with `contains:`. */
+  /**
+   * The exact matches, which are the only ones that "Select all" selects. It is undefined while they load, and for a search with
+   * `contains:`.
+   */
   readonly exact: InstanceList | undefined;
   readonly wider: InstanceList | undefined;
-  /** Whether the wider search goes on. `wider` then has the matches that were found so far. */
+  /** Whether the substring search is still running. `wider` then has the matches that were found so far. */
   readonly isWiderPending: boolean;
-  /** The words of the wider search. */
+  /** The words that the substring search looks for. */
   readonly words: readonly SearchWord[];
-  /** Undefined until a list is known. */
+  /** The exact matches followed by the substring matches, or undefined until the first result has arrived. */
   readonly rows: readonly ListedInstance[] | undefined;
-  /** The keys of the wider matches that are no exact ones, on all pages. */
+  /** The keys of all substring matches that are not also exact matches, including those on later pages. */
   readonly widerKeys: readonly string[];
-  /** Whether more instances of the listed cases match. */
+  /** Whether matching instances are left out because another instance of their case is listed. */
   readonly hasOmitted: boolean;
   readonly rejection: string | undefined;
 }
 
-/** @param query undefined asks nothing */
+/** Runs the exact search and, if needed, the substring search. If `query` is undefined, no request is sent. */
 export function useFoundInstances(query: InstanceQuery | undefined, concerns: Concerns): FoundInstances {
   const exactQuery = query === undefined || isOnlyWider(query.line) ? undefined : query;
   const exact = useExactList(exactQuery, concerns);
@@ -38,7 +44,7 @@ export function useFoundInstances(query: InstanceQuery | undefined, concerns: Co
   const widerQuery =
     query === undefined || widerLine === undefined ? undefined : { ...query, line: widerLine };
   const exactKeys = new Set(exact.list?.rows.map(({ processInstanceKey }) => processInstanceKey));
-  // Whoever has found a value exactly does not need all values to be read again after each change of another instance.
+  // The substring search is expensive. If there are exact matches, it is repeated only when one of its own matches changes.
   const wider = useWiderList(widerQuery, (change) =>
     exactKeys.size === 0
       ? concerns(change)
@@ -64,7 +70,10 @@ export function useFoundInstances(query: InstanceQuery | undefined, concerns: Co
   };
 }
 
-/** The keys of the wider matches that an exact match stands for: its own, and in a search for cases the others of its case. */
+/**
+ * Returns the keys of the substring matches to hide: instances that also match exactly and, in a search for cases, other
+ * instances of their cases.
+ */
 function repeatedKeys(
   exact: readonly ListedInstance[],
   wider: readonly ListedInstance[],
@@ -77,7 +86,10 @@ function repeatedKeys(
   return new Set([...roots, ...[...exact, ...wider].filter((row) => roots.has(rootOf(row))).map(keyOf)]);
 }
 
-/** No index finds a tag. So the matches among the newest tags are shown first, and a second request then searches all tags. */
+/**
+ * Loads the exact matches. Tags are not indexed, so a search by tag first covers only the newest instances, and a second request
+ * covers all.
+ */
 function useExactList(query: InstanceQuery | undefined, concerns: Concerns) {
   const search = searchOf(query);
   const [deepSearch, setDeepSearch] = useState<string>();
@@ -90,7 +102,10 @@ function useExactList(query: InstanceQuery | undefined, concerns: Concerns) {
   return { list: isPartial && list.rows.length === 0 ? undefined : list, rejection };
 }
 
-/** Searches more instances in each round, so that the recent matches of a long history are shown before the old ones are read. */
+/**
+ * Loads the substring matches. Each round searches more instances, so that recent matches are shown before a long history has
+ * been read.
+ */
 function useWiderList(query: InstanceQuery | undefined, concerns: Concerns) {
   const search = searchOf(query);
   const [reached, setReached] = useState({ search, round: 0 });
@@ -114,7 +129,7 @@ function searchOf(query: InstanceQuery | undefined): string | undefined {
   return query && JSON.stringify([query.line, query.within, query.order]);
 }
 
-/** The rows stay in `list` while more rows or other columns of the same search are on their way. */
+/** Loads one instance list. `list` keeps the previous rows while more rows or other columns of the same search are loading. */
 function useInstanceList(query: InstanceQuery | undefined, concerns: Concerns) {
   const search = searchOf(query);
   const { value, rejection } = useQuery(

@@ -1,4 +1,7 @@
-/** The columns of a list that show values: where the search has matched, and the variables that the address names as `columns=a,b.c`. */
+/**
+ * The columns of an instance list that show variable values: the values that matched the search, and the variables that the URL
+ * names as `columns=a,b.c`.
+ */
 import type { ValueMatch } from '@grevy/api';
 import { variableNamesIn } from '@grevy/api/history-exports';
 import { MAX_VARIABLE_COLUMNS } from '@grevy/api/limits';

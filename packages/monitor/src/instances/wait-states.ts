@@ -1,24 +1,28 @@
-/** What the instances in sight wait for. It takes long to find out, so nobody asks for the others. */
+/**
+ * Loads the wait states of the visible rows of an instance list. Wait states are expensive to compute, so the other rows are
+ * skipped.
+ */
 import type { FirstWaitingReason, Items, ProcessInstance, WaitState } from '@grevy/api';
 import { useRef } from 'preact/hooks';
 import type { VisibleRows } from '../parts/visible-rows.js';
 import { get } from '../server/request.js';
 import { ofDefinition, useQuery } from '../server/use-query.js';
 
-/** So many rows are asked for together, so that not every step of the wheel is a query. */
+/** Wait states are requested in blocks of this many rows, so that not every scroll step causes a request. */
 const ROWS_PER_QUERY = 16;
 
-/** How many of the first rows a list should tell the reasons of, when so many can be seen. */
+/** Returns for how many of its first rows a list should request wait states, given the number of visible rows. */
 export function reasonsFor(seenRows: number): number {
   return Math.min(MAX_KEYS, Math.ceil(seenRows / ROWS_PER_QUERY) * ROWS_PER_QUERY);
 }
 
-/** The line of a request has room for no more. */
+/** The most instance keys in one request, whose URL has a limited length. */
 const MAX_KEYS = 200;
 
 /**
- * By key. What was in sight before stays known; null stands for nothing.
- * @param told what the list itself has said of its first rows
+ * Returns the wait state of each row that is or was visible, keyed by instance key. Null means that the instance has no wait
+ * state.
+ * @param told the wait states of the first rows, which came with the list's own response
  */
 export function useWaitStates(
   rows: readonly ProcessInstance[],

@@ -7,7 +7,7 @@ const STEP = 6;
 
 export function ActivityPlot({ activity: { completed, failed } }: { activity: JobActivity }) {
   const highest = Math.max(...completed.map((count, minute) => count + (failed[minute] ?? 0)));
-  // A single failure among thousands of completions stays visible.
+  // A bar is at least 1 px high, so that a single failure among thousands of completions stays visible.
   const heightOf = (count = 0) => (count === 0 ? 0 : Math.max(1, (count / highest) * (HEIGHT - 1)));
   const bars = (counts: readonly number[], below: readonly number[]) =>
     counts

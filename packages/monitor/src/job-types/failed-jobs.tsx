@@ -12,7 +12,7 @@ import { post } from '../server/request.js';
 import { usePolledQuery } from '../server/use-polled-query.js';
 import type { QueryState } from '../server/use-query.js';
 
-/** Each job may have a long stack trace. */
+/** The most failed jobs that are loaded. The number is small, because each job may have a long stack trace. */
 const SAMPLED_JOBS = 100;
 const POLL_INTERVAL_MS = 15_000;
 
@@ -24,7 +24,7 @@ export interface FailedGroup {
   readonly isSample: boolean;
 }
 
-/** The largest group comes first. */
+/** Polls the newest failed jobs of a type, and returns them in groups, with the largest group first. */
 export function useFailedJobs(
   type: string,
   groupOf: (job: Job) => string,

@@ -23,7 +23,7 @@ import { useProposedTenant } from '../sign-in/tenants.js';
 
 interface JobTypeRowProps {
   readonly type: string;
-  /** Undefined without open jobs. */
+  /** The counts and workers of the job type, or undefined if it has no open jobs. */
   readonly status: JobType | undefined;
   readonly activity: JobActivity | undefined;
   readonly problems: readonly JobTypeProblem[];
@@ -37,7 +37,7 @@ export function JobTypeRow({ type, status, activity, problems, policies, onChang
   const backingOff = backlog.find(({ reason }) => reason === 'BACKOFF')?.count ?? 0;
   const own = policies.filter(({ jobType }) => jobType === type);
   const isOffered = useOffer();
-  // The operator of one process can only add a policy for that process.
+  // A user who operates only one process may add a policy only for that process, so that scope is proposed.
   const mayChangeAll = isOffered(NEEDS.suspendInstance('*'));
   const mayChangeProcess = isOffered(NEEDS.suspendInstance(status?.processDefinitionId));
   const proposedTenant = useProposedTenant();
@@ -51,7 +51,7 @@ export function JobTypeRow({ type, status, activity, problems, policies, onChang
   const listed = problems.filter((each): each is ListedProblem => 'search' in each);
   const isFailing = failed > 0 || listed.some(({ errorType }) => errorType !== undefined);
   const sign = isFailing ? 'incident' : 'idle';
-  // The error messages of the other problems are summed up by the commonest one.
+  // Problems that have an error message are not described here, because `CommonestError` summarizes them.
   const descriptions = listed
     .filter(({ errorMessage }) => !errorMessage)
     .map((each) => problemWordsOf(each.kind).describe(each));

@@ -20,10 +20,13 @@ import { EditPolicy } from './policy-dialogs.js';
 import { useJobPolicies } from './policy-requests.js';
 import { useProposedTenant } from '../sign-in/tenants.js';
 
-/** Workers come and go without a change notification. Polling also keeps the cost the same on a busy server. */
+/**
+ * The page polls, because workers come and go without a change notification. Polling also keeps the load constant on a busy
+ * server.
+ */
 const POLL_INTERVAL_MS = 3_000;
 const ACTIVITY_POLL_INTERVAL_MS = 6_000;
-/** The filter finds the others. */
+/** The most job types that the table shows. The user finds further types with the filter. */
 const SHOWN_TYPES = 200;
 const NEW_SCOPE = { jobType: '', processDefinitionId: null, elementId: null };
 
@@ -103,14 +106,14 @@ interface TableProps {
 }
 
 /**
- * The types with problems come first, and unused connectors last. Otherwise they are sorted by name, so that a button does not move
- * away while the counts change.
+ * The table of job types: those with problems first, and unused connectors last. Within each group, types are sorted by name, so
+ * that buttons do not move when the counts change.
  */
 function Table({ open, activity, problems, policies, filter, onChange }: TableProps) {
   const statuses = new Map(open.map((status) => [status.type, status]));
   const activities = new Map(activity.map((each) => [each.type, each]));
   const problemsByType = new Map(open.map((status) => [status.type, problemsOfJobType(problems, status)]));
-  // The connectors poll for all their types, whether or not a model has them.
+  // The connector runtime polls for all connector job types, including those that no model uses.
   const isUnusedConnector = (type: string) => {
     const { completed = [], failed = [] } = activities.get(type) ?? {};
     const isUsed = statuses.has(type) || [...completed, ...failed].some((count) => count > 0);

@@ -1,4 +1,7 @@
-/** Reminds of paused job policies on the home page, because their jobs do not count as jobs without a worker. */
+/**
+ * A reminder on the home page that job policies are paused. Paused jobs are not reported as lacking a worker, so they could be
+ * forgotten.
+ */
 import { toJobTypes } from '../address.js';
 import { counted } from '../format/numbers.js';
 import { useJobPolicies } from './policy-requests.js';

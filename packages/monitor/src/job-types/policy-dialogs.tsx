@@ -67,7 +67,7 @@ export function ChangePolicy({ change, isNew, ...props }: ScopeProps & { change:
   );
 }
 
-/** The request leaves `paused` out, so that saving never ends a pause. */
+/** The dialog that creates or edits a job policy. Its request omits `paused`, so saving never resumes paused jobs. */
 export function EditPolicy({ policies, isNew, ...props }: ScopeProps & { policies: readonly JobPolicy[] }) {
   const [scope, setScope] = useState(scopeOf(props.scope));
   const [edits, setEdits] = useState<Partial<PolicyForm>>({});

@@ -26,7 +26,9 @@ export function formOf(policy: JobPolicy | undefined): PolicyForm {
   };
 }
 
-/** Finds the entries that a request could not carry. The server checks the ranges. */
+/**
+ * Returns an error message if the entries cannot be turned into a request. The ranges of the numbers are checked by the server.
+ */
 export function problemOf(form: PolicyForm): string | undefined {
   const wrong = Object.values(form).find((text) => !/^(\d{1,15}(\.\d+)?)?$/.test(text));
   if (wrong !== undefined) return `‘${wrong}’ is not a number.`;
@@ -36,7 +38,7 @@ export function problemOf(form: PolicyForm): string | undefined {
   return lacksDelay ? 'Enter the first backoff, or clear its factor and its maximum.' : undefined;
 }
 
-/** The fields of a request, for a form without a problem. */
+/** Converts the entries of a valid form to the fields of a request. */
 export function fieldsOf(form: PolicyForm): object {
   const number = (text: string) => (text === '' ? null : Number(text));
   const ms = (seconds: string) => (seconds === '' ? null : Math.round(Number(seconds) * 1_000));

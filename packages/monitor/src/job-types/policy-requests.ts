@@ -1,4 +1,4 @@
-/** Reads job policies, and says what a change of one needs and how the command line makes it. */
+/** Loads job policies, and builds the required permissions and the `grevy` command for changing a policy. */
 import type { Items, JobPolicy } from '@grevy/api';
 import type { PolicyScope } from '@grevy/api/job-policy-words';
 import { DEFAULT_TENANT } from '../address.js';
@@ -10,7 +10,10 @@ import type { Needs } from '../sign-in/permissions.js';
 
 export const POLICIES_PATH = '/grevy/job-policies';
 
-/** The notification about a changed policy names no definition. */
+/**
+ * Loads all job policies. They are reloaded after each change notification that does not list all its process definitions, as is
+ * the case for a policy change.
+ */
 export function useJobPolicies(): QueryState<readonly JobPolicy[]> {
   return useQuery(
     'job policies',

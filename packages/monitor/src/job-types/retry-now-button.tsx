@@ -11,7 +11,7 @@ import { NEEDS } from '../sign-in/needs.js';
 type RetryNowProps = (
   { readonly jobKey: string } | { readonly jobType: string; readonly tenantId?: string | undefined }
 ) & {
-  /** Narrows a job type. Beside a job key, it only decides which permission is needed. */
+  /** With a job type, limits the retry to this process. With a job key, it only decides which permission is needed. */
   readonly processDefinitionId?: string | undefined;
   readonly onDone?: () => void;
 };
@@ -19,7 +19,7 @@ type RetryNowProps = (
 export function RetryNowButton({ onDone, ...jobs }: RetryNowProps) {
   const [isSending, setSending] = useState(false);
   const retry = async () => {
-    // A double click would use up another retry of each job that fails again at once.
+    // A second click is ignored, because it would use up another retry of each job that fails again immediately.
     if (isSending) return;
     setSending(true);
     try {

@@ -1,4 +1,4 @@
-/** The workers of a job type, and the dialog that releases the jobs of a dead one. */
+/** Lists the workers of a job type, and offers a dialog that releases the jobs of a dead worker. */
 import type { JobActivity, RecoveredJobs } from '@grevy/api';
 import { useState } from 'preact/hooks';
 import { ActionFoot } from '../dialogs/action-foot.js';
@@ -22,7 +22,7 @@ interface WorkersProps {
   readonly onChange: () => void;
 }
 
-/** The workers that may be dead come first. */
+/** Lists the workers. Those that neither poll nor stream come first, because they may be dead. */
 export function Workers({ activity: { type, workers }, onChange }: WorkersProps) {
   const [limit, setLimit] = useState(FIRST_WORKERS);
   const sorted = [...workers].sort((one, other) => Number(isSilent(other)) - Number(isSilent(one)));

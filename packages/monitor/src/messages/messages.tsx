@@ -1,4 +1,7 @@
-/** "Why did my message not arrive?": what was sent beside what waits, with the near misses between them. */
+/**
+ * The messages screen, which helps to find out why a message was not correlated. It shows published messages beside waiting
+ * subscriptions, and the pairs that nearly match.
+ */
 import type { ListedMessage, MessageOverview, MessageState } from '@grevy/api';
 import { quoted } from '@grevy/api/near-misses';
 import type { ComponentChildren } from 'preact';
@@ -19,7 +22,7 @@ import { CurrentUser } from '../sign-in/permissions.js';
 import { NearMisses } from './near-misses.js';
 import { useMessages } from './use-messages.js';
 
-/** Entries of each list at first, and after "Show more". */
+/** The number of entries in each list: `FEW` at first, and `MANY` after "Show more". */
 const FEW = 50;
 const MANY = 500;
 

@@ -1,4 +1,4 @@
-/** Why a message and a subscription have missed each other. */
+/** Explains near misses: a message and a subscription that almost match, but were not correlated. */
 import { HIDDEN } from '@grevy/api/search';
 import { describeNearMiss, type NearMiss } from '@grevy/api/near-misses';
 import { toInstance, toMessages, toProcess } from '../address.js';
@@ -9,7 +9,7 @@ import { useMessages } from './use-messages.js';
 
 interface NearMissesProps {
   readonly misses: readonly NearMiss[];
-  /** The side that the surrounding entry does not show. */
+  /** Whether each near miss links to its message or to its subscription. The surrounding entry already shows the other one. */
   readonly linkTo: 'message' | 'subscription';
 }
 
@@ -56,7 +56,7 @@ interface MissedMessagesProps {
   readonly messageName: string;
 }
 
-/** For "why does it wait" of an element that waits for a message. */
+/** Shows the near misses of an element that waits for a message, in the status panel of its instance. */
 export function MissedMessages({ processInstanceKey, elementInstanceKey, messageName }: MissedMessagesProps) {
   const subscription = useMessages({ processInstanceKey }).value?.subscriptions.find(
     (each) => each.elementInstanceKey === elementInstanceKey && each.messageName === messageName,

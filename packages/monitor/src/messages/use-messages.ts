@@ -3,7 +3,10 @@ import type { MessageOverview } from '@grevy/api';
 import { post } from '../server/request.js';
 import { anyChange, type QueryState, useQuery } from '../server/use-query.js';
 
-/** A message that misses its instance does not change that instance, so any change may concern the result. */
+/**
+ * Loads messages and subscriptions, and reloads them after any change, because an uncorrelated message causes no notification for
+ * the instance that it missed.
+ */
 export function useMessages(request: object): QueryState<MessageOverview> {
   return useQuery(
     JSON.stringify(request),

@@ -1,4 +1,4 @@
-/** The choice of the version that instances leave, and of the one that they go to. */
+/** Loads the source and target versions of a migration, and lets the user choose among them. */
 import type { ProcessDefinition, SearchPage } from '@grevy/api';
 import { countsOf } from '../process/counts.js';
 import { MAX_VERSIONS, ofOneTenant, versionsOf } from '../process/versions.js';
@@ -33,7 +33,10 @@ export async function definitionsOf(scope: ProcessScope, signal: AbortSignal): P
   return { sources, targets: [...versions, ...others].filter(({ state }) => state === 'ACTIVE') };
 }
 
-/** @param ownId of the process whose name goes without saying */
+/**
+ * Formats a process version for display.
+ * @param ownId the ID of the process that the dialog is about, whose name is omitted
+ */
 export function definitionName(definition: ProcessDefinition, ownId: string): string {
   const { processDefinitionId, name, version, versionTag } = definition;
   const start = processDefinitionId === ownId ? 'Version' : `${name ?? processDefinitionId}, version`;

@@ -16,7 +16,7 @@ import { TokenConflicts } from './token-conflicts.js';
 
 interface DryRunProps {
   readonly dryRun: QueryState<MigrationDryRun>;
-  /** The words with which the command line selects the instances. */
+  /** The command-line arguments that select the same instances. */
   readonly selection: string;
 }
 

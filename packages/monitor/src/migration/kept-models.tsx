@@ -1,9 +1,12 @@
-/** The forms and called instances that a migration would keep. */
+/** Lists the open forms and called instances that would stay on their old version after a migration. */
 import type { KeptModel } from '@grevy/api';
 import { formatKeptModel } from '@grevy/api/migration-words';
 import { counted } from '../format/numbers.js';
 
-/** The form of a task in a called process is replaced by a migration of that process. */
+/**
+ * Whether this is the form of a task in the migrated process itself. A form in a called process is replaced only by migrating
+ * that process.
+ */
 export function isOwnForm({ kind, calledProcessId }: KeptModel): boolean {
   return kind === 'form' && calledProcessId === null;
 }

@@ -1,4 +1,7 @@
-/** What elements and events would keep of the old version, each with its remedy, which the dialog offers where a migration can apply it. */
+/**
+ * Lists the properties that active elements and events would keep from the old version after a migration, each with its remedy. A
+ * remedy that the migration can apply has a checkbox.
+ */
 import type { KeptProperty } from '@grevy/api';
 import {
   formatKeptProperty,
@@ -10,14 +13,14 @@ import {
 import { counted } from '../format/numbers.js';
 import { Checkbox } from '../parts/checkbox.js';
 
-/** A remedy for one element of the target. */
+/** A remedy that the migration can apply to one element of the target version. */
 export interface Choice {
   readonly remedy: RemedyOption;
   readonly elementId: string;
 }
 
 interface KeptPropertiesProps {
-  /** Of the dry run, which no longer lists the properties whose remedy is chosen. */
+  /** The kept properties that the dry run reports. It omits those whose remedy is already chosen. */
   readonly properties: readonly KeptProperty[];
   /** The remedies that are offered even without a kept property. */
   readonly offered: readonly Choice[];

@@ -1,4 +1,4 @@
-/** The diagrams of both versions, and a table that says where each element goes. */
+/** The editor for a migration's mapping: the diagrams of both versions, and a table of each element's target. */
 import { useState } from 'preact/hooks';
 import type { Badge } from '../diagram/badges.js';
 import { Diagram } from '../diagram/diagram.js';
@@ -6,16 +6,16 @@ import type { Model } from '../diagram/model.js';
 import { counted, numberText } from '../format/numbers.js';
 import { mappableIn, type Proposal } from './proposal.js';
 
-/** Target ids by source id. An empty one leaves the element unmapped. */
+/** The target element ID for each source element ID. An empty string leaves the element unmapped. */
 export type Mapping = ReadonlyMap<string, string>;
 
 export interface MappingProps {
   readonly source: Model;
   readonly target: Model;
   readonly mapping: Mapping;
-  /** Of the selected instances, by element of the source. */
+  /** The number of tokens that the selected instances have at each source element. */
   readonly tokens: ReadonlyMap<string, number>;
-  /** An element of the source. */
+  /** The ID of the selected source element. */
   readonly selectedId: string | undefined;
   readonly onSelect: (sourceId: string | undefined) => void;
   readonly onMap: (sourceId: string, targetId: string) => void;

@@ -1,4 +1,4 @@
-/** Migrates one instance or many, and shows before which of them the engine would move. */
+/** The dialog that migrates one or many instances. A dry run first shows which of them can be migrated. */
 import type { MigrationDryRun, MigrationResult, ProcessDefinition } from '@grevy/api';
 import {
   formatKeptProperty,
@@ -34,7 +34,10 @@ import { useNamedTenant } from '../sign-in/tenants.js';
 
 interface MigrateProps {
   readonly scope: ProcessScope;
-  /** Without this and `selection`, all running instances of the source version. */
+  /**
+   * The single instance to migrate. If neither this nor `selection` is set, all running instances of the source version are
+   * migrated.
+   */
   readonly processInstanceKey?: string;
   readonly selection?: Selection;
   /** The number of selected instances. */
@@ -92,7 +95,7 @@ export function Migrate({ scope, processInstanceKey, selection, count = 0 }: Mig
   const some = migratable > 0 && migratable < checked ? `${numberText(migratable)} of ` : '';
   const what = isIncomplete || migratable === 0 ? 'instances' : some + counted(checked, 'instance');
   const migrateOne = async () => {
-    // Only a request with this field is told of all findings.
+    // The server reports all findings only if the request has `recreateJobElementIds`, so the field is always sent.
     const result = await post<MigrationResult | ''>(path, { recreateJobElementIds: [], ...body });
     const found =
       result === ''
@@ -186,7 +189,10 @@ interface VersionChoice {
   readonly choice: ComponentChildren;
 }
 
-/** By default from the oldest version with instances to the newest one. */
+/**
+ * Manages the choice of source and target version. The defaults are the oldest version that has instances, and the newest
+ * version.
+ */
 function useVersionChoice(scope: ProcessScope): VersionChoice {
   const ownId = scope.processDefinitionId;
   const { value, rejection } = useQuery(ownId, (signal) => definitionsOf(scope, signal), never);

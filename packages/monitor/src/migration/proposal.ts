@@ -1,4 +1,6 @@
-/** Proposes where the elements of one version go in another one. The engine has the last word, in a dry run. */
+/**
+ * Proposes a mapping from the elements of one process version to those of another. The engine validates the mapping in a dry run.
+ */
 
 export interface Node {
   readonly id: string;
@@ -16,7 +18,9 @@ export interface Proposal {
   readonly reason: 'Same ID' | 'Same name' | 'Same place';
 }
 
-/** By the id of the source element. An element without exactly one obvious counterpart has no entry. */
+/**
+ * Returns a proposal for each source element, keyed by its ID. An element without exactly one obvious counterpart has no entry.
+ */
 export function proposeMapping(source: Graph, target: Graph): ReadonlyMap<string, Proposal> {
   const [sources, targets] = [mappableIn(source), mappableIn(target)];
   const proposals = new Map<string, Proposal>();
@@ -41,7 +45,7 @@ export function proposeMapping(source: Graph, target: Graph): ReadonlyMap<string
   return proposals;
 }
 
-/** The elements, and the sequence flows on which tokens can wait. */
+/** Returns the nodes that a migration can map: the elements, and the sequence flows on which tokens can wait. */
 export function mappableIn({ elements, flows }: Graph): readonly Node[] {
   const nameOf = (id: string) => elements.get(id)?.name ?? id;
   const intoGateways = [...flows]
@@ -54,7 +58,10 @@ export function mappableIn({ elements, flows }: Graph): readonly Node[] {
   return [...elements.values(), ...intoGateways];
 }
 
-/** Its neighbours. One that has none is in no particular place, so it matches nothing but itself. */
+/**
+ * Describes an element's position by its neighbours, for matching. An element without neighbours is described by its ID, so it
+ * matches only itself.
+ */
 function placeOf({ id }: Node, { flows }: Graph): string {
   const neighbours = [...flows.values()].flatMap(({ source, target }) => {
     if (target === id) return [`from ${source}`];
@@ -63,7 +70,7 @@ function placeOf({ id }: Node, { flows }: Graph): string {
   return neighbours.length === 0 ? id : JSON.stringify(neighbours.sort());
 }
 
-/** Without the nodes that share their key with another one. */
+/** Indexes nodes by a key, and leaves out all nodes whose key is not unique. */
 function uniqueBy(nodes: readonly Node[], keyOf: (node: Node) => string): ReadonlyMap<string, Node> {
   const unique = new Map<string, Node>();
   const seen = new Set<string>();

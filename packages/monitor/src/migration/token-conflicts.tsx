@@ -1,4 +1,4 @@
-/** Where the tokens of the instances do not fit the target of a migration. */
+/** Lists the places where the instances' tokens would not fit the target version of a migration. */
 import type { TokenConflict } from '@grevy/api';
 import {
   commandToModify,

@@ -1,4 +1,4 @@
-/** The filter of the audit log by user, time and process. The address holds it, so that the view can be shared. */
+/** The filter of the audit log by user, time and process. It is kept in the URL, so that the view can be shared. */
 import { useLayoutEffect, useRef } from 'preact/hooks';
 import { setQuery, useAddress } from '../address.js';
 import { fieldValueOf } from '../format/times.js';
@@ -7,7 +7,7 @@ import { useNames } from '../people/names.js';
 
 const FIELDS = ['actorId', 'processDefinitionId', 'from', 'to'] as const;
 
-/** The parameters of `/grevy/audit-groups` that the address sets. */
+/** Returns the filter from the page's URL, as query parameters for `/grevy/audit-groups`. */
 export function useAuditFilter(): URLSearchParams {
   const { query } = useAddress();
   return new URLSearchParams([...query].filter(([name]) => FIELDS.some((field) => field === name)));
@@ -15,9 +15,9 @@ export function useAuditFilter(): URLSearchParams {
 
 interface AuditFilterProps {
   readonly filter: URLSearchParams;
-  /** Suggestions; any other name may be typed. */
+  /** The usernames that the user field suggests. Any other name may be typed too. */
   readonly actors: readonly string[];
-  /** By process id. */
+  /** The names of the processes, keyed by process ID. */
   readonly processNames: ReadonlyMap<string, string>;
 }
 
@@ -69,12 +69,15 @@ export function AuditFilter({ filter, actors, processNames }: AuditFilterProps) 
   );
 }
 
-/** The address has the time in UTC, and the input shows it in the browser's time zone. */
+/**
+ * An input for the start or end of the period. The URL holds the time in UTC, and the input shows it in the browser's time zone.
+ */
 function TimeLimit({ label, name, filter }: { label: string; name: 'from' | 'to'; filter: URLSearchParams }) {
   const ms = Date.parse(filter.get(name) ?? '');
   const set = (local: string) => setQuery({ [name]: local === '' ? '' : new Date(local).toISOString() });
   const ref = useRef<HTMLInputElement>(null);
-  // A value that is set on every render would wipe a half-typed date whenever the log changes.
+  // The input's value is set only when it changes. Setting it on every render would erase a half-typed date whenever the log is
+  // updated.
   const shown = Number.isNaN(ms) ? '' : fieldValueOf(new Date(ms));
   useLayoutEffect(() => {
     if (ref.current !== null && ref.current.value !== shown) ref.current.value = shown;

@@ -1,6 +1,6 @@
 /**
- * The lines of the audit log on the Operations page. The log of commands has what operators have done to instances, with
- * pending commands. The API's audit log adds refusals, and changes of identity data, cluster variables, listeners and documents.
+ * Builds the lines of the audit log from two sources. The command log has operators' commands on instances, including pending
+ * ones. The API's audit log adds rejections, and changes of identity data, cluster variables, listeners and documents.
  */
 import type { AuditGroup, AuditLog, CommandLogEntry } from '@grevy/api';
 import { auditWordsOf } from '@grevy/api/audit-words';
@@ -12,17 +12,18 @@ export interface AuditLine {
   readonly group: AuditGroup;
   readonly actor: string | undefined;
   readonly change: string;
-  /** The process of the instances; without one, the tenant unless it is the default one. */
+  /** The process of the affected instances. If there is none, this names the tenant, unless that is the default tenant. */
   readonly place: string | undefined;
-  /** What a command without an instance was sent to. */
+  /** The key of the entity that the command was sent to. It is shown if the command has no process instance. */
   readonly key: string | null;
   readonly result: CommandLogEntry['result'];
   readonly reason: string;
 }
 
 /**
+ * Builds one line for each group of audit log entries.
  * @param entries the newest entry of each group that has no command
- * @param processNames by process id
+ * @param processNames the names of the processes, keyed by process ID
  */
 export function auditLinesOf(
   groups: readonly AuditGroup[],
@@ -53,7 +54,7 @@ function lineOfCommand(group: AuditGroup, command: CommandLogEntry, process: str
 
 function lineOfEntry(group: AuditGroup, entry: AuditLog, process: string | undefined): AuditLine {
   const { tenantId } = entry;
-  // The line names the case of the instance beside the change, so the keys of the instance and of its parts add nothing.
+  // The entity key is omitted if the line links to its instance anyway, because the key would add no information.
   const isNamed = group.processInstanceCount > 0 && keyInText(entry.entityKey) !== undefined;
   const { change, detail } = auditWordsOf(isNamed ? { ...entry, entityKey: '' } : entry);
   return {

@@ -20,7 +20,10 @@ const SHOWN_ENTRIES = 100;
 /** "Show earlier entries" multiplies the limit by this. */
 const MORE = 5;
 const MAX_SHOWN_ENTRIES = 2_500;
-/** Failures and changes of settings are rare among the daily work, so a search for them would read the whole audit log. */
+/**
+ * How many log entries are searched for each entry that is shown. The entries of interest are rare, so an unlimited search would
+ * read the whole audit log.
+ */
 const SEARCHED_PER_SHOWN_ENTRY = 100;
 const MAX_PROCESSES = 1_000;
 
@@ -35,7 +38,7 @@ export function AuditLogSection() {
   const { value, rejection } = useQuery(parameters, (signal) => latestChanges(parameters, signal), anyChange);
   const lines = value === undefined ? [] : auditLinesOf(value.groups, value.entries, processNames);
   const actors = [...new Set(lines.flatMap(({ actor }) => actor ?? []))];
-  // Where nobody signs in, nobody is known.
+  // The user column is hidden if no entry has a user, as on a server without sign-in.
   const hasPeople = actors.length > 0;
   return (
     <section>
@@ -141,7 +144,7 @@ function Line({ line, hasPeople }: { line: AuditLine; hasPeople: boolean }) {
   );
 }
 
-/** More instances than a group lists are found on the page of their process. */
+/** Returns the URL for a group's instances. If the group does not list all their keys, the URL is the page of their process. */
 function linkOf({
   processDefinitionId,
   processInstanceCount,
@@ -155,7 +158,7 @@ function linkOf({
     : toInstances(`state:any key:${keys.join(',')}`);
 }
 
-/** The groups, and the entries of the API's audit log that describe those without a command. */
+/** Loads the latest audit groups and, for each group without a command, the entry of the API's audit log that describes it. */
 async function latestChanges(parameters: string, signal: AbortSignal) {
   const { items: groups, hasMore } = await get<AuditGroups>(`/grevy/audit-groups?${parameters}`, signal);
   const keys = groups.filter(({ command }) => command === null).map(({ auditLogKey }) => auditLogKey);
@@ -165,7 +168,7 @@ async function latestChanges(parameters: string, signal: AbortSignal) {
   return { groups, entries, hasMore };
 }
 
-/** By process id, in the order of the names. */
+/** Returns the names of all processes, keyed by process ID and sorted by name. */
 function useProcessNames(): ReadonlyMap<string, string> {
   const { concerns, list } = useNewDefinitions();
   const request = {

@@ -1,4 +1,4 @@
-/** Operations and commands as people call them. */
+/** Formats batch operations and commands for display. */
 import type { BatchOperation, CommandLogEntry } from '@grevy/api';
 import { inPlainWords } from '@grevy/api/plain-words';
 import { entryOf, labelOf } from '@grevy/api/unknown-kind';
@@ -64,13 +64,16 @@ export function isUnfinished({ state }: BatchOperation): boolean {
   return state === 'CREATED' || state === 'ACTIVE' || state === 'SUSPENDED';
 }
 
-/** `Cancel 12 instances` */
+/** Returns the title of a batch operation, such as `Cancel 12 instances`. */
 export function formatOperation({ batchOperationType, operationsTotalCount }: BatchOperation): string {
   const { command, item } = wordsOf(batchOperationType);
   return `${command} ${counted(operationsTotalCount, item)}`;
 }
 
-/** `Canceling 12 instances…`, and then `Canceled 12 instances.` or `Canceled 10 of 12 instances; 2 failed.` */
+/**
+ * Describes the progress of a batch operation: `Canceling 12 instances…`, and later `Canceled 12 instances.` or `Canceled 10 of
+ * 12 instances; 2 failed.`
+ */
 export function formatProgress(operation: BatchOperation): string {
   const {
     state,
@@ -120,7 +123,7 @@ export function formatCommand({ valueType, intent }: CommandLogEntry): string {
 
 const DEPLOYMENT_PREFIX = /^Expected to deploy new resources, but encountered the following errors:\s*/;
 
-/** Why a command was refused; empty if it was not. */
+/** Returns why a command was rejected, or an empty string if it was not. */
 export function formatRejectionReason({ rejectionReason }: CommandLogEntry): string {
   return inPlainWords(rejectionReason ?? '').replace(DEPLOYMENT_PREFIX, '');
 }

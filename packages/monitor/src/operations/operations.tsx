@@ -1,4 +1,4 @@
-/** What is done to many instances at once, and what people have sent. */
+/** The Operations screen, which shows batch operations and the audit log. */
 import type { BatchOperation, SearchPage } from '@grevy/api';
 import { useState } from 'preact/hooks';
 import { labelOf } from '@grevy/api/unknown-kind';
@@ -18,7 +18,7 @@ import { formatOperation, isUnfinished, STATE_LABELS } from './format-operation.
 import { Progress } from './progress.js';
 
 const SHOWN_OPERATIONS = 50;
-/** So many times as many are shown to who wants earlier ones. */
+/** "Show earlier operations" multiplies the limit by this factor. */
 const MORE = 5;
 
 export function Operations() {

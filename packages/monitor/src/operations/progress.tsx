@@ -1,4 +1,4 @@
-/** How far a batch operation is, its controls while it runs, and its failures by reason. */
+/** Shows the progress of a batch operation, its controls while it runs, and its failures grouped by reason. */
 import type { BatchOperation, BatchOperationItem, SearchPage } from '@grevy/api';
 import { labelOf } from '@grevy/api/unknown-kind';
 import { toInstance, toOperation } from '../address.js';
@@ -115,7 +115,7 @@ function Figure({ name, value, isBad = false }: { name: string; value: string; i
   );
 }
 
-/** Grouped by reason; each leads to the first instance that has it. */
+/** Lists the failed items grouped by reason. Each group links to its first instance as an example. */
 function Failures({ operationKey }: { operationKey: string }) {
   const items =
     useQuery(operationKey, (signal) => failedItems(operationKey, signal), anyChange).value?.items ?? [];

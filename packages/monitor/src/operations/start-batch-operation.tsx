@@ -1,4 +1,4 @@
-/** Starts a batch operation, and gives a notice that follows its state. */
+/** Starts a batch operation, and returns a notice that shows its live progress. */
 import type { BatchOperation } from '@grevy/api';
 import { toOperation } from '../address.js';
 import { NoticeContent } from '../parts/notice.js';
@@ -9,7 +9,7 @@ import { NEEDS } from '../sign-in/needs.js';
 import { useMissingPermission } from '../sign-in/permissions.js';
 import { formatProgress } from './format-operation.js';
 
-/** Stays true whatever becomes of the operation, so it is what a person reads who may not follow it. */
+/** The notice for a user who may not read the operation's progress. It stays true whatever the outcome is. */
 const STARTED = 'Batch operation started.';
 
 export async function startBatchOperation(path: string, body: object): Promise<Notice> {

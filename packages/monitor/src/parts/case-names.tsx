@@ -1,4 +1,4 @@
-/** Names process instances by their cases, on pages whose own data has only the keys. */
+/** Loads and shows the case names of process instances, on pages whose own data has only the instance keys. */
 import type { ListedInstance, SearchPage } from '@grevy/api';
 import { type ComponentChildren, createContext } from 'preact';
 import { useContext, useRef } from 'preact/hooks';
@@ -10,18 +10,18 @@ import { Key } from './key.js';
 
 const KEYS_PER_REQUEST = 1_000;
 
-/** By key. Null for an instance without a name, and for one that has expired or that the person may not read. */
+/** Case names, keyed by instance key. A name is null if the instance has none, has expired, or may not be read by the user. */
 type Names = ReadonlyMap<string, string | null>;
 
 const KnownNames = createContext<Names>(new Map());
 
 interface CaseNamesProps {
-  /** Of every `CaseName` among the children. */
+  /** The instance keys of all `CaseName` components among the children. */
   readonly keys: readonly (string | null | undefined)[] | undefined;
   readonly children: ComponentChildren;
 }
 
-/** Asks for all names with one request, and afterwards only for those of new rows. */
+/** Provides the case names to its children. It loads them in one request, and later requests only the names of new keys. */
 export function CaseNames({ keys = [], children }: CaseNamesProps) {
   const known = useRef<Names>(new Map());
   const mayRead = useDeniedText(NEEDS.readInstances(undefined)) === undefined;

@@ -9,7 +9,7 @@ const CONFIRMATION_MS = 1_500;
 interface CopyButtonProps {
   /** Names the button for screen readers, and says what is copied. */
   readonly label: string;
-  /** Without a caption, the button is an icon. */
+  /** The button's visible text. Without it, the button shows an icon. */
   readonly caption?: string;
   readonly text: () => string | Promise<string>;
 }
@@ -44,7 +44,7 @@ export function CopyButton({ label, caption, text }: CopyButtonProps) {
 
 async function writeToClipboard(text: string): Promise<void> {
   if (isSecureContext) return navigator.clipboard.writeText(text);
-  // Over plain HTTP from another machine, browsers offer only the older way.
+  // The Clipboard API needs a secure context. Over plain HTTP from another machine, only `execCommand` works.
   const onCopy = (event: ClipboardEvent) => {
     event.clipboardData?.setData('text/plain', text);
     event.preventDefault();

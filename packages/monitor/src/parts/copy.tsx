@@ -16,7 +16,10 @@ export interface SameAction {
   readonly call: string;
 }
 
-/** @param command undefined for what only the API can do */
+/**
+ * A collapsed section that shows the CLI command and the API request that are equivalent to a dialog's action.
+ * @param command the CLI command, or undefined if only the API offers the action
+ */
 export function SameAs({
   command,
   call,

@@ -1,4 +1,7 @@
-/** A dialog stands beside the page or in its place, never over it: a diagram's bpmn.io mark is never covered. */
+/**
+ * The dialog component. A dialog opens beside the page or replaces it, but never overlays it, so it never covers a diagram's
+ * bpmn.io logo.
+ */
 import type { ComponentChildren } from 'preact';
 import { useEffect, useRef } from 'preact/hooks';
 import { texts } from '../texts/texts.js';
@@ -11,7 +14,7 @@ interface DialogProps {
   readonly subtitle?: ComponentChildren;
   readonly children: ComponentChildren;
   readonly foot?: ComponentChildren;
-  /** It takes the place of the page. */
+  /** Whether the dialog replaces the page instead of opening beside it. */
   readonly isWide?: boolean;
 }
 
@@ -20,10 +23,11 @@ const FIRST_FIELD = '.sheet-body input, .sheet-body textarea, .sheet-body select
 export function Dialog({ title, subtitle, children, foot, isWide = false }: DialogProps) {
   const sheet = useRef<HTMLElement>(null);
   const body = useScrollArea<HTMLDivElement>();
-  // Read before the dialog is drawn: it may hide the part of the page that has the focus.
+  // The focused element is read before the first render, because the dialog may hide that element.
   const opener = useRef(document.activeElement);
   useEffect(() => {
-    // A dialog that this one has replaced is gone, and has given the focus back.
+    // If the opener was inside a dialog that this one replaced, it no longer exists. That dialog has restored the focus, so the
+    // focused element is used.
     const before = opener.current?.isConnected === true ? opener.current : document.activeElement;
     const first =
       sheet.current?.querySelector('[data-first]') ??
@@ -39,7 +43,7 @@ export function Dialog({ title, subtitle, children, foot, isWide = false }: Dial
       closeDialog();
       event.stopPropagation();
     }
-    // A form has its own meanings of Enter, such as choosing an option.
+    // Inside a form, Enter does not confirm the dialog, because the form uses it for other things, such as choosing an option.
     if (!event.ctrlKey && event.target instanceof Element && event.target.closest('form') !== null) return;
     const isField = event.target instanceof HTMLInputElement;
     if (event.key === 'Enter' && (event.ctrlKey || isField)) {

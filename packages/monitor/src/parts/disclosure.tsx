@@ -2,7 +2,7 @@
 import { useState } from 'preact/hooks';
 import { Icon, type IconName } from './icon.js';
 
-/** @param icon is shown in place of the label */
+/** @param icon an icon to show instead of the label */
 export function Disclosure({ label, icon }: { label: string; icon?: IconName }) {
   const [isOpen, setOpen] = useState(false);
   return (

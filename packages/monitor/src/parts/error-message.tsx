@@ -1,4 +1,4 @@
-/** The line of an error that says what went wrong; the whole message with its stack trace opens on request. */
+/** Shows the main line of an error message. The user can expand the full message with its stack trace. */
 import { linesOf, summaryOf } from '@grevy/api/error-messages';
 import { Icon } from './icon.js';
 

@@ -14,7 +14,7 @@ const ATTRIBUTES = {
   // Keeps the browser from filling in the password of whoever is signed in.
   'new-password': { type: 'password', autocomplete: 'new-password' },
   'datetime-local': { type: 'datetime-local' },
-  // An input of the type `number` drops the keystrokes that it does not like.
+  // A text input is used, because an input of the type `number` silently drops invalid keystrokes.
   number: { inputmode: 'numeric' },
 } as const;
 

@@ -1,4 +1,4 @@
-/** Signs. Every state has a shape of its own, besides its colour, and a text for screen readers. */
+/** The icons. Each state has its own shape as well as its own colour, and a text for screen readers. */
 import type { ComponentChildren } from 'preact';
 import { STATE_WORDS } from '../format/states.js';
 
@@ -49,7 +49,7 @@ const SHAPES = {
 
 export type IconName = keyof typeof SHAPES;
 
-/** Without a label, or with an empty one, it is decoration, which screen readers leave out. */
+/** Draws an icon. An icon without a label is decorative, and is hidden from screen readers. */
 export function Icon({ name, size = 14, label }: { name: IconName; size?: number; label?: string }) {
   const role = !label ? { 'aria-hidden': true } : { role: 'img' as const, 'aria-label': label };
   return (

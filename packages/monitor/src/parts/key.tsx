@@ -1,8 +1,8 @@
-/** How a key is shown. */
+/** The component that displays a key, such as a process instance key. */
 
 const SHOWN_DIGITS = 6;
 
-/** The whole key can be found and copied; the eye gets the part that differs. */
+/** Shows a key with emphasis on its last digits, in which keys differ. The whole key can still be searched for and copied. */
 export function Key({ value }: { value: string }) {
   return (
     <span class="key" title={value}>

@@ -1,10 +1,10 @@
-/** The list of keys, which `?` opens. */
+/** The dialog that lists the keyboard shortcuts. The key `?` opens it. */
 import { BASE_PATH } from '../base-path.js';
 import { texts } from '../texts/texts.js';
 import { BuildVersion } from './build-version.js';
 import { Dialog } from './dialog.js';
 
-/** Titles, each with keys and what they do. */
+/** Groups of shortcuts. Each group has a title and a list of keys with their descriptions. */
 export type KeyGroups = readonly (readonly [string, readonly (readonly [string, string])[]])[];
 
 export function KeysDialog({ groups }: { groups: KeyGroups }) {

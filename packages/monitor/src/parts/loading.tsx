@@ -1,4 +1,4 @@
-/** Stands in for content whose first response has not arrived yet. */
+/** A placeholder for content that is still loading. */
 import type { QueryState } from '../server/use-query.js';
 import { texts } from '../texts/texts.js';
 
@@ -6,7 +6,7 @@ export function Loading() {
   return <p class="loading">{texts.loading}</p>;
 }
 
-/** Shown until the query has a value or a rejection. */
+/** Shows the loading placeholder until the query has a value or a rejection. */
 export function LoadingOf({ value, rejection }: Pick<QueryState<unknown>, 'value' | 'rejection'>) {
   return value === undefined && rejection === undefined ? <Loading /> : null;
 }

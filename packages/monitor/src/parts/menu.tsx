@@ -13,11 +13,12 @@ export function Menu({ label, children }: { label: string; children: ComponentCh
     const closeIfOutside = ({ target }: Event) => {
       if (!(target instanceof Node) || whole.current?.contains(target) !== true) setOpen(false);
     };
-    // Closing on `pointerdown` would move the page of a phone before the tap has ended.
+    // The menu closes on `click`. On a phone, closing on `pointerdown` would shift the page before the tap has ended.
     for (const type of ['click', 'keyup']) addEventListener(type, closeIfOutside, listening);
     return () => listening.abort();
   }, [isOpen]);
-  // A dialog gives the focus back to the element that had it, and the buttons of the list are gone by then.
+  // Focuses the menu button, because a dialog that an item opens will return the focus to the focused element, and the items are
+  // gone by then.
   const close = () => {
     opener.current?.focus();
     setOpen(false);

@@ -1,4 +1,4 @@
-/** Whether the page has one column, as on phones: the same width as in `narrow.css`. */
+/** Detects the one-column layout that phones get. The breakpoint must match the one in `narrow.css`. */
 export function isNarrow(): boolean {
   return matchMedia('(max-width: 760px)').matches;
 }

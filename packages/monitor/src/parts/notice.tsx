@@ -1,4 +1,7 @@
-/** The bars at the bottom: what has happened, and what starts in five seconds. Until then nothing has been sent. */
+/**
+ * The bars at the bottom of the page: a notice about what has happened, and the five-second countdown in which an action can be
+ * undone before it is sent.
+ */
 import { useEffect, useState } from 'preact/hooks';
 import { type Notice, type PendingAction, sendPending, tell, undoPending } from './stage.js';
 

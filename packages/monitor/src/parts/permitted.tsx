@@ -1,4 +1,4 @@
-/** Names the permission that the person lacks, in place of what they may not see or do. */
+/** Shows its children if the user has the required permissions, and otherwise names the missing permission. */
 import type { ComponentChildren } from 'preact';
 import { useDeniedText } from '../sign-in/denial.js';
 import type { Needs } from '../sign-in/permissions.js';

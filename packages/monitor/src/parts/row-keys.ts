@@ -1,6 +1,6 @@
-/** Moving through the rows of a list with keys. */
+/** Keyboard navigation through the rows of a list. */
 
-/** Where letters are typed, and therefore are no shortcuts. */
+/** The selector of the input fields in which letter keys type text instead of triggering shortcuts. */
 export const FIELDS = 'input:not([type=range], [type=checkbox]), textarea, select';
 
 export function rowOf(element: Element): HTMLElement | undefined {

@@ -1,4 +1,4 @@
-/** Has the browser save a file that the page has made or received. */
+/** Saves a text or a blob as a file, through the browser's download mechanism. */
 
 export function saveFile(name: string, text: string, type: string): void {
   saveBlob(name, new Blob([text], { type }));

@@ -1,4 +1,7 @@
-/** Lists that somebody has named, in the monitor and in the task list. The address holds the whole view, so the browser keeps only that. */
+/**
+ * Saved views: lists that the user has stored under a name, in the monitor and in the task list. A view is fully described by its
+ * URL, so the browser stores only that.
+ */
 import { useState } from 'preact/hooks';
 import { type PersonalKey, readStored, store } from '../sign-in/personal-storage.js';
 import { texts } from '../texts/texts.js';
@@ -14,7 +17,7 @@ export interface SavedView {
 }
 
 const version = new SharedValue(0);
-// Another tab has stored something.
+// Re-renders the saved views when another tab changes the browser's storage.
 addEventListener('storage', () => (version.value += 1));
 
 export function readSavedViews(storageKey: PersonalKey): readonly SavedView[] {
@@ -28,7 +31,7 @@ export function useSavedViews(storageKey: PersonalKey): readonly SavedView[] {
 
 interface SavedViewsDialogProps {
   readonly storageKey: PersonalKey;
-  /** Of the view that can be saved. */
+  /** The URL of the current view, which the dialog offers to save. */
   readonly address: string;
   readonly words: { readonly title: string; readonly subtitle: string; readonly saveAs: string };
 }

@@ -1,4 +1,4 @@
-/** Keyboard access to an area that scrolls, without a useless tab stop while its content fits. */
+/** Makes a scrollable area focusable with the keyboard, but only while its content overflows. */
 import type { RefObject } from 'preact';
 import { useEffect, useRef } from 'preact/hooks';
 
@@ -9,7 +9,7 @@ export function useScrollArea<Area extends HTMLElement>(): RefObject<Area | null
   return ref;
 }
 
-/** @returns a function that stops observing */
+/** Keeps the area focusable for as long as its content overflows. Returns a function that stops observing it. */
 export function focusableWhileScrolling(area: HTMLElement | null): (() => void) | undefined {
   if (area === null) return undefined;
   const observer = new ResizeObserver(() => {

@@ -10,7 +10,7 @@ interface SelectProps<Value extends string> {
   readonly class?: string;
 }
 
-/** The label is not shown. It names the list for screen readers. */
+/** A drop-down list without a visible label. `label` names it for screen readers. */
 export function Select<Value extends string>({ options, value, onChange, ...props }: SelectProps<Value>) {
   return (
     <select

@@ -1,4 +1,4 @@
-/** A value outside of all components, which any code may set and components show. */
+/** An observable value that lives outside of components. Any code may set it, and components re-render when it changes. */
 import { useLayoutEffect, useState } from 'preact/hooks';
 
 export class SharedValue<Value> {
@@ -18,14 +18,17 @@ export class SharedValue<Value> {
     for (const listener of this.#listeners) listener();
   }
 
-  /** @returns what takes it back */
+  /** Adds a listener, and returns a function that removes it. */
   onChange(listener: () => void): () => void {
     this.#listeners.add(listener);
     return () => this.#listeners.delete(listener);
   }
 }
 
-/** Draws the component anew with each change, also with one that comes before its first picture. */
+/**
+ * Returns the current value, and re-renders the component on each change, including a change that happens before the component
+ * has subscribed.
+ */
 export function useSharedValue<Value>(shared: SharedValue<Value>): Value {
   const [value, setValue] = useState(shared.value);
   useLayoutEffect(() => {

@@ -1,4 +1,4 @@
-/** One place for the dialog and the notices that are shown, so that any part of a page can ask for them. */
+/** The global state of the open dialog and the notices, so that any component can show them. */
 import type { ComponentChildren } from 'preact';
 import { formatRejection } from '../format/rejections.js';
 import { SharedValue, useSharedValue } from './shared-value.js';
@@ -6,9 +6,12 @@ import { SharedValue, useSharedValue } from './shared-value.js';
 export interface Notice {
   readonly text: string;
   readonly link?: { readonly to: string; readonly text: string };
-  /** Shown instead of text and link, for something that goes on while the notice is shown. */
+  /** A component that replaces the text and the link, to show live progress. */
   readonly live?: ComponentChildren;
-  /** What happens after five seconds unless it is undone. It must send its request at once: the page may be closing. */
+  /**
+   * An action that runs after five seconds unless the user undoes it. Once called, it must send its request immediately, because
+   * the page may be closing.
+   */
   readonly held?: () => Promise<Notice>;
 }
 
@@ -16,7 +19,7 @@ export interface Notice {
 export interface PendingAction {
   readonly text: string;
   readonly send: () => Promise<Notice>;
-  /** Tells two actions with the same text apart. */
+  /** A sequence number that distinguishes two actions with the same text. */
   readonly number: number;
 }
 
@@ -24,17 +27,19 @@ interface Shown {
   readonly dialog: ComponentChildren;
   readonly notice: Notice | undefined;
   readonly pending: PendingAction | undefined;
-  /** Tells two dialogs of the same kind apart. */
+  /** A sequence number that distinguishes two dialogs of the same kind. */
   readonly number: number;
 }
 
 const shown = new SharedValue<Shown>({ dialog: null, notice: undefined, pending: undefined, number: 0 });
 
-// A confirmed action happens even if the page is left early. Phones end hidden pages without another event.
+// A confirmed action is sent immediately if the page is left or hidden. Phones may discard a hidden page without any further
+// event.
 addEventListener('pagehide', sendPending);
 document.addEventListener('visibilitychange', () => document.hidden && sendPending());
 
-// A browser that quits drops its requests. Its question whether to leave gives this one the time to arrive.
+// Sends the pending action and makes the browser ask whether to leave. A quitting browser drops its requests, and the question
+// gives this request time to arrive.
 function sendAndWarn(event: BeforeUnloadEvent): void {
   sendPending();
   event.preventDefault();
@@ -59,7 +64,7 @@ export function tell(notice: Notice | undefined): void {
     change({ notice });
     return;
   }
-  // Only the latest action can be undone.
+  // Only the latest action can be undone, so an earlier pending action is sent now.
   sendPending();
   change({
     notice: undefined,

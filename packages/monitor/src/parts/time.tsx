@@ -1,4 +1,4 @@
-/** How a date is shown: short, and whole on hover. */
+/** Shows a date in short form, with the full date and time in a tooltip. */
 import { fullTime, timeText } from '../format/times.js';
 
 export function Time({ date }: { date: string }) {

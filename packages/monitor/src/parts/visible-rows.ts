@@ -1,21 +1,24 @@
-/** Which rows of a long list are drawn: those in sight, and a few around them. */
+/** Virtual scrolling for long lists: only the visible rows and a few around them are rendered. */
 import type { RefObject } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
 
-/** Behind each end of what is in sight: browsers scroll ahead of the page. */
+/** The number of extra rows above and below the visible ones. Browsers scroll before the page can render new rows. */
 const ROWS_AROUND = 8;
-/** A list that scrolls by less draws nothing new. */
+/** The rendered range moves in steps of this many rows, so that a small scroll causes no render. */
 const ROWS_PER_STEP = 4;
 
 export interface VisibleRows {
   readonly first: number;
-  /** Behind the last one. */
+  /** The index after the last rendered row. */
   readonly end: number;
-  /** Behind the last one that can be seen now. */
+  /** The index after the last visible row. */
   readonly seenEnd: number;
 }
 
-/** @param rowHeight in px, the same for all rows */
+/**
+ * Returns the range of rows to render.
+ * @param rowHeight the height of every row, in px
+ */
 export function useVisibleRows(
   list: RefObject<HTMLElement | null>,
   count: number,
@@ -44,7 +47,7 @@ export function useVisibleRows(
       height = isScroller ? element.clientHeight : innerHeight;
       look();
     };
-    // Only sizes need a layout, so they are not asked for while somebody scrolls.
+    // Reading sizes forces a layout, so they are measured only after a resize and not while the user scrolls.
     const sizes = new ResizeObserver(measure);
     sizes.observe(element);
     measure();

@@ -1,6 +1,6 @@
 /**
- * A button that changes something on the server. The monitor shows it only to a person who has its permissions. Where it is shown
- * but cannot be used, as while nothing can be sent, it is disabled, and says why when it is pressed.
+ * A button that changes something on the server. The monitor shows it only to users who have the required permissions. If it
+ * cannot be used, for example without a connection, it looks disabled and explains why when it is pressed.
  */
 import { type ComponentProps, createContext } from 'preact';
 import { useContext } from 'preact/hooks';
@@ -13,7 +13,7 @@ import { tell } from './stage.js';
 export const CanWrite = createContext(true);
 
 type WriteButtonProps = ComponentProps<'button'> & {
-  /** Empty for a button that is only shown to a person who may use it. */
+  /** The permissions that the action needs. It is empty if the caller has already checked them. */
   readonly needs: Needs;
 };
 
@@ -24,6 +24,6 @@ export function WriteButton({ disabled, needs, ...rest }: WriteButtonProps) {
   if (!isOffered(needs)) return null;
   const text = deniedChangeText(user, needs) ?? (canWrite ? undefined : texts.cannotWrite);
   if (text === undefined) return <button type="button" {...rest} disabled={disabled} />;
-  // With `disabled`, the button could be neither focused nor tapped, and only a mouse would find the reason.
+  // Uses `aria-disabled`. A `disabled` button can be neither focused nor tapped, so only mouse users could see the reason.
   return <button {...rest} type="button" aria-disabled="true" title={text} onClick={() => tell({ text })} />;
 }

@@ -1,11 +1,11 @@
-/** The stored names of users and groups. All that a page draws at once are fetched together, and kept for a while. */
+/** A cache of the display names of users and groups. The names that one render asks for are fetched together. */
 import type { NamesRequest, StoredNames } from '@grevy/api';
 
 export type PersonType = 'USER' | 'GROUP';
 
 /** The most IDs that the server takes in one request. */
 const MAX_IDS = 200;
-/** No event tells that somebody was renamed. */
+/** How long a name is cached. Names expire, because the server sends no event when somebody is renamed. */
 const MAX_AGE_MS = 300_000;
 const RETRY_MS = 10_000;
 
@@ -25,7 +25,7 @@ export class NameCache {
     private readonly onChange: () => void,
   ) {}
 
-  /** The ID while the name is on its way, and if there is none. */
+  /** Returns the display name, and fetches it if necessary. Returns the ID while the name is loading, or if there is none. */
   nameOf(type: PersonType, id: string): string {
     const entry = this.#entries.get(`${type} ${id}`) ?? { type, id, name: id, validUntilMs: 0 };
     if (entry.validUntilMs <= Date.now()) {
@@ -51,7 +51,7 @@ export class NameCache {
       }
       this.onChange();
     } catch {
-      // The page stays usable with IDs.
+      // After a failure, the page keeps showing the IDs, and the names are requested again later.
       for (const entry of entries) entry.validUntilMs = Date.now() + RETRY_MS;
     }
   }

@@ -20,13 +20,13 @@ const NAMES: Names = {
   group: (groupId) => cache.nameOf('GROUP', groupId),
 };
 
-/** Call its functions while drawing, for any number of IDs. The component is drawn again when names arrive. */
+/** Returns functions that look up display names during a render. The component re-renders when missing names have loaded. */
 export function useNames(): Names {
   useSharedValue(version);
   return NAMES;
 }
 
-/** Two people may have the same name, so the tooltip has the username. */
+/** Shows a user's display name. The tooltip has the username, because two people may have the same name. */
 export function UserName({ username }: { username: string }) {
   const name = useNames().user(username);
   return <bdi title={name === username ? undefined : username}>{name}</bdi>;

@@ -1,4 +1,7 @@
-/** Finds the people whom the variables of a task name. The model says which variables hold usernames; no value is guessed to be one. */
+/**
+ * Finds the users whose usernames are in a task's variables. The model determines which variables hold usernames; nothing is
+ * guessed from the values.
+ */
 import type { StoredNames, Variable } from '@grevy/api';
 import { modelOf } from '../diagram/model.js';
 import type { People } from '../forms/named-people.js';
@@ -29,7 +32,10 @@ export async function peopleIn(
   );
 }
 
-/** The targets of `started by()` and `completed by()`, and the variables that tasks are assigned to. */
+/**
+ * Returns the variable paths that hold usernames: those that are set from `started by()` or `completed by()`, and those that name
+ * a task's assignee.
+ */
 function usernamePathsIn(xml: string): readonly string[] {
   const model = new DOMParser().parseFromString(xml, 'text/xml');
   return [...model.querySelectorAll('input, output, script, assignmentDefinition')].flatMap((node) => {

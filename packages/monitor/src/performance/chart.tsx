@@ -4,7 +4,7 @@ import { openPlot, type Plot, type PlotOptions } from './plot.js';
 
 interface ChartProps extends Omit<PlotOptions, 'onPoint'> {
   readonly title: string;
-  /** Of each interval. */
+  /** The label of each interval. */
   readonly names: readonly string[];
 }
 

@@ -1,4 +1,6 @@
-/** The figures of a period, an interval or a version: as text, as links to the instances that they count, and in CSV. */
+/**
+ * Formats the performance figures of a period, an interval or a version: as text, as links to the counted instances, and as CSV.
+ */
 import type { PerformanceFigures } from '@grevy/api';
 import type { Cell } from '@grevy/api/csv';
 import type { ComponentChildren } from 'preact';
@@ -16,7 +18,7 @@ export const NO_FIGURES: PerformanceFigures = {
   p99Ms: null,
 };
 
-/** Figures, and how to list the instances behind them. */
+/** Performance figures, with the time range and the link builder for listing the instances that they count. */
 export interface LinkedFigures {
   readonly figures: PerformanceFigures;
   readonly range: TimeRange;
@@ -76,7 +78,7 @@ export function csvCellsOf(figures: PerformanceFigures): readonly Cell[] {
 }
 
 interface FigureTableProps {
-  /** What a row stands for. */
+  /** The header of the first column, which says what each row represents. */
   readonly heading: string;
   readonly rows: readonly (LinkedFigures & { readonly name: string })[];
 }
