@@ -1,4 +1,4 @@
-/** Light or dark: as the system has it until somebody chooses. */
+/** Selects the light or dark theme. It follows the system's setting until the user chooses one. */
 const KEY = 'grevy-theme';
 
 export function startTheme(): void {

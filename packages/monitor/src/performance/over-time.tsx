@@ -1,4 +1,4 @@
-/** Throughput, durations and the incident rate in each interval of the period. */
+/** The charts of throughput, durations and the incident rate for each interval of the chosen period. */
 import type { PerformanceFigures, ProcessPerformance } from '@grevy/api';
 import { useMemo } from 'preact/hooks';
 import { numberText } from '../format/numbers.js';
@@ -85,7 +85,7 @@ function seriesOf(period: Period, ranges: readonly TimeRange[], intervals: Proce
       series('Completed', '--ink', ({ completed }) => completed),
       series('Canceled', '--edge', ({ canceled }) => canceled),
     ],
-    // The last one is drawn on top.
+    // The median comes last, so that its line is drawn on top.
     durations: [
       series('99th', '--edge', ({ p99Ms }) => p99Ms),
       series('95th', '--heat-5', ({ p95Ms }) => p95Ms),

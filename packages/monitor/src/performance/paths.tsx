@@ -1,4 +1,4 @@
-/** The most common paths of completed instances. The chosen one is drawn. */
+/** Lists the most common paths of completed instances, and shows the selected path on the diagram. */
 import type { CommonPath, CommonPaths } from '@grevy/api';
 import { useState } from 'preact/hooks';
 import { toInstance } from '../address.js';
@@ -83,7 +83,7 @@ export function Paths({ processDefinitionId, common }: PathsProps) {
   );
 }
 
-/** Flows and elements, in the order in which they were first reached. */
+/** Returns the IDs of a path's sequence flows and elements, in the order in which they were first reached. */
 function idsOn({ sequenceFlowIds }: CommonPath, model: Model | undefined): readonly string[] {
   const ids = sequenceFlowIds.flatMap((id) => {
     const flow = model?.flows.get(id);
@@ -92,7 +92,9 @@ function idsOn({ sequenceFlowIds }: CommonPath, model: Model | undefined): reado
   return [...new Set(ids)];
 }
 
-/** Gateways and events without a name say nothing to the reader. */
+/**
+ * Formats a path as a chain of element names. It leaves out gateways and unnamed start and end events, which add no information.
+ */
 function stepsOf(path: CommonPath, model: Model | undefined): string {
   if (path.sequenceFlowIds.length === 0) return 'No sequence flow was taken';
   const isStep = (id: string) => {

@@ -160,7 +160,10 @@ function Report({ definition, allVersions, period, concerns }: ReportProps) {
   );
 }
 
-/** The period moves on while the page is open, so the figures come with the intervals that were asked for. */
+/**
+ * Loads the report's data. The result includes the requested intervals, because the period moves with the clock while the page is
+ * open.
+ */
 async function reportOf(key: string, allVersions: boolean, period: Period, signal: AbortSignal) {
   const ranges = intervalsOf(period);
   const range = rangeOf(ranges);

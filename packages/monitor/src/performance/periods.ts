@@ -1,4 +1,7 @@
-/** The periods that can be chosen. They end with the current hour or day, and their intervals are whole hours. */
+/**
+ * The periods that the performance page offers. Each ends with the current hour or day, and is divided into intervals of whole
+ * hours.
+ */
 const HOUR_MS = 3_600_000;
 const DAY_HOURS = 24;
 
@@ -12,7 +15,7 @@ export const PERIODS = [
 
 export type Period = (typeof PERIODS)[number];
 
-/** ISO 8601; `to` is not included. */
+/** A time range in ISO 8601 format. It includes `from` and excludes `to`. */
 export interface TimeRange {
   readonly from: string;
   readonly to: string;
@@ -22,7 +25,10 @@ export function periodOf(query: URLSearchParams): Period | undefined {
   return PERIODS.find(({ id }) => id === query.get('period'));
 }
 
-/** The oldest first. The last one ends at the reader's midnight at the latest, as nearly as whole hours of UTC allow. */
+/**
+ * Returns the intervals of a period, oldest first. They are aligned to the browser's local midnight, rounded to a whole hour of
+ * UTC.
+ */
 export function intervalsOf({ intervals, intervalHours }: Period, now = new Date()): readonly TimeRange[] {
   const midnightHour = Math.floor(new Date(now).setHours(0, 0, 0, 0) / HOUR_MS);
   const stepHours = Math.min(intervalHours, DAY_HOURS);
@@ -37,12 +43,12 @@ export function rangeOf(intervals: readonly TimeRange[]): TimeRange {
   return { from: intervals[0]?.from ?? '', to: intervals.at(-1)?.to ?? '' };
 }
 
-/** `14:00` for hours, `26 Dec` for days. */
+/** Returns an interval's label on the time axis: `14:00` for an hour, and `26 Dec` for longer intervals. */
 export function intervalTick({ from }: TimeRange, { intervalHours }: Period): string {
   return intervalHours === 1 ? clockOf(from) : dayOf(from, intervalHours);
 }
 
-/** `26 Dec 14:00–15:00`, `26 Dec`, `Week from 20 Dec` */
+/** Returns an interval's full name, such as `26 Dec 14:00–15:00`, `26 Dec` or `Week from 20 Dec`. */
 export function intervalName({ from, to }: TimeRange, { intervalHours }: Period): string {
   const day = dayOf(from, intervalHours);
   if (intervalHours < DAY_HOURS) return `${day} ${clockOf(from)}–${clockOf(to)}`;
@@ -53,7 +59,10 @@ function clockOf(date: string): string {
   return new Date(date).toLocaleTimeString('en-GB', { hour: '2-digit', minute: '2-digit' });
 }
 
-/** Beyond a change to or from daylight saving time, a day begins an hour off midnight. */
+/**
+ * Formats the day on which an interval starts. It uses a time inside the interval, because daylight saving time can shift the
+ * start to an hour before midnight.
+ */
 function dayOf(from: string, intervalHours: number): string {
   const insideMs = Date.parse(from) + (Math.min(intervalHours, DAY_HOURS) * HOUR_MS) / 2;
   return new Date(insideMs).toLocaleDateString('en-GB', { day: 'numeric', month: 'short' });

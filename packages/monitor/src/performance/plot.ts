@@ -3,9 +3,9 @@ import uPlot from 'uplot';
 
 export interface Series {
   readonly name: string;
-  /** A custom property of the style sheet. */
+  /** The name of the CSS custom property that holds the series' colour. */
   readonly colour: string;
-  /** One for each interval; null leaves a gap. */
+  /** The value for each interval. Null leaves a gap. */
   readonly values: readonly (number | null)[];
 }
 
@@ -14,7 +14,7 @@ export interface PlotOptions {
   readonly series: readonly Series[];
   /** The label of each interval on the time axis. */
   readonly ticks: readonly string[];
-  /** The distances that the lines of the value axis may have. */
+  /** The allowed distances between the grid lines of the value axis. */
   readonly steps: readonly number[];
   readonly format: (value: number) => string;
   readonly onPoint: (index: number | undefined) => void;
@@ -82,7 +82,7 @@ export function openPlot(place: HTMLElement, first: PlotOptions): Plot {
   );
   const sizes = new ResizeObserver(() => plot.setSize({ width: place.clientWidth, height: HEIGHT }));
   sizes.observe(place);
-  // A canvas does not follow the style sheet by itself.
+  // A canvas does not react to CSS changes, so the chart is redrawn when the theme changes.
   const themes = new MutationObserver(() => plot.redraw(false));
   themes.observe(document.documentElement, { attributeFilter: ['data-theme'] });
   return {
@@ -102,21 +102,24 @@ function dataOf({ ticks, series }: PlotOptions): uPlot.AlignedData {
   return [[...ticks.keys()], ...series.map(({ values }) => [...values])];
 }
 
-/** From 0 to at least the highest value. */
+/** Returns the values of the grid lines, from 0 up to at least the highest value. */
 function gridOf({ series, steps }: PlotOptions): number[] {
   const highest = Math.max(1, ...series.flatMap(({ values }) => values.map((value) => value ?? 0)));
   const step = steps.find((each) => each * MAX_GRID_LINES >= highest) ?? highest;
   return Array.from({ length: Math.ceil(highest / step) + 1 }, (_, index) => index * step);
 }
 
-/** As many as there is room for. Of intervals with the same label, only the first can have it. */
+/**
+ * Returns the indexes of the intervals that get an axis label: as many as fit. If adjacent intervals have the same label, only
+ * the first can get it.
+ */
 function labelledIndexes(ticks: readonly string[], width: number): number[] {
   const indexes = [...ticks.keys()].filter((index) => index > 0 && ticks[index] !== ticks[index - 1]);
   const every = Math.ceil((indexes.length * TICK_WIDTH) / width);
   return indexes.filter((_, position) => (indexes.length - 1 - position) % every === Math.floor(every / 2));
 }
 
-/** The bars of an interval stand side by side. */
+/** Returns the path builder for the bars of one series. The bars of all series stand side by side within an interval. */
 function barsOf(index: number, count: number): uPlot.Series.PathBuilder {
   const width = BAR_GROUP_WIDTH / count;
   const offset = index * width - BAR_GROUP_WIDTH / 2;

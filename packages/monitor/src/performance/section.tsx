@@ -1,13 +1,13 @@
-/** A part of the performance page, with the button that exports its table. */
+/** A section of the performance page, with a button that exports its data as CSV. */
 import { type Cell, csvOf } from '@grevy/api/csv';
 import type { ComponentChildren } from 'preact';
 import { saveFile } from '../parts/save-file.js';
 
 interface SectionProps {
   readonly title: string;
-  /** The name of the file begins with it. */
+  /** The process ID, with which the name of the exported file begins. */
   readonly processDefinitionId: string;
-  /** The first row has the names of the columns. */
+  /** The rows to export. The first row has the column names. */
   readonly csv: readonly (readonly Cell[])[];
   readonly children: ComponentChildren;
 }

@@ -1,4 +1,4 @@
-/** A list of slow instances, each with the elements where its time went. */
+/** A list of slow instances, each with the elements at which it spent the most time. */
 import type { SlowInstance } from '@grevy/api';
 import { toInstance } from '../address.js';
 import { durationText } from '../format/times.js';
@@ -10,7 +10,7 @@ interface SlowInstancesProps {
   readonly title: string;
   readonly processDefinitionId: string;
   readonly instances: readonly SlowInstance[];
-  /** What the list has, or that it is empty. */
+  /** A sentence that describes the list, or says that it is empty. */
   readonly note: string;
 }
 
@@ -43,7 +43,7 @@ export function SlowInstances({ title, processDefinitionId, instances, note }: S
 
 function SlowRow({ instance }: { instance: SlowInstance }) {
   const { processInstanceKey, businessId, version, startDate, durationMs, elements } = instance;
-  // Beside the slowest element, one that took under a hundredth of the time is only noise.
+  // Shows the slowest element, and any other element that took at least 1% of the instance's duration.
   const notable = elements.filter((element, index) => index === 0 || element.durationMs >= durationMs / 100);
   return (
     <li>

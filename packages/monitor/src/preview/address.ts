@@ -1,4 +1,4 @@
-/** The address of a file in the preview. */
+/** Builds the URL fragment that selects a file in the preview. */
 
 export function toFile(path: string): string {
   return `#${encodeURIComponent(path).replaceAll('%2F', '/')}`;

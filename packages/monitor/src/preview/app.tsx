@@ -1,4 +1,4 @@
-/** The frame of the preview: the list of files, and the one that was saved or chosen last. */
+/** The root component of the preview. It shows the list of files, and the file that was saved or selected last. */
 import type { PreviewFile, PreviewKind, PreviewState } from '@grevy/api/preview';
 import { useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks';
 import { Icon } from '../parts/icon.js';
@@ -69,7 +69,7 @@ function FileView({ file, files }: { readonly file: PreviewFile; readonly files:
   );
 }
 
-/** The address names the shown file. Saving a file changes the address. */
+/** Returns the URL fragment, which names the shown file. When a file is saved, the fragment switches to that file. */
 function useHash(state: PreviewState | undefined): string {
   const [hash, setHash] = useState(location.hash);
   useEffect(() => {

@@ -3,7 +3,7 @@ import type { PreviewFinding } from '@grevy/api/preview';
 import type { Component } from '../forms/schema.js';
 import { jsonOf, parseExactly } from '../server/json-text.js';
 
-/** The schema with a text below each field that has a finding. */
+/** Returns the schema with a text component inserted below each field that has a finding. */
 export function withFieldFindings(schema: string, findings: readonly PreviewFinding[]): string {
   if (findings.every(({ elementId }) => elementId === undefined)) return schema;
   const annotated = (component: Component): Component => ({
@@ -18,7 +18,10 @@ export function withFieldFindings(schema: string, findings: readonly PreviewFind
   return jsonOf(annotated(parseExactly(schema) as Component));
 }
 
-/** As entities, the characters of a message are neither Markdown nor a template. */
+/**
+ * Returns a text component that shows a finding. Special characters become HTML entities, so that they are not read as Markdown
+ * or as a template.
+ */
 function textOf({ message }: PreviewFinding): Component {
   const escaped = message.replace(/[^\p{L}\p{N} ]/gu, (character) => `&#${character.codePointAt(0)};`);
   return { type: 'text', text: `<div class="field-finding">${escaped}</div>` };

@@ -2,7 +2,7 @@
 import type { PreviewFinding } from '@grevy/api/preview';
 import { State } from '../parts/icon.js';
 
-/** The state of the monitor whose sign and colour a severity has. */
+/** Maps each severity to the monitor state whose icon and colour it uses. */
 export const SIGNS = { error: 'incident', warning: 'idle' } as const;
 
 export function worstOf(findings: readonly PreviewFinding[]): PreviewFinding['severity'] {

@@ -15,11 +15,11 @@ import { SavedFile } from './saved-file.js';
 import { useTabState } from './use-tab-state.js';
 
 interface FormPreviewProps {
-  /** Under this name, what was typed is remembered. */
+  /** The key under which the user's entries are remembered in the browser tab. */
   readonly name: string;
   readonly schema: string;
   readonly sample: EditedSample['sample'];
-  /** A start form has no variables when it opens. */
+  /** Whether this is a start form, which opens without variables by default. */
   readonly isStartForm?: boolean;
 }
 
@@ -48,7 +48,8 @@ export function FormPreview({ name, schema, sample, isStartForm = false }: FormP
   const [submitted, setSubmitted] = useState<Data>({});
   const [verdict, setVerdict] = useState<{ readonly text: string; readonly isValid: boolean }>();
   const viewer = useRef<FormViewer>(null);
-  // Only the form changes its language. It reads the catalogue while it is drawn, so an effect would be too late.
+  // Sets the language of the form only; the page stays English. The form reads the texts while it renders, so an effect would be
+  // too late.
   setTexts(CATALOGUES.find((catalogue) => catalogue.language === language) ?? ENGLISH);
   document.documentElement.lang = ENGLISH.language;
 
@@ -57,7 +58,7 @@ export function FormPreview({ name, schema, sample, isStartForm = false }: FormP
   const [openVersion, setOpenVersion] = useState<string>();
   const isOpen = openVersion === version;
   useEffect(() => setVerdict(undefined), [version, draft]);
-  // The place keeps its height while the form opens again, or the page would scroll to the top at each save.
+  // The container keeps its height while the form reopens. Otherwise the page would scroll to the top whenever the file is saved.
   const place = useRef<HTMLDivElement>(null);
   const minHeight = isOpen ? undefined : `${place.current?.offsetHeight ?? 0}px`;
 
@@ -137,7 +138,7 @@ function variablesOf(json: string): ReadonlyMap<string, string> {
 
 interface SwitchProps {
   readonly label: string;
-  /** The text of each value. */
+  /** The label of each option, keyed by its value. */
   readonly options: Readonly<Record<string, string>>;
   readonly value: string;
   readonly onChange: (value: string) => void;

@@ -1,4 +1,4 @@
-/** What the page gets from `grevy preview`. */
+/** Hooks that load the list of files, their contents and decision results from the `grevy preview` server. */
 import type { PreviewContent, PreviewEvaluation, PreviewFile, PreviewState } from '@grevy/api/preview';
 import { messageOf } from '@grevy/protocol/message-of';
 import { useEffect, useState } from 'preact/hooks';

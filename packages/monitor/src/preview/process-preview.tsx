@@ -76,7 +76,7 @@ export function ProcessPreview({ file, files, content }: ProcessPreviewProps) {
 interface FormOfElementProps {
   readonly form: ElementForm | undefined;
   readonly isStartForm: boolean;
-  /** Of the process. */
+  /** The path of the BPMN file. */
   readonly path: string;
   readonly files: readonly PreviewFile[];
 }

@@ -5,16 +5,16 @@ import { useTabState } from './use-tab-state.js';
 
 interface Edit {
   readonly text: string;
-  /** The last text that was a JSON object. */
+  /** The most recent text that was a valid JSON object. */
   readonly variables: string;
-  /** The text of the sample file at the time. Saving that file discards the edit. */
+  /** The content of the sample file when the edit was made. The edit is discarded when that file changes. */
   readonly savedText: string | null;
 }
 
 export interface EditedSample extends Pick<Edit, 'text' | 'variables'> {
   readonly sample: Omit<PreviewSample, 'path'> & { readonly path?: string };
   readonly isEdited: boolean;
-  /** Null discards the edit. */
+  /** Replaces the edited text. Passing null discards the edit. */
   edit(text: string | null): void;
 }
 

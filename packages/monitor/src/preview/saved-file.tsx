@@ -1,4 +1,4 @@
-/** The findings of a file, and below them the last content of the file that could be shown. */
+/** Shows the errors and warnings of a file, and below them the last version of the file that could be displayed. */
 import type { PreviewContent, PreviewFile } from '@grevy/api/preview';
 import type { ComponentChildren } from 'preact';
 import { Findings } from './findings.js';

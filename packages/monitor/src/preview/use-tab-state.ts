@@ -1,7 +1,7 @@
-/** State that lasts as long as the browser's tab, so that neither another file nor a reload loses it. */
+/** Component state that is kept in `sessionStorage`, so that it survives switching files and reloading the page. */
 import { useState } from 'preact/hooks';
 
-/** The key must not change while the component is on the page. */
+/** Works like `useState`, but stores the value under a key. The key must not change while the component is mounted. */
 export function useTabState<Value>(key: string, initial: Value): readonly [Value, (value: Value) => void] {
   const [value, setValue] = useState(() => {
     const stored = sessionStorage.getItem(key);

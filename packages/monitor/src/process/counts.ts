@@ -1,10 +1,10 @@
-/** How many instances of a process run, and at which elements, in one version or in all. */
+/** Counts the active instances of a process and their tokens at each element, for one version or for all. */
 import type { ElementStatistics, ProcessDefinition, SearchPage, VersionStatistics } from '@grevy/api';
 import { post } from '../server/request.js';
 import type { Numbers } from './picture.js';
 import { MAX_VERSIONS } from './versions.js';
 
-/** Each takes a request. */
+/** The most versions whose element statistics are summed. Each version costs one request. */
 export const MAX_SUMMED_VERSIONS = 20;
 
 export interface Counts extends Pick<Numbers, 'elements' | 'running' | 'withIncident'> {
@@ -13,8 +13,9 @@ export interface Counts extends Pick<Numbers, 'elements' | 'running' | 'withInci
 }
 
 /**
- * The server has these numbers ready. A search would look at every instance that runs to count those with an incident.
- * @param versions of one process, the newest first
+ * Loads the counts from the statistics endpoints, which are precomputed. A search would have to scan all active instances to
+ * count those with an incident.
+ * @param versions the versions of one process, newest first
  */
 export async function countsOf(versions: readonly ProcessDefinition[], signal: AbortSignal): Promise<Counts> {
   const { items } = await post<SearchPage<VersionStatistics>>(

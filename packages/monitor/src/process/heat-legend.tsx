@@ -1,4 +1,4 @@
-/** The choices of the heat map, its scale, and how exact it is. */
+/** The legend of the heat map: its options, its colour scale, and a note on its accuracy. */
 import { setQuery } from '../address.js';
 import { type Option, Select } from '../parts/select.js';
 import { type Period, PERIODS } from '../performance/periods.js';

@@ -8,7 +8,10 @@ export function countBounds(counts: readonly number[]): readonly number[] {
   return STEPS.map((step) => Math.ceil((most * step) / STEPS.length));
 }
 
-/** Round times, up to the first one that includes the longest. They lie further apart if the times do. */
+/**
+ * Returns five round durations as colour bounds; the last one covers the longest time. If the times vary widely, the bounds lie
+ * further apart.
+ */
 export function timeBounds(times: readonly number[]): readonly number[] {
   const indexOf = (ms: number) => ROUND_DURATIONS_MS.slice(0, -1).filter((round) => round < ms).length;
   const top = Math.max(STEPS.length - 1, indexOf(Math.max(...times)));

@@ -7,7 +7,10 @@ import { intervalsOf, type Period, rangeOf } from '../performance/periods.js';
 import { get } from '../server/request.js';
 import { countBounds, timeBounds } from './heat-scale.js';
 
-/** The average comes first: a median hides that many instances wait, as long as more have passed quickly. */
+/**
+ * The measures by which the heat map can be coloured. The average is the default, because a median hides long waits as long as
+ * most instances pass quickly.
+ */
 export const COLOURINGS = [
   { id: 'time', name: 'average time', valueOf: ({ meanMs }: ElementTime) => meanMs ?? 0 },
   { id: 'median', name: 'median time', valueOf: ({ p50Ms }: ElementTime) => p50Ms ?? 0 },
@@ -24,12 +27,12 @@ export type Colouring = (typeof COLOURINGS)[number];
 export interface Heat {
   readonly elements: readonly {
     readonly elementId: string;
-    /** From 1 to 5. */
+    /** The element's colour on the scale, from 1 to 5. */
     readonly step: number;
     readonly shown: number | string;
     readonly waiting: number;
   }[];
-  /** What each colour stands for. */
+  /** The legend's label for each colour. */
   readonly labels: readonly string[];
   readonly isSampled: boolean;
 }
@@ -52,7 +55,8 @@ export function heatMapOf(
 }
 
 export function heatOf({ elements, isSampled }: HeatMap, { id, valueOf }: Colouring, model: Model): Heat {
-  // What is inside a sub-process has its own numbers. Only an incident keeps a token at a gateway.
+  // Sub-processes are skipped, because the elements inside have their own numbers. Gateways and other pass-through elements are
+  // shown only while a token waits there.
   const drawn = elements.filter(
     ({ elementId, waiting }) =>
       model.elements.has(elementId) &&

@@ -1,4 +1,4 @@
-/** What the colours and signs on a diagram mean, and the choice of what it shows. */
+/** The legend of a process diagram, with the switch between the token, heat map and flow views. */
 import type { ComponentChildren } from 'preact';
 import { setQuery } from '../address.js';
 import { STATE_WORDS } from '../format/states.js';

@@ -1,4 +1,4 @@
-/** What the diagram of a process shows in each of its views. */
+/** Computes the markers and badges of a process diagram for its token, heat map and flow views. */
 import type { ElementStatistics, TakenFlow } from '@grevy/api';
 import type { Badge } from '../diagram/badges.js';
 import type { Marks } from '../diagram/canvas.js';
@@ -11,7 +11,7 @@ export interface Numbers {
   readonly elements: readonly ElementStatistics[];
   readonly heat: Heat['elements'];
   readonly flows: readonly TakenFlow[];
-  /** Whose jobs nobody asks for. */
+  /** The elements whose jobs no worker is polling for. */
   readonly idleElementIds: readonly string[];
   readonly running: number;
   readonly withIncident: number;
@@ -34,7 +34,7 @@ export function pictureOf(
   const badges: Badge[] = [];
   const mark = (id: string, name: string) => (marks[id] ??= []).push(name);
   if (numbers !== undefined) {
-    // What is inside a sub-process has its own numbers.
+    // Sub-processes get no badges, because the elements inside them have their own.
     const elements = numbers.elements.filter(({ elementId }) => !isScope(model, elementId));
     SHOW[view]({ ...numbers, elements }, mark, badges);
   }

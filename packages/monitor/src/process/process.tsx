@@ -1,4 +1,4 @@
-/** One process: where its instances stand, where they spend their time, which ways they take. */
+/** The page of one process. It shows where its instances are, where they spend their time, and which paths they take. */
 import type { Items, TakenFlow } from '@grevy/api';
 import { setQuery, toPerformance, toProcess } from '../address.js';
 import { StartInstance } from '../dialogs/start-instance.js';

@@ -1,4 +1,4 @@
-/** When a process starts by itself next. */
+/** Shows the next runs of a process's timer start events, with buttons to fire, pause or resume them. */
 import type { Items, ProcessDefinition, ScheduledStartTimer } from '@grevy/api';
 import { formatRun } from '@grevy/api/schedule-words';
 import { modelOf, nameIn } from '../diagram/model.js';
@@ -28,7 +28,8 @@ export function StartTimers({
       {timers?.items
         .toSorted((one, other) => one.elementId.localeCompare(other.elementId))
         .map((timer) => {
-          // A pause of the whole process also holds if a later version gives its only timer another id.
+          // If the process has only one timer, the whole process's schedule is paused, so that the pause still applies if a later
+          // version changes the timer's ID.
           const elementId = timers.items.length === 1 && !timer.paused ? undefined : timer.elementId;
           const scope = { tenantId, processDefinitionId, elementId };
           return (

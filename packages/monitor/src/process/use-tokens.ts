@@ -1,16 +1,16 @@
-/** Where the tokens of some instances of a version are. */
+/** Counts the tokens at each element, for selected instances of one process version. */
 import type { ElementStatistics, Items } from '@grevy/api';
 import { post } from '../server/request.js';
 import { never, useQuery } from '../server/use-query.js';
 
 const NONE: ReadonlyMap<string, number> = new Map();
 
-/** By element; empty until the server has counted. */
+/** Returns the number of tokens, keyed by element ID. The map is empty until the server has responded. */
 export function useTokens(
   processDefinitionKey: string | undefined,
   selected: object,
 ): ReadonlyMap<string, number> {
-  // The path names the definition, and the filter of these statistics must not.
+  // The request's path names the process definition, and this endpoint's filter must not name it again.
   const filter = Object.fromEntries(
     Object.entries(selected).filter(([field]) => !field.startsWith('processDefinition')),
   );

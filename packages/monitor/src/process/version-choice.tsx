@@ -1,4 +1,4 @@
-/** The choice of one version of a process, or of all. */
+/** The drop-down list that selects one version of a process, or all versions. */
 import type { ProcessDefinition } from '@grevy/api';
 import { setQuery } from '../address.js';
 import { queryOf, withoutTerms } from '../instances/filter.js';
@@ -6,7 +6,7 @@ import { queryOf, withoutTerms } from '../instances/filter.js';
 interface VersionChoiceProps {
   readonly versions: readonly ProcessDefinition[];
   readonly chosen: string;
-  /** The search line, whose own version gives way to the choice. */
+  /** The current search text. Its `version:` term is removed when the user selects a version. */
   readonly text: string | undefined;
 }
 

@@ -1,4 +1,7 @@
-/** Says what the one diagram shows of all versions, and what it cannot show. */
+/**
+ * A note below the diagram when all versions are selected. It says which version is drawn, and how many tokens that version
+ * cannot show.
+ */
 import type { ProcessDefinition } from '@grevy/api';
 import { drawnIdOf, type Model } from '../diagram/model.js';
 import { counted } from '../format/numbers.js';

@@ -5,7 +5,7 @@ import { post } from '../server/request.js';
 
 export const MAX_VERSIONS = 1_000;
 
-/** The newest first. */
+/** Loads the deployed versions of a process, newest first. */
 export function versionsOf(
   processDefinitionId: string,
   signal: AbortSignal,
@@ -16,8 +16,8 @@ export function versionsOf(
 }
 
 /**
- * Processes or decisions of two tenants may have the same id.
- * @param tenantId null for the default tenant, or else the first one that has the id
+ * Returns the definitions of one tenant. Two tenants may have a process or decision with the same ID.
+ * @param tenantId the tenant; null selects the default tenant if it has a definition, and otherwise the first definition's tenant
  */
 export function ofOneTenant<Definition extends { readonly tenantId: string }>(
   versions: readonly Definition[],

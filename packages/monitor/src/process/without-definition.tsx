@@ -1,4 +1,7 @@
-/** The page of a process of which no definition is found: it does not exist, or this person may read only its instances. */
+/**
+ * The page for a process whose definition was not found. Either the process does not exist, or the user may read only its
+ * instances.
+ */
 import { toProcess } from '../address.js';
 import { InstanceTable } from '../instances/instance-table.js';
 import { ProcessHint } from '../instances/process-hint.js';
@@ -11,9 +14,9 @@ import { texts } from '../texts/texts.js';
 
 interface WithoutDefinitionProps {
   readonly processDefinitionId: string;
-  /** Null if the address names no tenant. */
+  /** The tenant from the URL, or null if the URL names none. */
   readonly tenantId: string | null;
-  /** The search line. */
+  /** The text of the search box. */
   readonly text: string | undefined;
 }
 

@@ -1,4 +1,7 @@
-/** Shows the dry run of edits: what changes, what each failed step gets, and what keeps an old value. */
+/**
+ * Shows the dry run of variable edits: which variables change, which inputs each failed element will get, and where an old value
+ * remains.
+ */
 import type { CorrectedStep, CorrectedVariable, KeptValue } from '@grevy/api';
 import { formatKeptValues, MASKED_CHANGE, withMaskedChangeOnce } from '@grevy/protocol/correction-words';
 import type { ComponentChildren } from 'preact';
@@ -32,14 +35,20 @@ export function reasonOf(outcome: Outcome<DryRun> | undefined): Rejection['reaso
   return outcome?.error instanceof Rejection ? outcome.error.reason : undefined;
 }
 
-/** Whether a person who was faster than the preview has to see it before anything is changed. */
+/**
+ * Whether the dry run has a rejection or warning that the user has not seen, because they submitted before the preview was
+ * updated.
+ */
 export async function hasUnseenWarning(preview: Preview<DryRun>): Promise<boolean> {
   if (preview.isCurrent) return false;
   const outcome = await preview.reload();
   return reasonOf(outcome) !== undefined || (outcome.result?.kept.length ?? 0) > 0;
 }
 
-/** The preview shows a rejection together with its remedies. @throws any other error of the request */
+/**
+ * Awaits the request, and returns whether it was rejected for a reason that the preview now shows with its remedies. Any other
+ * error is thrown.
+ */
 export async function isRejectedInPreview(
   request: Promise<unknown>,
   preview: Preview<DryRun>,
@@ -58,11 +67,11 @@ interface EditPreviewProps {
   readonly processId: string | undefined;
   readonly nameOf: (elementId: string) => string;
   readonly refreshesCopies: boolean;
-  /** Undefined if the choice is not offered. */
+  /** Called when the user toggles "Also refresh the copies". If undefined, that checkbox is not offered. */
   readonly onRefreshCopies: ((isOn: boolean) => void) | undefined;
-  /** Loads the fields again, after somebody else has changed one. */
+  /** Reloads the fields after somebody else has changed one of their values. */
   readonly onReload: () => void;
-  /** Further choices. */
+  /** Additional checkboxes to show in the preview. */
   readonly children?: ComponentChildren;
 }
 
@@ -77,7 +86,7 @@ export function EditPreview({
 }: EditPreviewProps) {
   const { outcome, isCurrent } = preview;
   const mayModify = deniedChangeText(useContext(CurrentUser), NEEDS.moveTokens(processId)) === undefined;
-  // A preview that has grown would cover the field in which the person types.
+  // Keeps the focused field in view, because a preview that has grown could cover it.
   useEffect(() => {
     document
       .querySelector(':is(.value-field, .new-variable .field):focus-within')

@@ -1,4 +1,6 @@
-/** Edit variables and Add a variable: edits by path in the scopes of an instance, without a retry. */
+/**
+ * The dialogs "Edit variables" and "Add a variable". They change values by path in the scopes of an instance, and retry nothing.
+ */
 import type { SearchPage, Variable } from '@grevy/api';
 import { formatVariablePath } from '@grevy/protocol/variable-path';
 import { useMemo, useState } from 'preact/hooks';
@@ -31,7 +33,7 @@ import { useEntries, ValueFields } from './value-fields.js';
 interface EditVariablesProps {
   readonly processInstanceKey: string;
   readonly processId: string | undefined;
-  /** Names of scopes by their key, outermost first. */
+  /** The display name of each scope, keyed by scope key, with the outermost scope first. */
   readonly scopes: ReadonlyMap<string, string>;
   readonly nameOf: (elementId: string) => string;
   /** Whether the dialog has only the fields of a new variable. */
@@ -63,10 +65,10 @@ export function EditVariables({
   const added = useNewVariables(processInstanceKey, fields, isAdding);
   const edits = [...entries.edits, ...added.edits];
   const isComplete = loaded.value !== undefined && entries.isValid && added.isValid && edits.length > 0;
-  // One request can edit an element and the scopes around it.
+  // The request goes to the innermost edited scope, because it can change that scope and the scopes around it.
   const edited = [...scopes.keys()].filter((key) => edits.some(({ scopeKey }) => scopeKey === key));
   const path = `/grevy/element-instances/${edited.at(-1) ?? processInstanceKey}/variable-edits`;
-  // An override applies only to the request whose rejection the person has read.
+  // "Force" applies only to the exact edits whose rejection the user has read. Any further edit clears it.
   const content = jsonOf([edits, refreshCopies]);
   const force = forced === content;
   const body = { edits, ...(refreshCopies && { refreshCopies }), ...(force && { force }) };
@@ -77,7 +79,10 @@ export function EditVariables({
     return { text: 'Variables saved.' };
   };
 
-  /** Only as JSON can a list gain or lose items. A masked variable would lose its hidden values that way. */
+  /**
+   * Renders a variable's heading with its "Edit as JSON" button, which is the only way to add or remove list items. A masked
+   * variable has no such button, because it would lose its hidden values.
+   */
   const headingOf = (field: Field, previous: Field | undefined) => {
     const variable = owners.get(field);
     if (variable === undefined || variable === (previous && owners.get(previous))) return null;

@@ -1,4 +1,7 @@
-/** The requests of "Fix and retry", and the command lines that do the same as it and as "Edit variables". */
+/**
+ * Builds the REST requests of "Fix and retry", and the `grevy` commands that are equivalent to "Fix and retry" and "Edit
+ * variables".
+ */
 import type { WaitingReason } from '@grevy/api';
 import { isOutOfRetries } from '@grevy/api/plain-words';
 import { commandLine } from '../format/commands.js';
@@ -10,7 +13,7 @@ export type IncidentReason = Extract<WaitingReason, { kind: 'INCIDENT' }>;
 export interface Repair {
   readonly incidents: readonly [IncidentReason, ...IncidentReason[]];
   readonly edits: readonly Edit[];
-  /** The names of the copies to compute again. */
+  /** The names of the failed element's local variables ("copies") to compute again. */
   readonly refresh: readonly string[];
   readonly refreshCopies: boolean;
   readonly force: boolean;
@@ -47,7 +50,7 @@ export function stepsOf(repair: Repair): readonly Step[] {
   return edits.length + refresh.length > 0 ? [correctionOf(repair), ...resolutions] : resolutions;
 }
 
-/** Undefined for edits in several scopes, which only the API can make at once. */
+/** Returns the `grevy` command for a repair, or undefined if the edits span several scopes, which only the API supports. */
 export function retryCommandOf(
   repair: Repair,
   processInstanceKey: string,
@@ -68,7 +71,7 @@ export function retryCommandOf(
   );
 }
 
-/** Undefined for edits in several scopes. */
+/** Returns the `grevy set-variables` command for the edits, or undefined unless they are all in one scope. */
 export function editCommandOf(
   edits: readonly Edit[],
   refreshCopies: boolean,

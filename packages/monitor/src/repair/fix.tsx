@@ -1,4 +1,7 @@
-/** Fix and retry: edit the values of the case that a failed step reads, see the result, then try again. */
+/**
+ * The "Fix and retry" dialog. The user edits the variables that a failed element reads, previews the result, and then retries the
+ * element.
+ */
 import type {
   CallingInstance,
   CorrectionPreview,
@@ -52,7 +55,7 @@ import { useEntries, ValueFields } from './value-fields.js';
 interface FixProps {
   readonly processInstanceKey: string;
   readonly processId: string | undefined;
-  /** The names of the scopes around the step, by their key. */
+  /** The display names of the scopes around the failed element, keyed by scope key. */
   readonly scopes: ReadonlyMap<string, string>;
   readonly place: WaitState & { readonly reason: IncidentReason };
   /** The incidents of the other instances of the element, such as further loop items. */
@@ -79,7 +82,7 @@ export function Fix({ processInstanceKey, processId, scopes, place, others, mode
   const added = useNewVariables(processInstanceKey, [...existing, ...names], false);
   const isValid = entries.isValid && added.isValid;
   const edits = [...entries.edits, ...added.edits];
-  // An override applies only to the request whose rejection the person has read.
+  // "Force" applies only to the exact edits whose rejection the user has read. Any further edit clears it.
   const content = jsonOf([edits, refresh, hasOthers]);
   const repair = {
     incidents,
@@ -95,7 +98,8 @@ export function Fix({ processInstanceKey, processId, scopes, place, others, mode
     isValid && loaded.value !== undefined ? correction.body : undefined,
   );
   const rejection = reasonOf(preview.outcome);
-  // A dry run lists the outdated copies that no edit reaches, and is rejected for the others.
+  // Outdated local copies of variables are reported in two ways: a successful dry run lists them as kept values, and a rejected
+  // one names them in its reason.
   const kept = preview.outcome?.result?.kept ?? [];
   const outdated =
     rejection?.kind === 'OUTDATED_COPIES'
@@ -104,7 +108,8 @@ export function Fix({ processInstanceKey, processId, scopes, place, others, mode
   const refreshable = new Set([...refresh, ...outdated.map((copy) => copy.name)]);
   const steps = stepsOf(repair);
 
-  // A second click after a failure continues, because the edits no longer find the values that they expect.
+  // Remembers the requests that succeeded, so that a second click after a failure skips them. Repeated edits would not find the
+  // old values that they expect.
   const sent = useRef(new Set<string>()).current;
   const submit = async () => {
     if (await hasUnseenWarning(preview)) return undefined;
@@ -114,7 +119,7 @@ export function Fix({ processInstanceKey, processId, scopes, place, others, mode
       if (await isRejectedInPreview(request, preview)) return undefined;
       sent.add(textOf(step));
     }
-    // If the search fails, "Retrying" is still true, and the page shows the outcome.
+    // If this check fails, the notice just says "Retrying", which is true, and the page shows the outcome.
     const isBack = await hasFailedAgain(reason).catch(() => false);
     return { text: isBack ? `${name} failed again, and has a new incident.` : `Retrying ${name}.` };
   };
@@ -203,7 +208,7 @@ export function Fix({ processInstanceKey, processId, scopes, place, others, mode
   );
 }
 
-/** A dry run without edits lists the fields. */
+/** Loads the values that the failed elements read. The server lists them in response to a dry run without edits. */
 function useFields(incidents: Repair['incidents']) {
   const { path, body } = correctionOf({ incidents });
   const query = useQuery(
@@ -219,7 +224,10 @@ function useFields(incidents: Repair['incidents']) {
   return { ...query, isLoading: query.value === undefined && query.rejection === undefined };
 }
 
-/** Whether the step of a resolved incident has a new one. A job that was out of retries first waits for its worker. */
+/**
+ * Whether the element has a new incident right after the old one was resolved. For a job that was out of retries, this is always
+ * false, because its worker has yet to run.
+ */
 async function hasFailedAgain({ incidentKey, errorType }: IncidentReason): Promise<boolean> {
   if (isOutOfRetries(errorType)) return false;
   const { elementInstanceKey } = await get<Incident>(`/incidents/${incidentKey}`);
@@ -229,7 +237,7 @@ async function hasFailedAgain({ incidentKey, errorType }: IncidentReason): Promi
   return items.some((each) => each.incidentKey !== incidentKey);
 }
 
-/** A new variable must not replace one that the step does not read either. */
+/** Loads the names of all variables in the scopes, so that a new variable cannot overwrite one that the dialog does not show. */
 function useVariableNames(processInstanceKey: string, scopeKeys: readonly string[]) {
   const filter = { processInstanceKey, scopeKey: { $in: scopeKeys } };
   const { value } = useQuery(

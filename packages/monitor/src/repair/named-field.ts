@@ -1,22 +1,28 @@
-/** Finds the one field that the message of an incident names, so that "Fix and retry" can begin with it. */
+/** Finds the field that an incident's message mentions, so that "Fix and retry" can show it first. */
 import { linesOf } from '@grevy/api/error-messages';
 import type { Field } from './value-edits.js';
 
-/** In prose, shorter names are more likely to be words, such as "a" or "is". */
+/**
+ * The shortest field name that is looked for in a message. Shorter names are likely to be ordinary words, such as "a" or "is".
+ */
 const MIN_LENGTH_IN_PROSE = 3;
 
 const PATHS = /[\p{L}\p{N}_]+(?:\[\d+\]|\.[\p{L}\p{N}_]+)*/gu;
 
-/** The message of a job that has failed without one. */
+/** The incident message for a job that failed without an error message. */
 const NO_MESSAGE = 'No more retries left.';
 
-/** A whole path counts before the name of a field. If several fields are named alike, the message singles out none. */
+/**
+ * Returns the field that the error message mentions, or undefined if several fields match equally well. A full path takes
+ * precedence over its last segment.
+ */
 export function fieldNamedBy(
   { errorType, errorMessage }: { readonly errorType: string; readonly errorMessage: string },
   fields: readonly Field[],
 ): Field | undefined {
   if (errorMessage === NO_MESSAGE) return undefined;
-  // The engine quotes its expressions and names. Its other words, such as "result" and "value", name no field.
+  // In the engine's own messages, only the quoted parts are searched. Its other words, such as "result" and "value", are not
+  // field names.
   const lines = errorType.endsWith('_NO_RETRIES')
     ? linesOf(errorMessage).flatMap(({ text, isFrame }) => (isFrame ? [] : text))
     : (errorMessage.match(/(?<!\p{L})'[^']*'/gu) ?? []);

@@ -1,4 +1,4 @@
-/** The fields for variables, or for fields of variables, that a dialog does not offer. */
+/** The inputs with which the user adds a new variable, or a new property of a variable, in an editing dialog. */
 import { parseVariablePath } from '@grevy/protocol/variable-path';
 import { useEffect, useRef, useState } from 'preact/hooks';
 import { TextField } from '../dialogs/variables-field.js';
@@ -9,7 +9,7 @@ import { type Edit, type Field, idOf } from './value-edits.js';
 
 interface NewVariable {
   readonly path: string;
-  /** JSON. */
+  /** The value as JSON text. */
   readonly value: string;
   readonly scopeKey: string;
 }
@@ -22,7 +22,10 @@ interface NewVariables {
   replace(index: number, variable: NewVariable): void;
 }
 
-/** @param fields the variables and fields that exist */
+/**
+ * Manages and validates the rows of new variables.
+ * @param fields the variables and properties that already exist, whose names are rejected
+ */
 export function useNewVariables(
   scopeKey: string,
   fields: readonly Pick<Field, 'scopeKey' | 'path'>[],
@@ -57,12 +60,15 @@ export function useNewVariables(
   };
 }
 
-/** A row in which nothing was typed adds nothing. */
+/** Whether the user has typed nothing into a row. Such a row is ignored. */
 function isBlank({ path, value }: NewVariable): boolean {
   return path.trim() === '' && value.trim() === '';
 }
 
-/** @param scopes names by their key */
+/**
+ * Shows the inputs for each new variable, and the "Add variable" button.
+ * @param scopes the display name of each scope, keyed by scope key
+ */
 export function NewVariableRows({
   variables,
   scopes,
@@ -90,7 +96,7 @@ export function NewVariableRows({
 interface NewVariableFieldsProps {
   readonly variable: NewVariable;
   readonly nameError: string | undefined;
-  /** Names of scopes by their key. */
+  /** The display name of each scope, keyed by scope key. */
   readonly scopes: ReadonlyMap<string, string>;
   readonly onChange: (variable: NewVariable) => void;
 }

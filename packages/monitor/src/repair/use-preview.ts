@@ -1,4 +1,4 @@
-/** The dry run of a request that changes while a person types. */
+/** Runs the dry run of a request again whenever the user's typing changes the request. */
 import { useEffect, useRef, useState } from 'preact/hooks';
 import { PREVIEW_DEBOUNCE_MS } from '../limits.js';
 import { JsonText, jsonOf } from '../server/json-text.js';
@@ -14,13 +14,13 @@ export interface Preview<Result> {
   readonly outcome: Outcome<Result> | undefined;
   /** Whether `outcome` belongs to the present request. */
   readonly isCurrent: boolean;
-  /** Runs the dry run of the present request now. */
+  /** Runs the dry run of the current request immediately. */
   reload(): Promise<Outcome<Result>>;
 }
 
 /**
- * Each dry run costs the partition as much as a command, so it waits for a pause in the typing.
- * @param body undefined while there is nothing to preview
+ * Returns the dry run's outcome. A dry run costs the partition as much as a command, so it is sent only after a pause in typing.
+ * @param body the request body, or undefined while there is nothing to preview
  */
 export function usePreview<Result>(path: string, body: object | undefined): Preview<Result> {
   const json = body === undefined ? undefined : jsonOf(body);

@@ -1,4 +1,4 @@
-/** Turns what a person has typed into the fields of a dialog into edits by path. */
+/** Converts the user's entries in an editing dialog to edits, each of which sets or removes the value at one variable path. */
 import type { EditableField } from '@grevy/api';
 import { formatVariablePath, type PathStep } from '@grevy/protocol/variable-path';
 import { compactJson, prettyJson, validationErrorOfNewValue } from '../format/json.js';
@@ -6,7 +6,7 @@ import { MAX_FIELD_DEPTH } from '../limits.js';
 import { JsonText, jsonOf, parseExactly } from '../server/json-text.js';
 import { hasHiddenPart, isHiddenValue } from '../server/masks.js';
 
-/** The type of a masked value is undefined if it comes from a search. */
+/** An editable value at a variable path. Its type is undefined if the value is masked and was loaded by a variable search. */
 export type Field = Pick<EditableField, 'path' | 'scopeKey' | 'value' | 'isMasked'> & {
   readonly type: EditableField['type'] | undefined;
 };
@@ -21,9 +21,9 @@ export const INPUT_TYPES = {
 } as const;
 
 export interface Entry {
-  /** As its author saw it. */
+  /** The field with the value that the user saw when they made the entry. */
   readonly field: Field;
-  /** Undefined until the person has chosen one. */
+  /** The type of the new value. It is undefined if the field has no known type and the user has not chosen one. */
   readonly type: keyof typeof INPUT_TYPES | undefined;
   readonly text: string;
 }
@@ -31,7 +31,7 @@ export interface Entry {
 export interface Edit {
   readonly path: string;
   readonly scopeKey: string;
-  /** An edit without a value removes the path. */
+  /** The new value. It is absent if the edit removes the value at the path. */
   readonly value?: JsonText;
   readonly unset?: true;
   readonly expected?: JsonText;
@@ -43,7 +43,7 @@ export function idOf({ scopeKey, path }: Pick<Field, 'scopeKey' | 'path'>): stri
   return `${scopeKey} ${path}`;
 }
 
-/** The input of a masked value starts empty, so that no placeholder can be sent back. */
+/** Returns the entry of an unedited field. For a masked value it is empty, so that the placeholder cannot be sent back. */
 export function initialEntryOf(field: Field): Entry {
   const { type, value, isMasked } = field;
   if (type === undefined || type === 'MISSING' || type === 'NULL')
@@ -82,7 +82,7 @@ export function validationErrorOfEntry(entry: Entry): string | undefined {
   }
 }
 
-/** Undefined if the entry is invalid, or has the value that is stored. */
+/** Returns the edit for an entry, or undefined if the entry is invalid or equals the stored value. */
 export function editOf(entry: Entry): Edit | undefined {
   if (isUntouched(entry) || validationErrorOfEntry(entry) !== undefined) return undefined;
   const { field, type, text } = entry;
@@ -99,7 +99,10 @@ interface StoredVariable {
   readonly value: string;
 }
 
-/** The single values of a variable, or with `isWhole` the variable itself. Empty objects and lists are single values. */
+/**
+ * Splits a variable into one field for each leaf value; empty objects and lists count as leaves. With `isWhole`, the variable is
+ * a single field.
+ */
 export function fieldsOf(
   { name, scopeKey, value: json }: StoredVariable,
   isWhole: boolean,
@@ -132,7 +135,7 @@ function typeOf(value: unknown): EditableField['type'] {
   return typeof value === 'string' ? 'STRING' : 'BOOLEAN';
 }
 
-/** As in `Changes total and adds iban`, or empty. */
+/** Summarizes the edits, such as `Changes total and adds iban`. Returns an empty string if there are none. */
 export function formatEdits(changed: readonly Edit[], added: readonly Edit[]): string {
   const groups = {
     changes: changed.filter(({ unset, expected }) => unset !== true && expected !== undefined),

@@ -1,4 +1,4 @@
-/** Single values as ordinary inputs, each with its type. */
+/** The inputs for editing variable values. Each value has its own input and a selector for its type. */
 import { type ComponentChildren, Fragment } from 'preact';
 import { useEffect, useId, useRef, useState } from 'preact/hooks';
 import { isMultiline } from '../dialogs/json-input.js';
@@ -16,7 +16,7 @@ import {
   validationErrorOfEntry,
 } from './value-edits.js';
 
-/** From this many fields on, they can be filtered. */
+/** The number of fields from which the filter is shown. */
 const MANY = 12;
 
 export interface Entries {
@@ -27,7 +27,7 @@ export interface Entries {
   clear(): void;
 }
 
-/** An entry is ignored once its field is no longer among `fields`. */
+/** Manages the user's entries for these fields. An entry is ignored once its field is no longer among `fields`. */
 export function useEntries(fields: readonly Field[]): Entries {
   const [entries, setEntries] = useState<ReadonlyMap<string, Entry>>(new Map());
   const typed = entries.size === 0 ? [] : fields.flatMap((field) => entries.get(idOf(field)) ?? []);
@@ -65,7 +65,7 @@ export function ValueFields({ fields, entries, named, headingOf }: ValueFieldsPr
           placeholder="Filter"
           aria-label="Filter fields"
           onInput={({ currentTarget }) => setFilter(currentTarget.value)}
-          // In the other inputs of a dialog, Enter sends it.
+          // Keeps Enter from submitting the dialog, as it does in the other inputs.
           onKeyDown={(event) => event.key === 'Enter' && event.stopPropagation()}
         />
       )}

@@ -1,4 +1,4 @@
-/** One line that takes any key, name, error or filter. */
+/** The search box in the top bar. It accepts a key, a name, an error message or search terms. */
 import { useEffect, useRef, useState } from 'preact/hooks';
 import { go } from '../address.js';
 import { Icon, State } from '../parts/icon.js';
@@ -13,7 +13,7 @@ import {
 } from './suggestions.js';
 
 const NOTHING = { processes: [], groups: [] };
-/** So that a click on a suggestion arrives before the list goes. */
+/** The delay before the suggestion list closes on blur, so that a click on a suggestion still arrives. */
 const CLOSE_MS = 150;
 
 interface Suggestions {
@@ -59,7 +59,8 @@ export function Search() {
     }
   };
   const submit = async () => {
-    // Whoever pastes and presses Enter at once still has the suggestions for the previous text on the screen.
+    // If the user pastes and presses Enter immediately, the shown suggestions belong to the previous text, so they are computed
+    // again.
     const current = suggestedFor === text ? groups : await suggestionsFor(text, index).catch(() => []);
     const item = current.flatMap((group) => group.items)[chosen];
     if (item !== undefined && !/\s$/.test(text)) take(item);

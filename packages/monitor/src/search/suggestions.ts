@@ -22,7 +22,7 @@ export interface Suggestion {
   readonly text: string;
   readonly note: string;
   readonly state?: StateName;
-  /** Opens this address, or completes the text. */
+  /** What choosing the suggestion does: it either opens the URL `to`, or puts the text `fill` into the search box. */
   readonly take: { readonly to: string } | { readonly fill: string };
 }
 
@@ -31,7 +31,7 @@ export interface SuggestionGroup {
   readonly items: readonly Suggestion[];
 }
 
-/** The known facts about all processes, which are fetched when the search box gets the focus. */
+/** The processes and incident groups from which suggestions are made. They are fetched when the search box gets the focus. */
 export interface SearchIndex {
   readonly processes: readonly ProcessStatistics[];
   readonly groups: readonly IncidentGroup[];
@@ -95,17 +95,18 @@ export async function suggestionsFor(typed: string, index: SearchIndex): Promise
   return groups.filter(({ items }) => items.length > 0);
 }
 
-/** The page that shows what the line asks for. */
+/** Returns the URL of the page that shows the results for a search text. */
 export function targetOf(text: string): string {
   const line = text.trim();
   const process = valueOfTerm(line, 'process');
   const tenantId = valueOfTerm(line, 'tenant');
-  // The address of a process omits the default tenant, so its page could fall back to another one.
+  // An explicit default tenant needs the instance list, because a process page's URL omits that tenant and could fall back to
+  // another.
   if (process === undefined || /[,*?]/.test(process) || tenantId === DEFAULT_TENANT) return toInstances(line);
   return toProcess(process, withoutTerms(line, 'process', 'tenant'), undefined, tenantId);
 }
 
-/** Plain words may be part of a business value or of an error message. */
+/** Suggests two searches for plain words: in the values of instances, and in error messages. */
 function valueItems(text: string): readonly Suggestion[] {
   if (/[:=<>]/.test(text)) return [];
   const error = lineOf([{ name: 'error', value: text.replace(/^"(.*)"$/, '$1') }]);

@@ -1,6 +1,6 @@
 /**
- * Receives change notifications over one event stream for all tabs: browsers open six connections to a server at most, so
- * a stream in every tab would soon leave none for anything else.
+ * Receives the server's change notifications over one event stream that all tabs share. Browsers open at most six connections to
+ * a server, so a stream in every tab would soon use them all.
  */
 import type { Change } from '@grevy/api';
 import { BASE_PATH } from '../base-path.js';
@@ -17,7 +17,7 @@ const ANYTHING: Change = {
   isIncomplete: true,
 };
 const EVENTS = `${BASE_PATH}/v2/grevy/events`;
-/** The tab that has this lock listens for all. */
+/** The name of the Web Lock whose holder opens the event stream and forwards its events to the other tabs. */
 const LOCK = `grevy-events${BASE_PATH}`;
 const RETRY_MS = 2_000;
 
@@ -31,7 +31,7 @@ export function onChange(listener: (change: Change) => void): () => void {
   return () => changeListeners.delete(listener);
 }
 
-/** The name of the last event; undefined before the first one. */
+/** Returns the ID of the last change event, or undefined before the first one. */
 export function lastHeardEvent(): string | undefined {
   return lastEvent;
 }
@@ -50,7 +50,7 @@ export function listenForChanges(): void {
 async function keepConnected(): Promise<never> {
   for (;;) {
     await whenSignedIn();
-    // Locks exist only where the browser trusts the connection: on this machine, or with TLS.
+    // Web Locks exist only in a secure context (localhost or TLS). Elsewhere, each tab opens its own stream.
     await ('locks' in navigator ? navigator.locks.request(LOCK, listenUntilClosed) : listenUntilClosed());
     await new Promise((resolve) => setTimeout(resolve, RETRY_MS));
   }
@@ -72,7 +72,7 @@ function listenUntilClosed(): Promise<void> {
     addEventListener('beforeunload', close);
     stream.onerror = () => {
       tell({ connection: 'lost' });
-      // The browser tries again by itself, except after a response that is no stream, such as that of a proxy.
+      // The browser reconnects by itself, unless the response was not an event stream, such as a proxy's error page.
       if (stream.readyState === EventSource.CLOSED) close();
     };
   });

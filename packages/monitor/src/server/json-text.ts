@@ -1,14 +1,14 @@
-/** JSON whose numbers keep all their digits. */
+/** Parses and serializes JSON without losing the digits of large numbers. */
 
 /**
- * JSON that a person has typed. It is sent as it stands, because a number with more than 15 digits would not survive being
- * parsed here.
+ * A piece of JSON text, such as a value that the user has typed. It is sent verbatim, because parsing it would round numbers with
+ * more than 15 digits.
  */
 export class JsonText {
   constructor(readonly text: string) {}
 }
 
-/** Like `JSON.stringify`, with the texts of `JsonText` as they are. */
+/** Works like `JSON.stringify`, but inserts the text of each `JsonText` verbatim. */
 export function jsonOf(value: unknown, indent?: number): string {
   const texts: string[] = [];
   const mark = newMark();
@@ -25,7 +25,7 @@ export function jsonOf(value: unknown, indent?: number): string {
 
 const STRING_OR_NUMBER = /"[^"\\]*(?:\\.[^"\\]*)*"|-?\d[\d.eE+-]*/g;
 
-/** Like `JSON.parse`; a number that would be written differently afterwards becomes a `JsonText`. */
+/** Works like `JSON.parse`, but returns a `JsonText` for any number whose text would change in a round trip. */
 export function parseExactly(json: string): unknown {
   const mark = newMark();
   const marked = json.replace(STRING_OR_NUMBER, (token) =>
@@ -36,7 +36,7 @@ export function parseExactly(json: string): unknown {
   );
 }
 
-/** A text that no value contains. */
+/** Returns a random marker that does not occur in any value. */
 function newMark(): string {
   return `json-${crypto.getRandomValues(new Uint32Array(2)).join('-')}-`;
 }

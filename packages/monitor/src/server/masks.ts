@@ -1,8 +1,8 @@
-/** Whether the server masks variables. Without masks, `(hidden)` is ordinary text. */
+/** Tracks whether the server masks variables with the placeholder `(hidden)`. If it does not, that text is an ordinary value. */
 import { HIDDEN } from '@grevy/api/search';
 import { mayHaveHiddenPart } from '@grevy/protocol/masked-placeholder';
 
-/** Until the server has answered, a placeholder must not be stored. */
+/** Masking is assumed until the server has responded, so that a placeholder is never stored by mistake. */
 let serverHasMasks = true;
 
 export function noteMasks(hasMasks: boolean): void {
@@ -13,12 +13,12 @@ export function hasMasks(): boolean {
   return serverHasMasks;
 }
 
-/** Whether a JSON text is the placeholder of a whole value. */
+/** Whether a JSON text is exactly the placeholder of a masked value. */
 export function isHiddenValue(json: string): boolean {
   return serverHasMasks && json === HIDDEN;
 }
 
-/** Whether a text has the placeholder anywhere, also inside a string. */
+/** Whether a text contains the placeholder of a masked value anywhere, even inside a string. */
 export function hasHiddenPart(text: string): boolean {
   return serverHasMasks && mayHaveHiddenPart(text);
 }

@@ -1,13 +1,13 @@
 /**
- * Queries that a page asks again at the same moment go to the server with one request: that costs it a fraction. One that
- * takes long comes back without a response, so that the others need not wait for it, and is then asked alone.
+ * Batches the queries that a page refreshes at the same time into one request, which is much cheaper for the server. The server
+ * skips a slow query, so that it does not delay the rest, and that query is then sent on its own.
  */
 import type { BatchedResponse } from '@grevy/api';
 export interface Query {
   readonly method: string;
-  /** Below `/v2`. */
+  /** The request's path, relative to `/v2`. */
   readonly path: string;
-  /** JSON text. */
+  /** The request's body as JSON text. */
   readonly body?: string;
 }
 
@@ -20,7 +20,7 @@ interface Waiting {
   readonly resolve: (response: BatchedResponse) => void;
 }
 
-/** Two parts of a page may ask the same. */
+/** Whether two queries are identical. Two components of a page may send the same query. */
 function isSame(one: Query, other: Query): boolean {
   return one.path === other.path && one.method === other.method && one.body === other.body;
 }
@@ -31,12 +31,12 @@ export class QueryBatcher {
 
   constructor(private readonly send: (queries: readonly Query[]) => Promise<readonly BatchedResponse[]>) {}
 
-  /** Whether what is asked now may wait for other queries. */
+  /** Whether a query that is sent now may be batched with other queries. */
   get isCollecting(): boolean {
     return this.#isCollecting;
   }
 
-  /** What `work` asks before it first waits may go with other queries. */
+  /** Runs `work`. The queries that it sends before its first `await` may be batched. */
   collect<Result>(work: () => Result): Result {
     this.#isCollecting = true;
     try {
@@ -59,7 +59,7 @@ export class QueryBatcher {
     const asked = this.#waiting.slice(0, MAX_QUERIES);
     for (const { resolve } of this.#waiting.slice(MAX_QUERIES)) resolve(ASK_ALONE);
     this.#waiting = [];
-    // Whoever is asked alone says best what is wrong.
+    // If the batch request fails, each query is sent on its own, which gives it the most precise error.
     const answers =
       asked.length === 1 ? [] : await this.send(asked.map(({ query }) => query)).catch(() => []);
     for (const [index, { resolve }] of asked.entries()) resolve(answers[index] ?? ASK_ALONE);

@@ -1,4 +1,4 @@
-/** Requests to the API `/v2` of the server that this page comes from. */
+/** Sends requests to the REST API (`/v2`) of the server that delivered this page. */
 
 import type { BatchedResponse } from '@grevy/api';
 import type { CorrectionReason } from '@grevy/protocol/correction-reason';
@@ -16,25 +16,30 @@ export class Rejection extends Error {
   constructor(
     readonly status: number,
     message: string,
-    /** Only the rejection of a correction has one. */
+    /** The structured reason, which the server gives only when it rejects a correction of variables. */
     readonly reason?: CorrectionReason,
   ) {
     super(message);
   }
 }
 
-/** Nobody answered. */
+/** The error for a request that got no response from the server. */
 export class Unreachable extends Error {}
 
 export const LOST_RESPONSE_ADVICE = 'The change may have been made all the same. Check before you repeat it.';
 
 const ROOT = `${BASE_PATH}/v2`;
-/** A search of whole variables has another parameter. It must not match, because a form needs values that no cache has kept. */
+/**
+ * Matches the paths of POST requests that are queries. A search with `truncateValues=false` must not match, because forms need
+ * values that come from no cache.
+ */
 const SEARCH = /\/(search|count|next-step)(\?searchDepth=\d+)?$|\/statistics\/|^\/grevy\/answers$/;
-/** For this long after a command of this page, the event that reports its effect may still be missing. */
+/**
+ * How long after a command this page avoids cached responses, because the change event for the command may not have arrived yet.
+ */
 const FOLLOW_MS = 2_000;
 
-/** Browsers reject larger requests that are to outlive their page. */
+/** The largest body that is sent with `keepalive`. Browsers reject larger requests with that option. */
 const MAX_KEEPALIVE_BYTES = 60_000;
 
 let lastCommandMs = -Infinity;
@@ -49,17 +54,26 @@ export function askTogether<Result>(work: () => Result): Result {
   return batcher.collect(work);
 }
 
-/** @throws Refusal or Unreachable */
+/**
+ * Sends a GET request and returns the response body.
+ * @throws Rejection or Unreachable
+ */
 export async function get<QueryState>(path: string, signal?: AbortSignal): Promise<QueryState> {
   return (await answered('GET', path, undefined, signal)) as QueryState;
 }
 
-/** @throws Refusal or Unreachable */
+/**
+ * Sends a GET request and returns the response body as a string.
+ * @throws Rejection or Unreachable
+ */
 export async function getText(path: string): Promise<string> {
   return String(await answered('GET', path));
 }
 
-/** Texts of numbers in `body` stay as they were typed: see `JsonText`. @throws Refusal or Unreachable */
+/**
+ * Sends a POST request and returns the response body. Each `JsonText` in `body` is sent verbatim.
+ * @throws Rejection or Unreachable
+ */
 export async function post<QueryState = void>(
   path: string,
   body?: unknown,
@@ -68,7 +82,10 @@ export async function post<QueryState = void>(
   return (await answered('POST', path, body ?? {}, signal)) as QueryState;
 }
 
-/** @throws Rejection or Unreachable */
+/**
+ * Sends a POST request with an idempotency key, and returns the response body.
+ * @throws Rejection or Unreachable
+ */
 export async function postWithKey<Result>(
   path: string,
   body: unknown,
@@ -77,7 +94,10 @@ export async function postWithKey<Result>(
   return (await answered('POST', path, body, undefined, { [IDEMPOTENCY_HEADER]: idempotencyKey })) as Result;
 }
 
-/** @throws Refusal or Unreachable */
+/**
+ * Sends a request with the given method, and returns the response body.
+ * @throws Rejection or Unreachable
+ */
 export async function send(
   method: 'POST' | 'PUT' | 'PATCH' | 'DELETE',
   path: string,
@@ -87,7 +107,8 @@ export async function send(
 }
 
 /**
- * A file of any size, which the browser collects outside the memory of the page. It resolves only if the file is complete.
+ * Downloads a file of any size into a blob, which the browser stores outside the page's memory. It resolves only if the file is
+ * complete.
  * @throws Rejection or Unreachable
  */
 export async function download(
@@ -138,7 +159,7 @@ async function answered(
     if (status !== 202) throw new Rejection(status, detail ?? '');
   }
   const json = body === undefined || isForm ? undefined : jsonOf(body);
-  // A deployment or an upload can be repeated without harm.
+  // The warning about a lost response is omitted for queries, deployments and uploads, which are safe to repeat.
   const noResponse = `The server does not respond.${isQuery || isForm ? '' : ` ${LOST_RESPONSE_ADVICE}`}`;
   let response: Response;
   let text: string;
@@ -153,7 +174,7 @@ async function answered(
       },
       ...(json !== undefined && { body: json }),
       ...(isForm && { body }),
-      // A command is delivered even if the page is closed meanwhile.
+      // `keepalive` makes the browser deliver a command even if the page is closed meanwhile.
       keepalive: !isQuery && !isForm && new Blob([json ?? '']).size < MAX_KEEPALIVE_BYTES,
       ...(signal === undefined ? {} : { signal }),
     });
@@ -176,8 +197,8 @@ async function answered(
 }
 
 /**
- * Lets the server give a response that it has made for others since that event. Who has just changed something gets one that
- * shows it.
+ * Returns the header that names the last change event. It lets the server reuse a response that it has computed since that event.
+ * Right after a command the header is omitted, so that the user sees their own change.
  */
 function lastEvent(): { readonly 'grevy-event'?: string } {
   const event = lastHeardEvent();

@@ -1,13 +1,13 @@
-/** Queries of a page that are due are asked at the same moment: then they go to the server with one request. */
+/** Groups a page's due queries into rounds that start at the same moment, so that they can be batched into one request. */
 
-/** Least time between two such moments. Events come more seldom, so they need not wait for it. */
+/** The minimum time between two rounds. Change events arrive less often than this, so it does not delay them. */
 const ROUND_MS = 400;
 
 const due = new Set<() => void>();
 let isPlanned = false;
 let lastRoundMs = -Infinity;
 
-/** Returns what takes it back. */
+/** Schedules `ask` for the next round, and returns a function that cancels it. */
 export function askNextRound(ask: () => void): () => void {
   due.add(ask);
   if (!isPlanned) setTimeout(begin, Math.max(0, lastRoundMs + ROUND_MS - performance.now()));

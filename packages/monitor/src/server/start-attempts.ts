@@ -1,6 +1,6 @@
 /**
- * The attempts of a person to start one instance (ADR 120). They share an idempotency key until the server has said what became of
- * it, so neither the person nor the browser starts the instance twice by sending the request again.
+ * Starts a process instance in a way that is safe to retry (ADR 120). All attempts share one idempotency key until the server has
+ * reported the outcome, so a repeated request never starts a second instance.
  */
 import type { ProcessInstance } from '@grevy/api';
 import { texts } from '../texts/texts.js';
@@ -10,14 +10,14 @@ const PATH = '/process-instances';
 const OTHER_REQUEST = /the key has started process instance '(\d+)' with another request/;
 const UPGRADE_NOT_FINISHED = 'An Idempotency-Key cannot be used';
 
-/** Holds the key of an attempt whose outcome is unknown. A ref of Preact is one. */
+/** Holds the idempotency key of an attempt whose outcome is unknown. A Preact ref fits this interface. */
 export interface PendingKey {
   current: string | undefined;
 }
 
 /**
- * @returns the key of the instance
- * @throws Rejection, or another Error with a text for the person
+ * Starts an instance, and returns its key. It reuses the pending idempotency key, if there is one.
+ * @throws Rejection, or another Error with a message that can be shown to the user
  */
 export async function startInstance(body: object, pending: PendingKey): Promise<string> {
   const earlierKey = pending.current;
@@ -31,18 +31,21 @@ export async function startInstance(body: object, pending: PendingKey): Promise<
     const startedKey = OTHER_REQUEST.exec(error.message)?.[1];
     const isUpgrading = error.message.startsWith(UPGRADE_NOT_FINISHED);
     if (startedKey !== undefined || isUpgrading) pending.current = undefined;
-    // A browser resends a request whose connection breaks, so a 503 may follow an attempt that has arrived.
+    // The key is kept after a 503. A browser resends a request whose connection broke, so the first copy may have been executed.
     else if (error.status !== 503) pending.current = earlierKey;
-    // An earlier attempt has arrived, and the person has changed the input since.
+    // An earlier attempt has started the instance, and the user has changed the input since then.
     if (startedKey !== undefined) throw new Error(texts.start.startedEarlier(startedKey), { cause: error });
     if (!isUpgrading) throw error;
-    // A gateway of the previous release may have taken the earlier attempt, and has then ignored its key.
+    // A gateway of the previous release may have executed the earlier attempt and ignored its idempotency key.
     if (earlierKey !== undefined) throw new Error(texts.start.mayHaveStarted, { cause: error });
     return startWithoutKey(body);
   }
 }
 
-/** During a rolling upgrade, the cluster rejects every key. */
+/**
+ * Starts an instance without an idempotency key. This is the fallback during a rolling upgrade, when the cluster rejects such
+ * keys.
+ */
 async function startWithoutKey(body: object): Promise<string> {
   try {
     return (await post<ProcessInstance>(PATH, body)).processInstanceKey;

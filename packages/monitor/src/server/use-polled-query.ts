@@ -1,8 +1,8 @@
-/** For what changes without a change notification, such as the leader of a partition. */
+/** A polling variant of `useQuery`, for data that changes without a change notification, such as the leader of a partition. */
 import { useEffect, useRef } from 'preact/hooks';
 import { type Concerns, never, type QueryState, useQuery } from './use-query.js';
 
-/** @param query as for `useQuery` */
+/** Works like `useQuery`, and also reloads at a fixed interval while the page is visible. */
 export function usePolledQuery<Value>(
   query: string | undefined,
   ask: (signal: AbortSignal) => Promise<Value>,

@@ -1,4 +1,7 @@
-/** The server's list of problems. It is polled too, because a deadline passes and a worker leaves without a change notification. */
+/**
+ * Loads the server's list of problems. The list is also polled, because no change notification is sent when a deadline passes or
+ * a worker leaves.
+ */
 import type { ProblemList } from '@grevy/api';
 import { get } from './request.js';
 import { usePolledQuery } from './use-polled-query.js';

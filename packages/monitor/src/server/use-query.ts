@@ -1,4 +1,4 @@
-/** Answers of the server that stay up to date while they are shown. */
+/** The hook that loads data from the server, and reloads it after relevant change notifications. */
 import type { Change } from '@grevy/api';
 import { useCallback, useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks';
 import { onChange } from './changes.js';
@@ -6,18 +6,23 @@ import { askNextRound } from './rounds.js';
 import { askTogether, Rejection } from './request.js';
 
 export interface QueryState<Value> {
-  /** Undefined until the first response. */
+  /** The result of the query, or undefined until the first response. */
   readonly value: Value | undefined;
-  /** What the server refused; undefined if it did not. */
+  /** The server's rejection of the query, or undefined if there was none. */
   readonly rejection: Rejection | undefined;
   reload(): void;
 }
 
-/** The server sets the pace: see `EVENT_PAUSE_MS` there. */
+/**
+ * The shortest pause between two loads. It can be small, because the server already spaces its change events by `EVENT_PAUSE_MS`.
+ */
 const MIN_PAUSE_MS = 100;
-/** After a query that nobody answered. */
+/** The pause before a failed query is tried again. */
 const RETRY_MS = 2_000;
-/** A page asks for a sixth of the time at the most, so that many open pages cannot slow a busy server down. */
+/**
+ * The pause after a query, as a multiple of its response time. A query thus runs for at most a sixth of the time, so many open
+ * pages cannot overload a busy server.
+ */
 const PAUSE_PER_RESPONSE = 5;
 
 export type Concerns = (change: Change) => boolean;
@@ -26,9 +31,9 @@ export const anyChange: Concerns = () => true;
 export const never: Concerns = () => false;
 
 interface NewDefinitions {
-  /** Changes that name a definition for the first time: all others concern definitions that are known. */
+  /** Whether a change may involve a new process definition, that is, one that has not been listed or notified before. */
   readonly concerns: Concerns;
-  /** Notes definitions that were listed, and gives them back. */
+  /** Records the listed definitions as known, and returns its argument unchanged. */
   list<Listed extends { readonly items: readonly { readonly processDefinitionKey: string }[] }>(
     listed: Listed,
   ): Listed;
@@ -51,7 +56,11 @@ export function useNewDefinitions(): NewDefinitions {
   }, []);
 }
 
-/** @param processDefinitionKey of the instance, if it is known: while much happens, only definitions are named */
+/**
+ * Returns a predicate for the changes that may affect a process instance.
+ * @param processDefinitionKey the instance's definition, if known. Under heavy load, notifications name only definitions, not
+ * instances.
+ */
 export function ofInstance(processInstanceKey: string, processDefinitionKey?: string): Concerns {
   return (change) =>
     change.isIncomplete
@@ -66,8 +75,8 @@ export function ofDefinition(processDefinitionKey: string | undefined): Concerns
 }
 
 /**
- * @param query says when `ask` asks something else; undefined asks nothing
- * @param concerns whether a change may have changed the response
+ * Loads data with `ask`, and reloads it after each change for which `concerns` returns true.
+ * @param query a key that identifies the request. A new key starts a new load, and undefined loads nothing.
  */
 export function useQuery<Value>(
   query: string | undefined,
@@ -83,7 +92,7 @@ export function useQuery<Value>(
   latest.current = { ask, concerns };
   const load = useRef(() => {});
 
-  // The server works while the browser draws the page for the first time.
+  // A layout effect sends the request early, so that the server works while the browser paints the page for the first time.
   useLayoutEffect(() => {
     if (query === undefined) return undefined;
     const leave = new AbortController();
@@ -100,18 +109,18 @@ export function useQuery<Value>(
       let minPauseMs = MIN_PAUSE_MS;
       try {
         const ask = () => latest.current.ask(leave.signal);
-        // Whoever opens a page waits for its first answers.
+        // The first load is not batched, because the user is waiting for it.
         const value = await (isOpening ? ask() : askTogether(ask));
         isFirst = false;
         if (!leave.signal.aborted) setQueryState({ query, value });
       } catch (error) {
         if (leave.signal.aborted) return;
-        // A server that does not answer leaves what is known; the bar on top says so.
+        // If the server is unreachable, the last value stays on screen, and the banner reports the lost connection.
         if (error instanceof Rejection) setQueryState({ query, rejection: error });
         else isStale = true;
         minPauseMs = RETRY_MS;
       }
-      // The first response waits for much else, so it says little about the next one.
+      // The first response time is ignored, because it includes waiting for the rest of the page to load.
       const responseMs = isOpening ? 0 : performance.now() - begin;
       const pauseMs = Math.max(minPauseMs, responseMs * PAUSE_PER_RESPONSE);
       timer = setTimeout(() => {

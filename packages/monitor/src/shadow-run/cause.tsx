@@ -1,4 +1,4 @@
-/** One cause of differences: its examples, and the chosen example on the diagram. */
+/** Shows one cause of differences in a shadow run: its example instances, and the selected example on the diagram. */
 import type { DifferenceCause, DifferenceExample, ShadowReport } from '@grevy/testing/replay';
 import { useState } from 'preact/hooks';
 import type { Marks } from '../diagram/canvas.js';

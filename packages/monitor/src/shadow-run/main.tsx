@@ -1,6 +1,6 @@
 /**
- * The page of `grevy replay --all`: for each process how many instances are alike, and the first differences of the others. One
- * file without a server: script, style and data are inside (scripts/build/bundle-report-pages.mjs).
+ * The HTML report of `grevy replay --all`. For each process, it shows how many instances replayed identically, and where the rest
+ * first differed. It is a single file that needs no server (scripts/build/bundle-report-pages.mjs).
  */
 import type { ShadowCounts, ShadowProcess, ShadowReport } from '@grevy/testing/replay';
 import { render } from 'preact';
@@ -88,10 +88,13 @@ function Page({
   );
 }
 
-/** Further diagrams are drawn when they are opened. */
+/** The number of processes whose first diagram is open initially. Further diagrams are drawn only when the user opens them. */
 const OPEN_DIAGRAMS = 5;
 
-/** Processes with problems come first, so their index is also that of their article. */
+/**
+ * The table of counts for each process. Processes with problems come first, so their row index is also the index of their section
+ * below.
+ */
 function Counts({ processes }: { readonly processes: readonly ShadowProcess[] }) {
   const columns = Object.entries(COLUMNS) as [keyof typeof COLUMNS, string][];
   return (

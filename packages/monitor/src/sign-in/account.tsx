@@ -1,4 +1,4 @@
-/** Tracks the signed-in person and their permissions. */
+/** The account dialog, which shows the signed-in user's groups, roles and permissions. */
 import type { SecuritySettings, SignedInUser } from '@grevy/api';
 import {
   formatPermissions,
@@ -19,7 +19,7 @@ import { signOut } from './sign-out.js';
 
 type Granted = NonNullable<SignedInUser['permissions']>;
 
-/** Where permissions are not checked, one of these three roles decides. */
+/** The description of each of the three roles that decide access on a server that does not check permissions. */
 const MAY: Readonly<Record<SignedInUser['role'], string>> = {
   viewer: 'You have read-only access.',
   operator: 'You may start, repair and end instances.',
@@ -29,7 +29,8 @@ const MAY: Readonly<Record<SignedInUser['role'], string>> = {
 export function Account({ user }: { user: SignedInUser }) {
   const { name, displayName, role, groups, permissions, repairedProcessIds } = user;
   const names = useNames();
-  // The next person at this browser may not be allowed to open this page.
+  // If permissions are checked, sign-out leads to the welcome page, because the next user of this browser may not be allowed to
+  // open this page.
   const afterSignOut = permissions === null ? OWN_ROOT : WELCOME;
   return (
     <Dialog
@@ -89,7 +90,7 @@ function hasEverything(granted: Granted): boolean {
   return everywhere.length === all.length;
 }
 
-/** The permissions in words, by their resource in words. */
+/** Formats the granted permissions for display, as a map from a resource's description to its permissions. */
 function byResource(granted: Granted): ReadonlyMap<string, string> {
   const rows = [...RESOURCE_WORDS.keys()].flatMap((type) => {
     const ofType = granted.filter(({ resourceType }) => resourceType === type);

@@ -1,11 +1,11 @@
-/** Why the server would deny a person something, in a sentence that names the missing permission or role. */
+/** Explains why the server would deny an action, in a sentence that names the missing permission or role. */
 import type { SignedInUser } from '@grevy/api';
 import { useContext } from 'preact/hooks';
 import { formatMissingPermission } from '../format/rejections.js';
 import { texts } from '../texts/texts.js';
 import { CurrentUser, missingPermissionOf, missingRoleOf, type Needs } from './permissions.js';
 
-/** Undefined if the person has all that is needed. */
+/** Returns a sentence that names the missing permission or role, or undefined if the user has everything that is needed. */
 export function deniedText(user: SignedInUser | null, needs: Needs): string | undefined {
   const permission = missingPermissionOf(user, needs);
   if (permission !== undefined) return formatMissingPermission(permission);
@@ -13,7 +13,10 @@ export function deniedText(user: SignedInUser | null, needs: Needs): string | un
   return role === undefined ? undefined : texts.missingRole(role);
 }
 
-/** Where the roles of tokens decide, no viewer changes anything. */
+/**
+ * Works like `deniedText` for an action that changes data. On a server that uses token roles, such an action also needs at least
+ * the role `operator`.
+ */
 export function deniedChangeText(user: SignedInUser | null, needs: Needs): string | undefined {
   return deniedText(user, [...needs, { role: 'operator' }]);
 }

@@ -22,10 +22,13 @@ const repairInstance: OfProcess = (id) => [
   { anyOf: [['PROCESS_DEFINITION', 'UPDATE_PROCESS_INSTANCE', id]], isRepair: true },
 ];
 
-/** The dialogs for moving and migrating take their elements from the definition. */
+/** The permissions for moving tokens. They include reading the definition, because the dialog lists the model's elements. */
 const moveTokens: OfProcess = (id) => [...onProcess('MODIFY_PROCESS_INSTANCE')(id), ...readDefinition(id)];
 
-/** @param targetId of another process, once it is chosen */
+/**
+ * Returns the permissions for migrating an instance.
+ * @param targetId the ID of the target process, if the user has chosen another process
+ */
 function migrateInstance(sourceId: string | undefined, targetId = sourceId): Needs {
   return [sourceId, targetId].flatMap((id) => [...updateInstance(id), ...readDefinition(id)]);
 }
@@ -41,7 +44,7 @@ function createBatch(permission: PermissionOn<'BATCH'>): Needs {
   ];
 }
 
-/** The task is read first, for its form. */
+/** Returns the permissions for completing a task. They include reading the task, because its form is loaded first. */
 function completeTask(processId: string | undefined, task: TaskPeople): Needs {
   return [
     {
@@ -71,19 +74,22 @@ const READING_AUDIT_LOG: Alternatives['anyOf'] = [
 
 export const NEEDS = {
   deploy: () => [['RESOURCE', 'CREATE', '*'], { role: 'admin' }],
-  /** Also for firing the timer of a start event. */
+  /** The permission to start an instance, or to fire the timer of a start event. */
   startInstance,
-  /** Setting variables, and retrying incidents and jobs. */
+  /** The permission to set variables, and to retry incidents and jobs. */
   repairInstance,
-  /** Playing, every other change of a job or a timer, ad-hoc activation, a business ID, and broadcasting a signal. */
+  /**
+   * The permission for Play mode, other changes of jobs and timers, activating ad-hoc elements, assigning a business ID, and
+   * broadcasting a signal.
+   */
   updateInstance,
   cancelInstance,
-  /** Also for resuming, and for changing job policies and schedules. */
+  /** The permission to suspend or resume an instance, and to change job policies and schedules. */
   suspendInstance,
   moveTokens,
   migrateInstance,
   completeTask,
-  /** Without a name, the permission for any one message is enough. */
+  /** The permission to publish a message. If no name is given, the permission for any one message is enough. */
   publishMessage: (name: string | undefined) => [['MESSAGE', 'CREATE', name]],
 
   batchRetry: (id: string | undefined) => [
@@ -111,7 +117,7 @@ export const NEEDS = {
     ...createBatch('CREATE_BATCH_OPERATION_DELETE_PROCESS_INSTANCE'),
     { role: 'admin' },
   ],
-  /** Suspending, resuming and canceling a batch operation. */
+  /** The permission to suspend, resume or cancel a batch operation. */
   controlBatch: () => [['BATCH', 'UPDATE', '*']],
 
   readDefinition,
@@ -125,10 +131,10 @@ export const NEEDS = {
     ['DECISION_DEFINITION', 'READ_DECISION_INSTANCE', decisionId],
   ],
   readAuditLog: () => [{ anyOf: READING_AUDIT_LOG }],
-  /** Also for the backups. */
+  /** The permission to view the cluster's status and its backups. */
   readCluster: () => [['SYSTEM', 'READ', '*']],
 
-  // A screen with several parts is of use if one of them can be read.
+  // The user may open a screen with several sections if they may read at least one section.
   openProcess: (id: string) => [
     {
       anyOf: [
@@ -155,7 +161,7 @@ export const NEEDS = {
   ],
   openOperations: () => [{ anyOf: [['BATCH', 'READ', '*'], ...READING_AUDIT_LOG] }],
   openTasklist: () => [['COMPONENT', 'ACCESS', 'tasklist']],
-  /** `identity` is the older name of the admin page. */
+  /** The permission to open the admin page. `identity` is the older name of its component. */
   openAdmin: () => [
     {
       anyOf: [

@@ -1,4 +1,4 @@
-/** The three pages, and which of them a person may open. */
+/** The three web pages (monitor, task list and admin page), and which of them a user may open. */
 import type { ServerHealth, SignedInUser } from '@grevy/api';
 import { BASE_PATH } from '../base-path.js';
 import { Rejection } from '../server/request.js';
@@ -7,7 +7,10 @@ import { texts } from '../texts/texts.js';
 import { may } from './permissions.js';
 import { noteSignInOf } from './signed-in.js';
 
-/** The IDs of their `COMPONENT`s, which are also their paths. Whoever may open several is led to the first. */
+/**
+ * The IDs of the pages as `COMPONENT` resources, which are also their URL paths. A user who may open several pages is sent to the
+ * first.
+ */
 export const COMPONENTS = ['operate', 'tasklist', 'admin'] as const;
 
 export const WELCOME = `${BASE_PATH}/welcome`;
@@ -30,7 +33,10 @@ export function pagesOf(user: SignedInUser | null): readonly Page[] {
   );
 }
 
-/** It asks in the name of the welcome page, which everybody may open, so it also works on a page that is denied. */
+/**
+ * Loads the server's health, which includes the user. It names the welcome page, which everybody may open, so it also works on a
+ * page that the user may not open.
+ */
 async function askHealth(signal: AbortSignal): Promise<ServerHealth> {
   const response = await fetch(`${BASE_PATH}/v2/grevy/health`, {
     headers: { 'grevy-page': 'welcome' },
@@ -45,7 +51,10 @@ export function useOwnUser(): QueryState<SignedInUser | null> {
   return useQuery('own user', async (signal) => (await askHealth(signal)).user, never);
 }
 
-/** Undefined if a new password is long enough. Otherwise the hint, which is empty until the password and the minimum are known. */
+/**
+ * Returns undefined if a new password is long enough, and otherwise the hint to show. The hint is empty until a password is typed
+ * and the minimum length has loaded.
+ */
 export function usePasswordProblem(password: string): string | undefined {
   const { value: health, rejection } = useQuery('password length', askHealth, never);
   if (password === '') return '';

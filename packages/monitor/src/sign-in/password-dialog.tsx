@@ -1,4 +1,4 @@
-/** A person changes their own password, and stays signed in. */
+/** The dialog in which users change their own password. They stay signed in afterwards. */
 import type { SignedInUser } from '@grevy/api';
 import { PASSWORD_PATH } from '@grevy/api/identity';
 import { useState } from 'preact/hooks';
@@ -11,7 +11,7 @@ import { texts } from '../texts/texts.js';
 import { usePasswordProblem } from './pages.js';
 import { whileSessionIsReplaced } from './signed-in.js';
 
-/** The entry of an account menu. Nothing is shown where passwords belong to a sign-in service. */
+/** The "Change password" button of the account dialog. It is hidden if an identity provider manages the passwords. */
 export function ChangePasswordButton({ user }: { user: SignedInUser | null | undefined }) {
   if (user?.canChangePassword !== true) return null;
   return (
@@ -63,7 +63,7 @@ function PasswordDialog({ username }: { username: string }) {
         value={repeated}
         onChange={setRepeated}
       />
-      {/* It tells a password manager which of its entries to update. */}
+      {/* This hidden username tells a password manager which of its entries to update. */}
       <input hidden readOnly autocomplete="username" value={username} />
     </Dialog>
   );

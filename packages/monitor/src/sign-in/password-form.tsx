@@ -16,7 +16,7 @@ export function PasswordForm() {
   const submit = async () => {
     setSending(true);
     const outcome = await signIn(username.current?.value.trim() ?? '', password.current?.value ?? '');
-    // Everything that the page holds was loaded for nobody, or for somebody else.
+    // After a successful sign-in the page is reloaded, because its data was loaded without a user or for another user.
     if (outcome === undefined) return location.reload();
     setFailure(outcome);
     setSending(false);

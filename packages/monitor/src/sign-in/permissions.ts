@@ -4,7 +4,7 @@ import type { PermissionOn, ResourceType, UserTaskProperty } from '@grevy/api/id
 import { createContext } from 'preact';
 import { useContext } from 'preact/hooks';
 
-/** Null where nobody needs to sign in, and everybody may do everything. */
+/** The signed-in user. It is null on a server without sign-in, where everybody may do everything. */
 export const CurrentUser = createContext<SignedInUser | null>(null);
 
 /** A permission on the resource with this ID. Without an ID, the permission on any one resource is enough. */
@@ -18,24 +18,27 @@ export type Need = {
 
 export type TaskPeople = Pick<UserTask, UserTaskProperty>;
 
-/** One of the permissions is enough. A person who has none is told the first. */
+/** Alternative permissions, of which one is enough. If the user has none, the message names the first. */
 export interface Alternatives {
   readonly anyOf: readonly [Need, ...Need[]];
-  /** A permission on `USER_TASK` also counts if it is granted for a property in which this task names the person. */
+  /**
+   * The task that the action is for. A `USER_TASK` permission that is granted by property, such as `assignee`, counts if that
+   * property of the task names the user.
+   */
   readonly task?: TaskPeople;
-  /** The ready role `support` for the process of the first permission is enough too. */
+  /** Whether the ready role `support` is enough too. It must be granted for the process that the first permission names. */
   readonly isRepair?: true;
 }
 
-/** Each role of a token may do what those before it may. */
+/** The roles that a token can carry, in ascending order. Each role includes the rights of the roles before it. */
 const ROLES: readonly SignedInUser['role'][] = ['viewer', 'operator', 'admin'];
 
-/** The least role, on a server that goes by the roles in tokens instead of by permissions. */
+/** The minimum role that an action needs, on a server that uses token roles instead of permissions. */
 export interface LeastRole {
   readonly role: SignedInUser['role'];
 }
 
-/** An action needs all of these. */
+/** The requirements of an action, all of which must be met. */
 export type Needs = readonly (Need | Alternatives | LeastRole)[];
 
 export function may(user: SignedInUser | null, [type, permission, id]: Need, task?: TaskPeople): boolean {
@@ -56,7 +59,7 @@ function namesUser(task: TaskPeople, property: UserTaskProperty, { name, groups 
   return task.candidateGroups.some((group) => groups.includes(group));
 }
 
-/** The first of the permissions that the person lacks; undefined if they have all. */
+/** Returns the first required permission that the user lacks, or undefined if they have all. */
 export function missingPermissionOf(user: SignedInUser | null, needs: Needs): Need | undefined {
   return needs
     .flatMap((need): readonly Alternatives[] =>

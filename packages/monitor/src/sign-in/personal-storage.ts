@@ -1,25 +1,28 @@
 /**
- * What the browser keeps for a person across reloads. It outlasts an expired session, and is removed when the person signs
- * out or somebody else signs in (ADR 139). Only saved filters, the requests of a typed name, the theme and the language stay.
+ * Stores a user's data in the browser. The data outlasts an expired session, and is removed when the user signs out or somebody
+ * else signs in (ADR 139). Saved filters, remembered requests, the theme and the language are never removed.
  */
 import { BASE_PATH } from '../base-path.js';
 
-/** Servers under different paths of one host share the browser's storage, and their tasks have the same keys. */
+/**
+ * The prefix of the storage keys of drafts. It includes the base path, because servers on one host share the browser's storage
+ * and may use the same task keys.
+ */
 export const DRAFT_PREFIX = `grevy-draft${BASE_PATH}:` as const;
 export const VIEWS_KEY = `grevy.monitor.views${BASE_PATH}` as const;
-/** The name that was typed on a server without a sign-in. */
+/** The storage key of the name that the user typed on a server without sign-in. */
 export const PERSON_KEY = 'grevy-person';
 /**
- * With a typed name, for the keys of the instances that it has started on a server without a sign-in. They outlast a change of
- * the name, because everybody may read those instances anyway, and people who try a process play several roles in turn.
+ * The prefix of the storage keys that list the instances that each typed name has started on a server without sign-in. The lists
+ * outlast a change of name, because everybody may read those instances anyway and testers switch between roles.
  */
 export const REQUESTS_PREFIX = `grevy-requests${BASE_PATH}:` as const;
 const OWNER_KEY = `grevy-owner${BASE_PATH}`;
 
-/** Saved filters outlast a sign-out, so each person has their own. */
+/** Returns the storage key of a user's saved filters. It includes the username, because saved filters outlast a sign-out. */
 export const savedFiltersKey = (name: string) => `grevy-filters${BASE_PATH}:${name}` as const;
 
-/** `removePersonalData` knows each of these but the saved filters and the requests. */
+/** The storage keys of personal data. `removePersonalData` removes all of them except the saved filters and the requests. */
 export type PersonalKey =
   | `grevy-draft${string}`
   | `grevy.monitor.views${string}`
@@ -28,12 +31,12 @@ export type PersonalKey =
   | typeof PERSON_KEY;
 
 const otherTabs = new BroadcastChannel(`grevy-sign-out${BASE_PATH}`);
-/** Whom this page was loaded for; undefined until the server has said so, and on a server without a sign-in. */
+/** The user for whom this page was loaded. It is undefined until the server has responded, and on a server without sign-in. */
 let username: string | undefined;
 let hasLeft = false;
 
 otherTabs.addEventListener('message', reloadForNobody);
-// The Back button may bring the page back from memory, with all that it showed.
+// After a sign-out, the Back button may restore the page from memory with the user's data, so the page is reloaded.
 addEventListener('pageshow', ({ persisted }) => {
   if (persisted && hasLeft) location.reload();
 });
@@ -47,8 +50,8 @@ export function readStored<Value>(key: PersonalKey): Value | undefined {
 }
 
 /**
- * @param value undefined removes it
- * @returns false if the browser's storage is full, or the person has signed out
+ * Stores a value in the browser, or removes it if `value` is undefined.
+ * @returns false if the browser's storage is full, or the user has signed out
  */
 export function store(key: PersonalKey, value: object | undefined): boolean {
   if (hasLeft) return false;
@@ -68,7 +71,10 @@ export function draftKeys(): readonly PersonalKey[] {
   return Object.keys(localStorage).filter((key): key is PersonalKey => key.startsWith(DRAFT_PREFIX));
 }
 
-/** Called with each answer of the server about who is signed in. */
+/**
+ * Records who is signed in, and removes the stored data of a different previous user. It is called for each response that names
+ * the user.
+ */
 export function noteSignedIn(name: string): void {
   if (hasLeft) return;
   const owner = localStorage.getItem(OWNER_KEY);
@@ -84,7 +90,10 @@ export function removePersonalData(): void {
   for (const key of [...draftKeys(), VIEWS_KEY, PERSON_KEY, OWNER_KEY]) localStorage.removeItem(key);
 }
 
-/** Other tabs still show the person's forms, and would store a draft again at the next keystroke. */
+/**
+ * Removes the user's stored data, and makes the other tabs reload. They still show the user's forms, and would store a draft
+ * again at the next keystroke.
+ */
 export function noteSignedOut(): void {
   hasLeft = true;
   removePersonalData();

@@ -1,4 +1,4 @@
-/** Whether the person can follow the advice for a problem, or has to ask an operator. */
+/** Checks whether the user has the permission to repair a kind of problem, or has to ask an operator. */
 import type { ListedProblem } from '@grevy/api';
 import { useContext } from 'preact/hooks';
 import { deniedChangeText } from './denial.js';

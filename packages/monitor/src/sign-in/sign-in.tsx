@@ -1,4 +1,4 @@
-/** What people see whom the server does not know, or to whom it shows nothing. */
+/** The screens for users who are not signed in, or who may not open the page. */
 import type { ComponentChildren } from 'preact';
 import { OWN_ROOT, SIGN_IN_PAGE, toSignIn } from '../address.js';
 import { State } from '../parts/icon.js';
@@ -17,7 +17,8 @@ export function SignIn({ screen, problem }: { screen: string; problem: string | 
       </Gate>
     );
   }
-  // Only a server that has no sign-in for browsers answers this address with a page.
+  // The server normally redirects this URL to the identity provider. If the page is rendered instead, browser sign-in is not
+  // configured.
   if (screen === SIGN_IN_PAGE) {
     return (
       <Gate title="Nobody can sign in here yet">
@@ -46,8 +47,8 @@ export function SignIn({ screen, problem }: { screen: string; problem: string | 
 }
 
 /**
- * For people who are known, and may not open this page.
- * @param reason the server's words, for a refusal that is not about the permission to open a page
+ * The screen for signed-in users who may not open this page.
+ * @param reason the server's message, which is shown if the denial is not about the permission to open a page
  */
 export function NoAccess({ reason }: { reason: string }) {
   const { value, rejection } = useOwnUser();

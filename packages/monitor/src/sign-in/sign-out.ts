@@ -4,16 +4,19 @@ import { tell } from '../parts/stage.js';
 import { texts } from '../texts/texts.js';
 import { noteSignedOut, removePersonalData } from './personal-storage.js';
 
-/** @param to the page that is opened afterwards; it asks to sign in */
+/**
+ * Signs the user out.
+ * @param to the page to open afterwards, which then asks for a sign-in
+ */
 export async function signOut(to: string): Promise<void> {
-  // The person may walk away without seeing that the request has failed.
+  // The stored data is removed first, because the user may walk away without noticing that the request has failed.
   removePersonalData();
   try {
     const page = encodeURIComponent(withoutBasePath(to));
     const { ok, headers } = await fetch(`${BASE_PATH}/operate/sign-out?to=${page}`, { method: 'POST' });
     if (!ok) return tell({ text: texts.signIn.isNoSession });
     noteSignedOut();
-    // The server names the issuer's page if there is a session to end there too.
+    // The response names the identity provider's sign-out page if the user has a session there too.
     location.assign(headers.get('location') ?? to);
   } catch {
     tell({ text: texts.signIn.stillSignedIn });

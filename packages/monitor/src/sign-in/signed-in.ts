@@ -1,14 +1,20 @@
-/** Whether the server knows who asks, and how it wants people to sign in. Every request finds out. */
+/** Tracks whether the user is signed in, and which kind of sign-in the server wants. Every response updates this state. */
 import { SharedValue, useSharedValue } from '../parts/shared-value.js';
 
 const demand = new SharedValue<'password' | 'issuer' | undefined>(undefined);
 let hasResponse = false;
 
-/** Another gateway learns of a new password within a second, and responses to the old cookie may still be on their way. */
+/**
+ * How long after a password change a 401 is still ignored. Other gateways learn of the change within a second, and requests with
+ * the old cookie may still be in flight.
+ */
 const REPLACEMENT_GRACE_MS = 2_000;
 let replacedUntilMs = 0;
 
-/** Between a change of the password and the arrival of the new cookie, requests are refused although the person stays signed in. */
+/**
+ * Awaits a password change, and ignores 401 responses meanwhile. Until the new cookie arrives, requests are rejected although the
+ * user stays signed in.
+ */
 export async function whileSessionIsReplaced(change: Promise<unknown>): Promise<void> {
   replacedUntilMs = Infinity;
   await change.finally(() => (replacedUntilMs = performance.now() + REPLACEMENT_GRACE_MS));
@@ -19,11 +25,11 @@ export function noteSignInOf({ status, headers }: Response): void {
   hasResponse ||= status < 500;
   const wantsPassword = headers.get('www-authenticate')?.startsWith('Form') === true;
   if (status === 401) demand.value = wantsPassword ? 'password' : 'issuer';
-  // An outage says nothing about the session, and must not take the form away from somebody who is typing.
+  // A server error says nothing about the session, so it must not hide the sign-in form while the user is typing.
   else if (status < 500) demand.value = undefined;
 }
 
-/** Resolves once a response has shown that the person is signed in, or need not be. */
+/** Resolves once a response has shown that the user is signed in, or that no sign-in is needed. */
 export function whenSignedIn(): Promise<void> {
   return new Promise((resolve) => {
     const check = () => {

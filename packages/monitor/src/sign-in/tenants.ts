@@ -1,9 +1,12 @@
-/** How the pages treat the tenants of the signed-in user. */
+/** Hooks that pick the tenant for filters, commands and new entities, based on the signed-in user's tenants. */
 import { useContext } from 'preact/hooks';
 import { DEFAULT_TENANT } from '../address.js';
 import { CurrentUser } from './permissions.js';
 
-/** The tenant for a filter or a copied command. Undefined for the default tenant, unless the user has others too. */
+/**
+ * Returns the tenant that a filter or a copied command must name. Returns undefined for the default tenant, unless the user has
+ * several tenants.
+ */
 export function useNamedTenant(tenantId: string | undefined): string | undefined {
   const tenantIds = useContext(CurrentUser)?.tenantIds ?? [];
   return tenantId !== DEFAULT_TENANT || tenantIds.length > 1 ? tenantId : undefined;

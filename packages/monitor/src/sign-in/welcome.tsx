@@ -1,4 +1,7 @@
-/** Starts the page to which `/` leads where permissions are checked. It has people sign in, and opens the first page that they may use. */
+/**
+ * The entry point of the welcome page, to which `/` redirects if the server checks permissions. It signs the user in, and opens
+ * the first page that they may use.
+ */
 import { useEffect } from 'preact/hooks';
 import { useAddress } from '../address.js';
 import { renderPage } from '../frame/render-page.js';

@@ -1,4 +1,4 @@
-/** The page of a report has no settings, so it follows the colour scheme of the system. */
+/** Applies the system's colour scheme to standalone HTML reports, which have no theme switch. */
 export function followSystemTheme(): void {
   const dark = matchMedia('(prefers-color-scheme: dark)');
   const follow = (): void => {

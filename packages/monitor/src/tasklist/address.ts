@@ -8,7 +8,7 @@ export const WORKLOAD = `${TASKLIST}/workload`;
 export const START = `${TASKLIST}/start`;
 export const REQUESTS = `${TASKLIST}/requests`;
 
-/** The view and the search stay while one goes from task to task. */
+/** Returns the inbox's URL with the current query string, so that the view and the search are kept between tasks. */
 export const toInbox = () => TASKLIST + location.search;
 export const toTask = (key: string) => `${TASKLIST}/${key}${location.search}`;
 

@@ -1,4 +1,4 @@
-/** Which screen of the task list an address shows, and the places of dialogs and notices. */
+/** The root component of the task list. It renders the screen that the URL selects, and the open dialog and notice. */
 import { type ComponentChildren, Fragment } from 'preact';
 import { useEffect } from 'preact/hooks';
 import { type Address, onLeave, redirect, useAddress } from '../address.js';
@@ -75,7 +75,7 @@ export function App() {
   );
 }
 
-/** The screen of an address, with the link of the navigation that it belongs to. */
+/** Returns the screen for a URL, together with the navigation link to highlight. */
 function screenAt(
   { path: [first, second], query }: Address,
   person: Person,

@@ -1,4 +1,4 @@
-/** The dialog of a change of one task or of many, with an optional note for their history. */
+/** The dialog that changes one or many tasks, and can add a note to their history. */
 import type { UserTask } from '@grevy/api';
 import type { ComponentChildren } from 'preact';
 import { useContext, useState } from 'preact/hooks';
@@ -44,7 +44,7 @@ export function ChangeDialog({
   const user = useContext(CurrentUser);
   const [first] = tasks;
   const send = async () => {
-    // The browser gives an incomplete date as an empty one, which would remove the task's date.
+    // The browser reports an incomplete date as an empty value, which would remove the task's date, so it is rejected here.
     if (document.querySelector('.field input[type=datetime-local]:invalid') !== null)
       throw new Error(texts.actions.incompleteDate);
     const changeWithNote: Change = async (task) => {

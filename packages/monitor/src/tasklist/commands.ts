@@ -1,4 +1,4 @@
-/** The actions of people on tasks, as calls of the published API. */
+/** The task list's actions on user tasks, implemented as calls of the public REST API. */
 import type { UserTask } from '@grevy/api';
 import type { FormSubmission } from '../forms/form-viewer.js';
 import type { Notice } from '../parts/stage.js';
@@ -6,7 +6,10 @@ import { post, send } from '../server/request.js';
 import { texts } from '../texts/texts.js';
 import { formatProblem } from './problems.js';
 
-/** Each note is a local variable of its task, so two people never overwrite each other's (ADR 139). */
+/**
+ * The prefix of the variables that hold notes. Each note is a separate local variable of its task, so two users never overwrite
+ * each other's notes (ADR 139).
+ */
 export const NOTE_PREFIX = 'taskNote_';
 
 export interface Note {
@@ -15,7 +18,7 @@ export interface Note {
   readonly text: string;
 }
 
-/** An empty date removes it. */
+/** Changes to a task's properties. An empty string removes a date. */
 export interface Changeset {
   readonly dueDate?: string;
   readonly followUpDate?: string;
@@ -24,7 +27,7 @@ export interface Changeset {
 
 const pathOf = ({ userTaskKey }: UserTask) => `/user-tasks/${userTaskKey}`;
 
-/** If several people claim a task at once, only one of them gets it. */
+/** Assigns the task only if it is unassigned. If several users claim a task at once, only one of them gets it. */
 export function claim(task: UserTask, assignee: string): Promise<void> {
   return post(`${pathOf(task)}/assignment`, { assignee, allowOverride: false });
 }
@@ -33,7 +36,7 @@ export function assign(task: UserTask, assignee: string): Promise<void> {
   return post(`${pathOf(task)}/assignment`, { assignee });
 }
 
-/** One command, so that the task is never changed halfway (ADR 205). */
+/** Unassigns the task and offers it to one group. This is a single command, so the task is never left half changed (ADR 205). */
 export function assignToGroup(task: UserTask, groupId: string): Promise<void> {
   return post(`/grevy${pathOf(task)}/group-assignment`, { groupId });
 }
@@ -54,7 +57,10 @@ export function newNoteName(): string {
   return `${NOTE_PREFIX}${Date.now()}_${crypto.getRandomValues(new Uint16Array(1)).join()}`;
 }
 
-/** @param name stays the same when the person tries again, so that a lost response does not add the note twice */
+/**
+ * Adds a note to a task.
+ * @param name the note's variable name. A retry must use the same name, so that a lost response does not add the note twice.
+ */
 export function addNote(task: UserTask, author: string, text: string, name: string): Promise<unknown> {
   const note: Note = { author, date: new Date().toISOString(), text };
   const body = { variables: { [name]: note }, local: true };
@@ -62,8 +68,8 @@ export function addNote(task: UserTask, author: string, text: string, name: stri
 }
 
 /**
- * Changes all tasks that can be changed.
- * @throws Error with a text for the person if none was
+ * Applies a change to each task, and returns a notice that says how many were changed.
+ * @throws Error with a message for the user if no task could be changed
  */
 export async function changeEach(
   tasks: readonly UserTask[],

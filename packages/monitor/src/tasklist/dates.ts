@@ -1,4 +1,4 @@
-/** Dates as people say them, in their language and time zone. */
+/** Formats dates for the task list, in the user's language and time zone. */
 import { knownDate } from '@grevy/api/unknown-date';
 import { fieldValueOf } from '../format/times.js';
 import { localeOfPage } from '../texts/texts.js';
@@ -8,7 +8,7 @@ const MORNING_HOUR = 8;
 
 const startOfDay = (date: Date) => new Date(date.getFullYear(), date.getMonth(), date.getDate()).getTime();
 
-/** Built when first needed, which is after the language is chosen. */
+/** The date formatters. They are created on first use, which is after the language has been chosen. */
 let formats:
   | Readonly<{ days: Intl.RelativeTimeFormat; time: Intl.DateTimeFormat; full: Intl.DateTimeFormat }>
   | undefined;
@@ -22,7 +22,7 @@ function formatsOfLanguage() {
   });
 }
 
-/** `today 14:00`, `tomorrow`, `3 days ago` */
+/** Formats a date relative to today: `today 14:00`, `tomorrow`, `3 days ago`. */
 export function formatDay(date: string): string {
   if (knownDate(date) === null) return '–';
   const at = new Date(date);
@@ -31,7 +31,7 @@ export function formatDay(date: string): string {
   return days === 0 ? `${day} ${formatsOfLanguage().time.format(at)}` : day;
 }
 
-/** `12 days`, `5 hr`, `3 min` */
+/** Formats the time that has passed since a date: `12 days`, `5 hr`, `3 min`. */
 export function formatAge(date: string): string {
   if (knownDate(date) === null) return '–';
   const minutes = Math.max(1, (Date.now() - Date.parse(date)) / 60_000);

@@ -13,7 +13,7 @@ interface StoredDraft extends Draft {
 export interface DraftState {
   /** The draft with which the form opens. */
   readonly restored: Draft | undefined;
-  /** Changes when the draft is discarded, so that the form opens anew. */
+  /** A counter that increases when the draft is discarded, so that the form reopens. */
   readonly generation: number;
   readonly status: 'untouched' | 'saved' | 'unsaved';
   readonly save: (draft: Draft) => void;
@@ -22,7 +22,10 @@ export interface DraftState {
   readonly discard: () => void;
 }
 
-/** @param formId tells the form from all others, also from those of a server that had this address before */
+/**
+ * Loads and saves a user's draft of one form.
+ * @param formId identifies the form uniquely, even among the forms of an earlier server at the same URL
+ */
 export function useDraft(username: string, formId: string): DraftState {
   const key = `${DRAFT_PREFIX}${JSON.stringify([username, formId])}` as const;
   const [generation, setGeneration] = useState(0);
@@ -43,7 +46,10 @@ export function useDraft(username: string, formId: string): DraftState {
   };
 }
 
-/** The key of an unconfirmed start outlasts a reload, as the draft of its form does, and is removed with the drafts. */
+/**
+ * Stores the idempotency key of an unconfirmed process start. Like a draft, the key survives a reload, and it is removed together
+ * with the drafts.
+ */
 export function usePendingKey(username: string, formId: string): PendingKey {
   const name = `${DRAFT_PREFIX}${JSON.stringify([username, formId, 'pending key'])}` as const;
   return useMemo(() => {
@@ -60,7 +66,10 @@ export function usePendingKey(username: string, formId: string): PendingKey {
   }, [name]);
 }
 
-/** Drafts of tasks that others have completed would otherwise fill the storage. */
+/**
+ * Removes drafts that are older than `KEPT_MS`. Otherwise, drafts of tasks that other users have completed would fill the
+ * storage.
+ */
 export function removeOldDrafts(): void {
   for (const key of draftKeys()) {
     if ((readStored<StoredDraft>(key)?.savedMs ?? 0) < Date.now() - KEPT_MS) store(key, undefined);

@@ -1,4 +1,4 @@
-/** The filters of an inbox: a choice for each while they are unfolded, and otherwise those that are set. */
+/** The inbox's filters. When expanded, each filter is a drop-down list. When collapsed, only the active filters are shown. */
 import type { InboxItem, Workload } from '@grevy/api';
 import type { ComponentChildren } from 'preact';
 import { Icon } from '../parts/icon.js';
@@ -28,21 +28,22 @@ interface FiltersProps {
   readonly items: readonly InboxItem[];
   readonly isUnfolded: boolean;
   readonly onChange: (filters: Values) => void;
-  /** Further buttons. */
+  /** Additional buttons to show below the filters. */
   readonly children: ComponentChildren;
 }
 
 export function Filters({ list, items, isUnfolded, onChange, children }: FiltersProps) {
   const { filters } = list;
   const { labels } = texts.filters;
-  // The workload names every group, assignee and task that the open tasks have. It also has the name of a chosen process.
+  // The options come from the workload, which lists every group, assignee and name of the open tasks. It also has the selected
+  // process's name.
   const { value: workload } = useQuery(
     isUnfolded || filters.process !== undefined ? 'choices' : undefined,
     (signal) => get<Workload>('/grevy/workload', signal),
     never,
   );
   const choices = choicesOf(list, items, workload, useNames());
-  // The name of a task belongs to its process.
+  // Choosing a process clears the task filter, because task names belong to a process.
   const set = (name: keyof Values, value: Value) =>
     onChange({
       ...filters,
@@ -101,7 +102,10 @@ export function Filters({ list, items, isUnfolded, onChange, children }: Filters
   );
 }
 
-/** The rows add the values of completed tasks, and the filters add their own, which no task may have any more. */
+/**
+ * Returns the options of each filter. Besides the workload's values, they include those of the listed tasks, which may be
+ * completed, and the currently selected values.
+ */
 function choicesOf(
   { view, filters }: ListState,
   items: readonly InboxItem[],
@@ -116,7 +120,10 @@ function choicesOf(
     (each) => (filters.process ?? each.processDefinitionId) === each.processDefinitionId,
   );
 
-  /** @param none the text for null, if that can be chosen */
+  /**
+   * Builds a filter whose options are sorted by label.
+   * @param none the label of the option for null, if the filter has that option
+   */
   const alphabetical = (
     name: keyof Values,
     values: readonly Value[],

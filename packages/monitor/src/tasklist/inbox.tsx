@@ -1,4 +1,4 @@
-/** The inbox beside the open task. On a phone, the styles show one of the two. */
+/** The inbox page, which shows the list of tasks beside the open task. On a phone, only one of the two is visible. */
 import type { Inbox, InboxCount, InboxView } from '@grevy/api';
 import { useEffect } from 'preact/hooks';
 import { go, redirect } from '../address.js';
@@ -65,7 +65,8 @@ function List({
   taskKey,
 }: ListProps) {
   const countsByView: Partial<Record<InboxView, InboxCount>> = counts ?? {};
-  // The workload links to the view "All" also for those who may read only the tasks of their groups.
+  // The tab "All" is also shown while it is open, because the workload page links to it even for users who may read only their
+  // groups' tasks.
   const views = VIEWS.filter(
     (view) => view !== 'all' || view === list.view || mayReadAllTasks(person.user ?? null),
   );

@@ -1,4 +1,4 @@
-/** The keys of the task list. Single letters do nothing in a form or a dialog. */
+/** The task list's keyboard shortcuts. Letter shortcuts are ignored inside a form or a dialog. */
 import { KeysDialog } from '../parts/keys-dialog.js';
 import { FIELDS, rowOf, step } from '../parts/row-keys.js';
 import { closeDialog, openDialog } from '../parts/stage.js';

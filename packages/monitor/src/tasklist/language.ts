@@ -1,4 +1,4 @@
-/** The language of the task list: that of the browser until somebody chooses. */
+/** Selects the task list's language. It is the browser's language until the user chooses another. */
 import { ENGLISH } from '../texts/english.js';
 import { GERMAN } from '../texts/german.js';
 import { setTexts } from '../texts/texts.js';

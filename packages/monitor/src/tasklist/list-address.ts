@@ -1,4 +1,4 @@
-/** The view, search, filters, order and page of the inbox, as its address holds them and as the server takes them. */
+/** Converts the inbox's view, search, filters, sort order and page between the URL and the server's request format. */
 import type { InboxFilter, InboxSort, InboxView } from '@grevy/api';
 import { withQuery } from '../address.js';
 import { TASKLIST } from './address.js';
@@ -11,7 +11,7 @@ export const PRIORITY_FILTERS = ['urgent', 'high', 'low'] as const;
 export const DEFAULT_PRIORITY = 50;
 export const URGENT_FROM = 75;
 
-/** A missing property does not filter. Null stands for the tasks without a group, or without an assignee. */
+/** The inbox's filters. An undefined property does not filter. Null selects the tasks without a group, or without an assignee. */
 export interface Filters {
   readonly process?: string | undefined;
   readonly task?: string | undefined;
@@ -26,7 +26,7 @@ export interface ListAddress {
   readonly search?: string | undefined;
   readonly filters?: Filters | undefined;
   readonly sort?: InboxSort | undefined;
-  /** The first is 1. */
+  /** The page number, starting at 1. */
   readonly page?: number | undefined;
 }
 
@@ -64,7 +64,10 @@ export function hasSeveralAssignees(view: InboxView): boolean {
   return view === 'all';
 }
 
-/** @param path of a task that is open beside the list */
+/**
+ * Returns the URL of a list of tasks.
+ * @param path the path of the task that is open beside the list, if any
+ */
 export function toList({ view, search, filters = {}, sort, page = 1 }: ListAddress, path = TASKLIST): string {
   const query = new URLSearchParams({ view });
   const values = { q: search, ...filters, sort, page: page > 1 ? String(page) : undefined };
@@ -85,7 +88,7 @@ const PRIORITIES: Readonly<Record<(typeof PRIORITY_FILTERS)[number], InboxFilter
   low: { maxPriority: DEFAULT_PRIORITY - 1 },
 };
 
-/** Days end at the midnight of the browser's time zone. */
+/** Converts the filters to the server's request format. For due dates, a day ends at midnight in the browser's time zone. */
 export function requestFilterOf({ process, task, group, assignee, due, priority }: Filters): InboxFilter {
   const now = new Date();
   const endOfDay = (days: number) =>

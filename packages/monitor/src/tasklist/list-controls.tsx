@@ -1,4 +1,4 @@
-/** Above the rows of an inbox: the search line, the filters, the saved filters and the order. */
+/** The controls above the inbox's rows: the search box, the filters, the saved filters and the sort order. */
 import type { Inbox, InboxCount } from '@grevy/api';
 import { useState } from 'preact/hooks';
 import { go } from '../address.js';
@@ -73,7 +73,10 @@ export function ListControls({ list, inbox, username }: ListControlsProps) {
   );
 }
 
-/** Two views have an order of their own. The others go by urgency unless another order is chosen. */
+/**
+ * The drop-down list for the sort order. The views "Later" and "Completed" have their own default order, and all other views
+ * default to urgency.
+ */
 function SortChoice({ list, onChange }: { list: ListState; onChange: (sort: ListState['sort']) => void }) {
   const { view, sort } = list;
   const { sorts } = texts.filters;

@@ -1,4 +1,4 @@
-/** What stands above a form: the state of its task or its draft, and why it was not accepted. */
+/** The messages above a form, which report the state of its task or draft, or why its submission was rejected. */
 import type { ComponentChildren } from 'preact';
 import { useEffect, useRef } from 'preact/hooks';
 import { texts } from '../texts/texts.js';
@@ -18,7 +18,10 @@ export function Message({
   );
 }
 
-/** The button is at the end of a form that may be long, so the text comes into view, unless a field needs attention. */
+/**
+ * Shows an error message and scrolls it into view, because the submit button may be far below. It does not scroll for invalid
+ * fields, which get the focus instead.
+ */
 export function Problem({ text }: { text: string }) {
   const box = useRef<HTMLParagraphElement>(null);
   useEffect(() => {

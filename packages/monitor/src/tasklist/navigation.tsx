@@ -7,14 +7,17 @@ import { texts } from '../texts/texts.js';
 import { REQUESTS, START, TASKLIST, WORKLOAD } from './address.js';
 import { maySeeWorkload } from './permissions.js';
 
-/** Null on a server without a sign-in. */
+/** The signed-in user, or null on a server without sign-in. */
 type User = SignedInUser | null;
 
 export function mayStart(user: User): boolean {
   return user?.role !== 'viewer' && may(user, ['PROCESS_DEFINITION', 'CREATE_PROCESS_INSTANCE']);
 }
 
-/** A permission on `USER_TASK` usually names no ID, but the property that has to name the person. */
+/**
+ * Whether the user may read any tasks. Every READ permission on `USER_TASK` counts, because it is usually granted by property,
+ * such as `assignee`, and not by ID.
+ */
 export function mayReadTasks(user: User): boolean {
   return (
     may(user, ['PROCESS_DEFINITION', 'READ_USER_TASK']) ||
@@ -23,7 +26,10 @@ export function mayReadTasks(user: User): boolean {
   );
 }
 
-/** @param current the address of the open screen, which is listed even if the person cannot use it */
+/**
+ * Shows the links to the task list's screens.
+ * @param current the URL of the open screen, which is listed even if the user may not use it
+ */
 export function Navigation({ user, current }: { user: User; current: string }) {
   const screens: readonly (readonly [address: string, title: string, isUsable: boolean])[] = [
     [TASKLIST, texts.inbox.title, mayReadTasks(user)],
@@ -46,7 +52,8 @@ export function Navigation({ user, current }: { user: User; current: string }) {
 
 export function OtherApplications({ user }: { user: User }) {
   const mayOpen = (component: string) => may(user, ['COMPONENT', 'ACCESS', component]);
-  // Without permissions, the role decides who may manage users. `identity` is the older name of `admin`.
+  // If the server does not check permissions, the role decides who may open the admin page. `identity` is the older name of
+  // `admin`.
   const mayOpenAdmin =
     user?.permissions === null ? user.role === 'admin' : mayOpen('admin') || mayOpen('identity');
   return (

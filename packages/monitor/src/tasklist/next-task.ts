@@ -1,17 +1,20 @@
-/** Finds the task of the same person that a start or a completion leads to. */
+/** Finds the user's next task in a process instance, after they have started the instance or completed one of its tasks. */
 import type { NextStep, UserTask } from '@grevy/api';
 import { tell } from '../parts/stage.js';
 import { post } from '../server/request.js';
 import { texts } from '../texts/texts.js';
 import { toTask } from './address.js';
 
-/** A task that comes later does not follow straight on, and arrives in the inbox like any other. */
+/** How long the page waits for the next task. A task that is created later just appears in the inbox. */
 const OFFER_WAIT_MS = 5_000;
 
-/** A browser has few connections to a server, so only the latest wait stays open. */
+/** Aborts the previous long poll when a new one starts, because a browser has few connections to a server. */
 let latest: AbortController | undefined;
 
-/** Never rejects: the inbox shows the task even if this request fails. */
+/**
+ * Waits for the instance's next step, and returns the user's task in it, if any. A failed request returns undefined, because the
+ * inbox shows the task anyway.
+ */
 export async function nextTaskOf(
   processInstanceKey: string,
   username: string,
@@ -26,7 +29,10 @@ export async function nextTaskOf(
   );
 }
 
-/** Repeats the notice `text` with a link. The page stays, because the person may have begun to work on it. */
+/**
+ * Shows the notice `text` again with a link to the user's next task, if there is one. It does not navigate, because the user may
+ * have begun other work.
+ */
 export async function offerNextTask(
   processInstanceKey: string,
   username: string,

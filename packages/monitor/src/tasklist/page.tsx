@@ -7,7 +7,7 @@ import { texts } from '../texts/texts.js';
 
 interface PageProps {
   readonly title: string;
-  /** The address of the list. */
+  /** The URL of the list to which the back link leads. */
   readonly back: string;
   readonly head?: ComponentChildren;
   readonly button?: ComponentChildren;
@@ -20,7 +20,8 @@ export function Page({ title, back, head, button, children }: PageProps) {
   useEffect(() => {
     const before = document.title;
     document.title = `${title} · Grevy`;
-    // Screen readers announce the page, and Tab goes on from here, unless the person is typing a search.
+    // Focuses the heading, so that screen readers announce the page and Tab continues from there. The focus stays if the user is
+    // typing in an input.
     if (!(document.activeElement instanceof HTMLInputElement)) heading.current?.focus();
     return () => void (document.title = before);
   }, [title]);

@@ -6,23 +6,28 @@ import { may, type Needs } from '../sign-in/permissions.js';
 /** Null on a server without a sign-in. */
 type User = SignedInUser | null;
 
-/** Handing over, snoozing, planning, and taking a task away from somebody else. */
+/** Whether the user may reassign or snooze the task, change its due date and priority, or take it from its assignee. */
 export function mayUpdate(user: User, task: UserTask): boolean {
   return isGranted(user, 'UPDATE', task);
 }
 
-/** Taking a task for oneself, and giving one's own back. */
+/** Whether the user may claim the task, or unassign themselves from it. */
 export function mayClaim(user: User, task: UserTask): boolean {
   return isGranted(user, 'CLAIM', task) || mayUpdate(user, task);
 }
 
-/** The page takes a free task before it completes it, so a permission for assignees counts too. */
+/**
+ * Returns the permissions for completing a task. The page claims an unassigned task first, so a permission for assignees counts
+ * too.
+ */
 export function needsToComplete(user: User, task: UserTask): Needs {
   const assignee = task.assignee ?? (mayClaim(user, task) ? (user?.name ?? null) : null);
   return NEEDS.completeTask(task.processDefinitionId, { ...task, assignee });
 }
 
-/** A note is a variable of the task's instance. */
+/**
+ * Whether the user may add a note. A note is stored as a variable, so this needs the permission to update the process instance.
+ */
 export function mayAddNote(user: User, task: UserTask): boolean {
   return may(user, ['PROCESS_DEFINITION', 'UPDATE_PROCESS_INSTANCE', task.processDefinitionId]);
 }
@@ -32,7 +37,7 @@ export function mayReadAllTasks(user: User): boolean {
   return may(user, ['PROCESS_DEFINITION', 'READ_USER_TASK']) || may(user, ['USER_TASK', 'READ', '*']);
 }
 
-/** The workload is of no use to somebody who may read only their own tasks. */
+/** Whether the workload page is offered. It is useless to a user who may read only their own tasks. */
 export function maySeeWorkload(user: User): boolean {
   const ofOwnGroups = { assignee: null, candidateUsers: [], candidateGroups: user?.groups ?? [] };
   return mayReadAllTasks(user) || may(user, ['USER_TASK', 'READ', '*'], ofOwnGroups);

@@ -1,4 +1,6 @@
-/** Whose task list it is. With a sign-in the server knows; an open server does not, so the page asks once. */
+/**
+ * Identifies the task list's user. With sign-in, the server names the user. Without it, the page asks once for a name and groups.
+ */
 import type { ServerHealth } from '@grevy/api';
 import { useState } from 'preact/hooks';
 import { Dialog } from '../parts/dialog.js';
@@ -27,7 +29,7 @@ export interface Person {
   readonly groups: readonly string[];
   /** Whether the person is signed in, and has not merely typed a name. */
   readonly canLogout: boolean;
-  /** What the server knows of the person, with the permissions. */
+  /** The server's information about the signed-in user, including their permissions. */
   readonly user?: ServerHealth['user'];
 }
 
@@ -39,7 +41,10 @@ function setTyped(person: Person | undefined): void {
   typed.value = person;
 }
 
-/** Unlike `/authentication/me`, this also says which tasks the caller may change. */
+/**
+ * Loads the current user from the health endpoint. Unlike `/authentication/me`, it includes the permissions that decide which
+ * tasks the user may change.
+ */
 async function callerOf(signal: AbortSignal): Promise<Person> {
   const { user } = await get<ServerHealth>('/grevy/health', signal);
   if (user?.name) noteSignedIn(user.name);

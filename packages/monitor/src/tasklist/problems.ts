@@ -1,4 +1,4 @@
-/** Why something was not done, without keys and without the engine's words. */
+/** Turns the errors of task actions into messages for business users, without keys or engine jargon. */
 import { messageOf } from '@grevy/protocol/message-of';
 import { Rejection, Unreachable } from '../server/request.js';
 import { texts } from '../texts/texts.js';

@@ -1,4 +1,4 @@
-/** Handing tasks over to a user or a group. The dialog says beforehand what will happen to them. */
+/** The dialog that reassigns tasks to a user or a group. It describes the effect before the user confirms. */
 import { useState } from 'preact/hooks';
 import { texts } from '../texts/texts.js';
 import { type ActionProps, ChangeDialog } from './change-dialog.js';
@@ -10,7 +10,8 @@ export function Reassign({ onDone, ...props }: ActionProps & { onDone: (() => vo
   const [chosen, setChosen] = useState<ChosenRecipient>();
   const words = texts.reassign;
   const name = chosen?.name ?? chosen?.id ?? '';
-  // Somebody may be about to get access. A group in which nobody has it would leave the task in no inbox.
+  // A user without access is allowed, because they may be about to get it. A group without access is not, because the task would
+  // be in nobody's inbox.
   const isReady = chosen !== undefined && !(chosen.type === 'GROUP' && chosen.canOpen === false);
   const isDoubtful = chosen?.isUnknown === true || chosen?.canOpen === false;
   return (

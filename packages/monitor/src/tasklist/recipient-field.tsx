@@ -9,7 +9,7 @@ import { formatProblem } from './problems.js';
 const TYPING_PAUSE_MS = 150;
 
 export interface ChosenRecipient extends Recipient {
-  /** Whether it is merely the typed text. */
+  /** Whether this recipient is only the typed text, which matches no known user or group. */
   readonly isUnknown?: true;
 }
 
@@ -32,14 +32,14 @@ export function RecipientField({ userTaskKeys, chosen, onChange }: RecipientFiel
     (signal) => post<Recipients>('/grevy/people/recipients/search', { userTaskKeys, search }, signal),
     never,
   );
-  // The options stay while the next ones load, but Enter must not take one that belongs to an earlier text.
+  // The old options stay visible while new ones load, but Enter must not select an option from an earlier search.
   const last = useRef<{ readonly search: string; readonly found: Recipients } | undefined>(undefined);
   if (value !== undefined) last.current = { search, found: value };
   const found = last.current?.found;
   const isCurrent = last.current?.search === typed.trim();
   const options = last.current === undefined ? [] : optionsOf(last.current.found, last.current.search);
   const isOpen = chosen === undefined && options.length > 0;
-  // A name that is not known is taken only if somebody goes to it.
+  // The first option is preselected only if the server has found a match. An unknown name must be selected explicitly.
   const suggested = search !== '' && found?.items.length !== 0 ? 0 : undefined;
   const active = isOpen && isCurrent ? (moved ?? suggested) : undefined;
   useEffect(() => {
@@ -90,7 +90,7 @@ export function RecipientField({ userTaskKeys, chosen, onChange }: RecipientFiel
             id={`recipient-${index}`}
             role="option"
             aria-selected={index === active}
-            // The field keeps the focus.
+            // Keeps the focus in the input when an option is clicked.
             onMouseDown={(event) => event.preventDefault()}
             onClick={() => onChange(option)}
           >
@@ -108,7 +108,10 @@ export function RecipientField({ userTaskKeys, chosen, onChange }: RecipientFiel
   );
 }
 
-/** Where the server cannot know everybody, the typed text is offered too, as a user and as a group. */
+/**
+ * Returns the options for a search. If the server does not know all users, the typed text is offered too, both as a user and as a
+ * group.
+ */
 function optionsOf({ items, isComplete }: Recipients, text: string): readonly ChosenRecipient[] {
   if (isComplete || text === '' || items.some(({ id }) => id === text)) return items;
   const unknown = (type: Recipient['type']) =>

@@ -1,4 +1,4 @@
-/** The search line above a list. It searches once the person pauses. */
+/** The search box above a list. It searches when the user pauses typing. */
 import { useEffect, useRef, useState } from 'preact/hooks';
 
 const TYPING_PAUSE_MS = 250;
@@ -11,7 +11,7 @@ interface SearchLineProps {
 
 export function SearchLine({ label, search, onSearch }: SearchLineProps) {
   const [typed, setTyped] = useState(search);
-  // A filter may be chosen during the pause.
+  // The timer calls the latest callback, because the user may choose a filter during the pause.
   const latest = useRef(onSearch);
   latest.current = onSearch;
   useEffect(() => setTyped(search), [search]);

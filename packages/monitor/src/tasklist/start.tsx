@@ -16,7 +16,7 @@ import { processNameOf, StartForm } from './start-form.js';
 interface StartPageProps {
   readonly person: Person;
   readonly processId: string | undefined;
-  /** Null if the address names no tenant. */
+  /** The tenant from the URL, or null if the URL names none. */
   readonly tenantId: string | null;
 }
 
@@ -92,7 +92,10 @@ export function StartPage({ person, processId, tenantId }: StartPageProps) {
   );
 }
 
-/** An address without a tenant means the default tenant, or else any tenant that has the process. */
+/**
+ * Returns the processes that a URL refers to. A URL without a tenant means the default tenant or, failing that, every tenant that
+ * has the process.
+ */
 function addressedAmong(
   processes: readonly StartableProcess[],
   processId: string | undefined,
@@ -126,7 +129,7 @@ function TenantChoice({ processes }: { processes: readonly StartableProcess[] })
   );
 }
 
-/** Leads from the address of one version, `/tasklist/processes/KEY`, to the start form of its process. */
+/** Redirects the older URL of one process version, `/tasklist/processes/KEY`, to the start form of its process. */
 export function FormerStartAddress({ definitionKey }: { definitionKey: string | undefined }) {
   const { value, rejection } = useQuery(
     definitionKey,

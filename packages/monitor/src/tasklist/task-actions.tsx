@@ -1,4 +1,4 @@
-/** Taking, giving back, handing over, snoozing and planning, for one task or for many. */
+/** The buttons that claim, unassign, reassign or snooze tasks, or change their due date and priority. */
 import type { UserTask } from '@grevy/api';
 import { useContext, useState } from 'preact/hooks';
 import { fieldValueOf } from '../format/times.js';
@@ -14,7 +14,7 @@ import { Reassign } from './reassign.js';
 import { mayClaim, mayUpdate } from './permissions.js';
 import { formatProblem } from './problems.js';
 
-/** Each action concerns those of the tasks for which the person has the permission. */
+/** Shows the actions for one or many tasks. Each action applies only to the tasks for which the user has the permission. */
 export function TaskActions({ tasks, username, onReassigned }: ActionProps & { onReassigned?: () => void }) {
   const user = useContext(CurrentUser);
   const { actions } = texts;
@@ -90,7 +90,9 @@ function Snooze(props: ActionProps) {
   );
 }
 
-/** For many tasks the fields begin empty. Only what differs from the beginning is sent. */
+/**
+ * The dialog that changes the due date and priority. For several tasks its fields start empty, and only changed fields are sent.
+ */
 function Plan(props: ActionProps) {
   const only = props.tasks.length === 1 ? props.tasks[0] : undefined;
   const dueBefore = only?.dueDate ? fieldValueOf(new Date(only.dueDate)) : '';

@@ -5,7 +5,7 @@ import { texts } from '../texts/texts.js';
 import { formatDate, formatDay, isAhead } from './dates.js';
 import { DEFAULT_PRIORITY, URGENT_FROM } from './list-address.js';
 
-/** More would push the form out of view. */
+/** The most candidate groups, and the most candidate users, that are listed. More would push the form out of view. */
 const MAX_CANDIDATES = 8;
 
 export const nameOf = ({ name, elementId }: UserTask) => name || elementId;
@@ -13,7 +13,7 @@ export const nameOf = ({ name, elementId }: UserTask) => name || elementId;
 export const processNameOf = (task: Pick<UserTask, 'processName' | 'processDefinitionId'>) =>
   task.processName || task.processDefinitionId;
 
-/** The case is the main line. A task without a case has its name there. */
+/** Returns the two lines that identify a task. The main line is the case name, or the task's name if there is no case name. */
 export function linesOf({ task, caseName }: InboxItem): readonly [main: string, below: string] {
   const process = processNameOf(task);
   return caseName === null ? [nameOf(task), process] : [caseName, `${nameOf(task)} · ${process}`];
@@ -27,7 +27,7 @@ interface FactsProps {
   readonly username: string;
 }
 
-/** A row leaves out what is usual. */
+/** Shows a task's facts in an inbox row. It omits default values, such as normal priority or having no assignee. */
 export function RowFacts({ task, username }: FactsProps) {
   const { assignee, dueDate, creationDate } = task;
   return (

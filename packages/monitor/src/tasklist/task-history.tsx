@@ -133,7 +133,10 @@ function changeOf({
   return format === undefined ? [] : [{ date: timestamp, author: actorId, format }];
 }
 
-/** Anybody may set a variable of such a name, and its value may be masked. */
+/**
+ * Converts a note variable to a history entry. It skips values that are not notes, because anybody may set such a variable and
+ * its value may be masked.
+ */
 function noteOf({ value }: Variable): readonly Entry[] {
   const note: unknown = JSON.parse(value);
   if (!isData(note) || Number.isNaN(Date.parse(String(note['date'])))) return [];

@@ -1,4 +1,4 @@
-/** The rows of an inbox. They come and go live, but not while the pointer is over them. */
+/** The rows of the inbox. They update live, but keep their positions while the mouse is over the list. */
 import type { InboxItem } from '@grevy/api';
 import type { ComponentChildren } from 'preact';
 import { useContext, useRef, useState } from 'preact/hooks';
@@ -14,7 +14,7 @@ interface TaskListProps {
   readonly username: string;
   readonly openKey: string | undefined;
   readonly whenEmpty: ComponentChildren;
-  /** What follows the last row. */
+  /** The content to show after the last row. */
   readonly children: ComponentChildren;
 }
 
@@ -25,10 +25,10 @@ export function TaskList({ items, username, openKey, whenEmpty, children }: Task
   const [selectedKeys, setSelectedKeys] = useState<ReadonlySet<string>>(new Set());
   const latest = new Map(items.map((item) => [keyOf(item), item]));
   const shown = useRef(latest);
-  // A map keeps the place of each key that it has, and puts new ones at the end.
+  // Merging the maps keeps each shown row in its position, and appends the new rows.
   shown.current = isPointedAt ? new Map([...shown.current, ...latest]) : latest;
   const user = useContext(CurrentUser);
-  // Whoever may change a task in any way may also take it.
+  // Every permission to change a task includes claiming it, so `mayClaim` decides whether any action is available.
   const isSelectable = ({ task }: InboxItem) => !hasEnded(task) && mayClaim(user, task);
   const selectable = items.filter(isSelectable);
   const selected = selectable.filter((item) => selectedKeys.has(keyOf(item))).map(({ task }) => task);

@@ -31,7 +31,7 @@ import { VariableTable } from './variable-table.js';
 interface TaskPageProps {
   readonly taskKey: string;
   readonly username: string;
-  /** The person has completed the task, or has handed it over. */
+  /** Called after the user has completed or reassigned the task. */
   readonly onFinished: () => void;
 }
 
@@ -39,11 +39,11 @@ export function TaskPage({ taskKey, ...rest }: TaskPageProps) {
   const { value, rejection } = useQuery(taskKey, (signal) =>
     get<InboxItem>(`/grevy/inbox/${encodeURIComponent(taskKey)}`, signal),
   );
-  // A query that fails later must not take the form away.
+  // The last loaded task is kept, so that a later failed query does not remove the form.
   const last = useRef(value);
   last.current = value ?? last.current;
   const isWithdrawn = rejection?.status === 403 || rejection?.status === 404;
-  // The key opens the task anew when a migration has replaced its form.
+  // The form key is the component's `key`, so the task reopens when a migration has replaced its form.
   if (last.current !== undefined)
     return <Task key={last.current.task.formKey} item={last.current} isWithdrawn={isWithdrawn} {...rest} />;
   if (rejection === undefined) return <Loading />;
@@ -79,7 +79,7 @@ function Task({ item, isWithdrawn, username, onFinished }: TaskProps) {
     const text = texts.task.completed(nameOf(task));
     tell({ text });
     void offerNextTask(task.rootProcessInstanceKey ?? task.processInstanceKey, username, text);
-    // The person may have opened another task while this one was checked.
+    // The user may have opened another task while the completion was pending.
     if (isShown.current) onFinished();
   });
   const isOpen = !hasEnded(task) && !isWithdrawn;
@@ -207,7 +207,10 @@ function StateMessage({ task, username, isWithdrawn, hasInput }: StateMessagePro
   );
 }
 
-/** Only a web address becomes a link: others, such as `javascript:`, could do harm. */
+/**
+ * Shows the reference to an external form. Only an HTTP(S) URL becomes a link, because other schemes, such as `javascript:`, are
+ * unsafe.
+ */
 function ExternalForm({ reference }: { reference: string }) {
   return (
     <p class="instructions">
@@ -223,7 +226,7 @@ function ExternalForm({ reference }: { reference: string }) {
   );
 }
 
-/** The library that draws is loaded when the section is unfolded. */
+/** A collapsed section with the process diagram. bpmn-js is loaded only when the section is expanded. */
 function TaskDiagram({
   model,
   isForbidden,

@@ -1,4 +1,4 @@
-/** Claiming a task by working on it, and completing it. */
+/** The hook that claims a task when the user first edits its form, and completes the task. */
 import type { UserTask } from '@grevy/api';
 import { useEffect, useRef, useState } from 'preact/hooks';
 import type { FormSubmission } from '../forms/form-viewer.js';
@@ -9,11 +9,11 @@ import { claim, complete } from './commands.js';
 import { formatProblem } from './problems.js';
 import { hasEnded } from './task-facts.js';
 
-/** A gateway or a proxy that responds with one of these does not know what has become of the request. */
+/** The HTTP statuses with which a gateway or proxy leaves open whether the request was executed. */
 const UNDECIDED_STATUSES: ReadonlySet<number> = new Set([502, 503, 504]);
 
 export interface Completion {
-  /** Whether it was sent and is not decided yet. */
+  /** Whether the completion is in progress and its outcome is not known yet. */
   readonly isPending: boolean;
   readonly problem: string | undefined;
   /** Claims the task at the first change of its form. */
@@ -21,29 +21,35 @@ export interface Completion {
   readonly submit: (collect: () => Promise<FormSubmission>) => Promise<void>;
 }
 
-/** @param claimsFirst false for somebody who may complete the task, but may not take it */
+/**
+ * Manages the completion of a task.
+ * @param claimsFirst whether to claim the task first; false for a user who may complete the task but not claim it
+ */
 export function useCompletion(
   task: UserTask,
   username: string,
   claimsFirst: boolean,
   onCompleted: () => void,
 ): Completion {
-  /** `watching`: the request has timed out or its response was lost, so the task itself has to tell the outcome. */
+  /**
+   * The completion's phase. `watching` means that the request timed out or its response was lost, so the outcome is read from the
+   * task's state.
+   */
   const [phase, setPhase] = useState<'idle' | 'sending' | 'watching'>('idle');
   const [problem, setProblem] = useState<string>();
-  /** Whether the claim that typing has sent was accepted. */
+  /** The claim that was sent at the first edit. It resolves with whether the server accepted it. */
   const claimed = useRef<Promise<boolean> | undefined>(undefined);
   const isSending = useRef(false);
   const latest = useRef({ task, onCompleted });
   latest.current = { task, onCompleted };
 
   useEffect(() => {
-    // Who has the task is known now, and the page says it.
+    // The assignee has changed and the page shows it, so the earlier claim and its "already taken" message are obsolete.
     claimed.current = undefined;
     setProblem((shown) => (shown === texts.problems.taken ? undefined : shown));
   }, [task.assignee]);
 
-  // What the page knows of the task may be older than the request, so it is read anew.
+  // The task is loaded again for each attempt, because the page's copy may be older than the completion request.
   const [attempt, setAttempt] = useState(0);
   const { value: watched } = useQuery(phase === 'watching' ? `attempt ${attempt}` : undefined, (signal) =>
     get<UserTask>(`/user-tasks/${task.userTaskKey}`, signal),
@@ -58,7 +64,8 @@ export function useCompletion(
     else if (!hasEnded(watched)) setProblem(texts.problems.notCompleted);
   }, [watched?.state]);
   useEffect(() => {
-    // A server that has just started may have reported the task before it knew of the completion.
+    // Resumes watching if the task turns out to be completing after all. A server that has just restarted may have reported an
+    // older state.
     if (task.state !== 'COMPLETING' || problem !== texts.problems.notCompleted) return;
     setAttempt((count) => count + 1);
     setPhase('watching');

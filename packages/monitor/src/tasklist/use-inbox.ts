@@ -1,4 +1,4 @@
-/** The view that opens if the address names none, and the tasks of one page of a view. */
+/** Hooks that choose the inbox's default view, and load one page of tasks. */
 import type { Inbox, InboxView } from '@grevy/api';
 import { FIRST_SEARCH_DEPTHS } from '@grevy/api/search';
 import { useEffect, useRef, useState } from 'preact/hooks';
@@ -10,7 +10,7 @@ import { mayReadAllTasks } from './permissions.js';
 import type { Person } from './person.js';
 
 export const PAGE_SIZE = 50;
-/** No event tells that a snooze has ended or a task has become overdue. */
+/** How often the list is polled. The server sends no event when a snooze ends or a task becomes overdue. */
 const REFRESH_MS = 60_000;
 /** The server searches no more tasks than this, whatever depth a request names. */
 const MAX_SEARCHED_TASKS = 100_000;
@@ -24,7 +24,10 @@ function searchInbox(
   return searchToDepth('/grevy/inbox/search', depth, { username, groups, ...request }, signal);
 }
 
-/** The first view with tasks is found once, so the list does not jump when its last task is done. Undefined until then. */
+/**
+ * Returns the chosen view, or else the first view that has tasks (undefined while loading). That view is determined once, so the
+ * list does not switch when its last task is done.
+ */
 export function useView(chosen: InboxView | undefined, person: Person): InboxView | undefined {
   const [first, setFirst] = useState<InboxView>();
   const isChosen = chosen !== undefined;
@@ -32,7 +35,7 @@ export function useView(chosen: InboxView | undefined, person: Person): InboxVie
     if (isChosen) return setFirst(undefined);
     let isCurrent = true;
     void firstViewWithTasks(person)
-      // The list reports the problem, and tries again.
+      // On failure, the view "Mine" opens. Its own query then reports the problem and retries.
       .catch((): InboxView => 'mine')
       .then((view) => isCurrent && setFirst(view));
     return () => void (isCurrent = false);
@@ -49,10 +52,10 @@ async function firstViewWithTasks(person: Person): Promise<InboxView> {
 
 export interface InboxState {
   readonly inbox: Inbox | undefined;
-  /** They stay while another list loads. */
+  /** The number of tasks in each view. The old counts are kept while another list loads. */
   readonly counts: Inbox['counts'] | undefined;
   readonly rejection: Rejection | undefined;
-  /** Tells one list from another. */
+  /** Identifies the current list by its user, view, search, filters, order and page. */
   readonly listId: string;
   /** Extends the search to older tasks. Undefined if no further step would find more. */
   readonly searchOlder: (() => void) | undefined;
@@ -60,7 +63,7 @@ export interface InboxState {
 
 export function useInbox(list: ListState | undefined, person: Person): InboxState {
   const listId = JSON.stringify([person.username, list]);
-  // The pages of one search share its depth.
+  // The search ID ignores the page number, so that all pages of one search use the same search depth.
   const searchId = JSON.stringify([person.username, { ...list, page: 1 }]);
   const steps = useSearchDepth(searchId, FIRST_SEARCH_DEPTHS.doneTasks);
   const isInSteps = list?.view === 'done' && list.search !== '' && steps.depth < MAX_SEARCHED_TASKS;
@@ -72,7 +75,7 @@ export function useInbox(list: ListState | undefined, person: Person): InboxStat
     return searchInbox(person, { ...request, from: (page - 1) * PAGE_SIZE, limit: PAGE_SIZE }, depth, signal);
   });
   useRefresh(reload);
-  // A query that fails later leaves the rows.
+  // The last loaded rows are kept if a later query fails.
   const last = useRef<{ readonly listId: string; readonly inbox: Inbox } | undefined>(undefined);
   if (value !== undefined) last.current = { listId, inbox: value };
   const inbox = last.current?.listId === listId ? last.current.inbox : undefined;

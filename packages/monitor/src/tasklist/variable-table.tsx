@@ -1,4 +1,7 @@
-/** The variables of a task without a form or of a request, for people who do not read JSON. */
+/**
+ * Shows variables as a readable table instead of JSON. It is used for tasks without a form, and for the values submitted with a
+ * request.
+ */
 import type { Variable } from '@grevy/api';
 import { DISPLAY_NAME } from '@grevy/api/search';
 import { isHiddenValue } from '../server/masks.js';
@@ -44,7 +47,7 @@ function valueOf({ value, isTruncated }: ShownVariable): unknown {
   return value.startsWith('"') ? `${value.slice(1, SHOWN_OF_LONG_TEXT)}…` : texts.task.tooLong;
 }
 
-/** `costCentre` and `cost_centre` become `Cost centre`. */
+/** Turns a variable name into a label: `costCentre` and `cost_centre` become `Cost centre`. */
 function labelOf(name: string): string {
   const words = name
     .replace(/(?<=\p{Ll})\p{Lu}(?!\p{Lu})/gu, (letter) => ` ${letter.toLowerCase()}`)
@@ -52,7 +55,7 @@ function labelOf(name: string): string {
   return words.charAt(0).toUpperCase() + words.slice(1);
 }
 
-/** A text of a form that is an expression or a template has no meaning outside of that form. */
+/** Returns a form's text if it is plain, and undefined for an expression or a template, which only the form can evaluate. */
 function staticText(text: unknown): string | undefined {
   return typeof text === 'string' && !/^$|^=|\{\{/.test(text) ? text : undefined;
 }
@@ -84,7 +87,7 @@ function table(
   );
 }
 
-/** A string or a number as its field has shown it. */
+/** Formats a string or a number as its form field displayed it. */
 function formatEntry(text: string, { type, values, decimalDigits = 0, appearance }: Component): string {
   const option = listOf(values).find((each) => String(valueAt(each, ['value'])) === text);
   if (option !== undefined) return staticText(valueAt(option, ['label'])) ?? text;
@@ -100,7 +103,10 @@ function formatEntry(text: string, { type, values, decimalDigits = 0, appearance
     .trim();
 }
 
-/** @param fields of the properties of the value, or of its items */
+/**
+ * Formats a value of any type for the table.
+ * @param fields the form fields for the properties of the value, or of its items
+ */
 function formatValue(
   value: unknown,
   field: Component | undefined,

@@ -1,4 +1,4 @@
-/** The open and overdue tasks of each group and of its assignees. Every figure leads to its tasks. */
+/** The workload page, which counts the open and overdue tasks of each group and its assignees. Each number links to its tasks. */
 import type { AssigneeWorkload, GroupWorkload, Workload } from '@grevy/api';
 import { useState } from 'preact/hooks';
 import { Icon } from '../parts/icon.js';
@@ -13,7 +13,7 @@ import { type Filters, toList } from './list-address.js';
 import { formatProblem } from './problems.js';
 import { useRefresh } from './use-inbox.js';
 
-/** Up to so many rows, the assignees of all groups are shown at first. */
+/** If the table has at most this many rows, all groups start expanded to show their assignees. */
 const MAX_UNFOLDED_ROWS = 20;
 
 export function WorkloadPage() {
@@ -39,7 +39,7 @@ function Table({ groups }: { groups: readonly GroupWorkload[] }) {
   const names = useNames();
   const words = texts.workload;
   const rows = groups.reduce((sum, { assignees }) => sum + 1 + assignees.length, 0);
-  // In the order of the counts, rows would move under the pointer with every change.
+  // Groups are sorted by name. If they were sorted by count, rows would move under the pointer with every change.
   const named = groups
     .map((group) => ({
       group,
@@ -129,7 +129,7 @@ function Group({
 interface FiguresProps {
   readonly figures: GroupWorkload | AssigneeWorkload;
   readonly filters: Filters;
-  /** Screen readers list links without their rows. */
+  /** The row's name. It goes into the links' labels, because screen readers list links without their rows. */
   readonly name: string;
 }
 

@@ -1,4 +1,4 @@
-/** What the filters of the inbox, the dialog for handing over and the workload say. */
+/** The English texts of the inbox's filters, the reassignment dialog and the workload page. */
 
 const these = (count: number) => (count === 1 ? 'this task' : 'these tasks');
 const theyAre = (count: number) => (count === 1 ? 'The task is' : 'The tasks are');

@@ -116,7 +116,7 @@ export const ENGLISH = {
       noTyping: 'You cannot type into this field. Choose an option from the list.',
       discard: 'Discard the typed text',
     },
-    /** By the English text of form-js. */
+    /** Translations of the form-js messages, keyed by their English text. English needs none. */
     messages: ownMessagesOfForms,
   },
   person: {

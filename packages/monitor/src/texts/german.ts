@@ -1,4 +1,4 @@
-/** The catalogue in German. */
+/** The German translation of the texts in `english.ts`. */
 import type { Texts } from './english.js';
 import { GERMAN_PATTERN } from './pattern-texts.js';
 import { GERMAN_INBOX } from './german-inbox.js';
@@ -170,7 +170,7 @@ export const GERMAN: Texts = {
       '{page} of {total}': '{page} von {total}',
       '{value} files selected': '{value} Dateien ausgewählt',
       "binding path '{value}' is already claimed": 'Zwei Felder haben den Schlüssel „{value}“.',
-      // The labels of components that have none.
+      // The default labels that form-js gives to components without a label.
       Button: 'Schaltfläche',
       Checkbox: 'Kontrollkästchen',
       'Checkbox group': 'Mehrfachauswahl',

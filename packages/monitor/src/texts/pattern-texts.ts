@@ -1,4 +1,4 @@
-/** The words for what the pattern of a form's field expects. */
+/** The phrases, in English and German, from which the error message for a form field's pattern is built. */
 
 export const ENGLISH_PATTERN = {
   plain: 'This entry does not have the expected format.',
@@ -15,7 +15,7 @@ export const ENGLISH_PATTERN = {
   atLeast: (count: number) => `at least ${count}`,
   atMost: (count: number) => `up to ${count}`,
   between: (min: number, max: number) => `${min} to ${max}`,
-  /** Singular and plural. */
+  /** The name of each character class, in the singular and the plural. */
   kinds: {
     digit: ['digit', 'digits'],
     letter: ['letter A–Z', 'letters A–Z'],
@@ -28,7 +28,7 @@ export const ENGLISH_PATTERN = {
 
 export type CharacterKind = keyof typeof ENGLISH_PATTERN.kinds;
 
-/** Every sentence takes the accusative. */
+/** The German phrases. Every sentence takes its object in the accusative, so each noun needs only one case. */
 export const GERMAN_PATTERN: typeof ENGLISH_PATTERN = {
   plain: 'Diese Eingabe hat nicht das erwartete Format.',
   invalid: 'Diese Eingabe kann nicht geprüft werden, weil das Formular einen Fehler hat.',

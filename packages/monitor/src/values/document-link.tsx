@@ -50,7 +50,8 @@ export function DocumentLink({ document }: { document: Data }) {
 }
 
 /**
- * For the fields of a form, which another version of Preact draws.
+ * Renders a document link into an element of a form field. Those fields use another version of Preact, so they cannot include the
+ * component directly.
  * @returns a function that removes the link
  */
 export function mountDocumentLink(place: HTMLElement, document: Data): () => void {
@@ -59,8 +60,8 @@ export function mountDocumentLink(place: HTMLElement, document: Data): () => voi
 }
 
 /**
- * A browser does not say why a download has failed, so the server is asked first.
- * @returns the reason for a failure
+ * Downloads a document. It first probes the URL with `fetch`, because a browser does not tell the page why a download has failed.
+ * @returns the error message, or undefined on success
  */
 async function download(address: string, fileName: string): Promise<string | undefined> {
   const response = await fetch(address).catch(() => undefined);
@@ -79,7 +80,10 @@ function sizeText(bytes: number): string | undefined {
   return `${size.toLocaleString(texts.language, { maximumFractionDigits: size < 10 ? 1 : 0 })} ${SIZE_UNITS[power] ?? ''}`;
 }
 
-/** Whoever works on user tasks may open the documents whose references they see (spec 32 §4). */
+/**
+ * Whether the user may open documents. Users who may read user tasks may also open the documents whose references they see (spec
+ * 32 §4).
+ */
 function useMayReadDocuments(): boolean {
   const permissions = useContext(CurrentUser)?.permissions;
   return (

@@ -4,16 +4,19 @@ import type { Data } from '../forms/schema.js';
 const TOKEN = /"[^"\\]*(?:\\.[^"\\]*)*"(\s*:)?|[{}]/g;
 const TYPE_KEY = '"camunda.document.type"';
 const LINK_LENGTH = 25;
-/** The beginning of a word, or of a character within a very long word. */
+/** Matches an incomplete ending of a truncated text: a partial word, or half of a surrogate pair. */
 const CUT_WORD = /\s+\S{0,40}$|\p{Surrogate}$/u;
 
-/** An object that the text has opened, and not yet closed. */
+/** A JSON object whose opening brace has been read, but not yet its closing brace. */
 interface OpenObject {
   readonly start: number;
   hasType: boolean;
 }
 
-/** The text in pieces, with each outermost reference as an object. The text may be truncated. */
+/**
+ * Splits JSON text into plain strings and parsed document references. A reference inside another one is not split out. The JSON
+ * may be truncated.
+ */
 export function splitAtDocuments(json: string): readonly (string | Data)[] {
   if (!json.includes(TYPE_KEY)) return [json];
   const parts: (string | Data)[] = [];
@@ -40,7 +43,10 @@ export function splitAtDocuments(json: string): readonly (string | Data)[] {
   return [...parts, json.slice(copied)].filter((part) => part !== '');
 }
 
-/** The beginning of the text. A link counts as a few characters, and is never cut; neither is a word of ordinary length. */
+/**
+ * Returns the beginning of a JSON text, within the given limits. A document link counts as a few characters, and neither links
+ * nor ordinary words are cut.
+ */
 export function previewOf(
   json: string,
   maxLength: number,
@@ -72,12 +78,15 @@ function documentIn(json: string): Data | undefined {
     const document = JSON.parse(json) as Data;
     return hasAddress(document) ? document : undefined;
   } catch {
-    // The braces stood in a string that is cut off.
+    // The braces were inside a truncated string, so they do not enclose an object.
     return undefined;
   }
 }
 
-/** A reference is user data. An ID that no URL can name, such as `..`, would lead a link elsewhere. */
+/**
+ * Whether a document reference has an ID that is safe in a URL. References are user data, and an ID such as `..` would make the
+ * link point elsewhere.
+ */
 export function hasAddress({ documentId }: Data): boolean {
   return typeof documentId === 'string' && !/^\.{0,2}$|\p{Surrogate}/u.test(documentId);
 }

@@ -1,4 +1,4 @@
-/** A JSON text, indented, with its numbers as they are written, and with a link in place of each reference to a document. */
+/** Shows JSON text with indentation and unrounded numbers, and with a link in place of each document reference. */
 import { useMemo, useState } from 'preact/hooks';
 import { prettyJson } from '../format/json.js';
 import type { Data } from '../forms/schema.js';

@@ -1,11 +1,11 @@
-/** Leads a person whose inbox is empty to the start forms and to their requests. */
+/** The links to the start forms and to "My requests" that are shown in an empty inbox. */
 import { useContext } from 'preact/hooks';
 import { CurrentUser } from '../../sign-in/permissions.js';
 import { texts } from '../../texts/texts.js';
 import { REQUESTS, START } from '../address.js';
 import { mayStart } from '../navigation.js';
 
-/** Shows nothing to a person who may start no process. */
+/** Shows the links, unless the user may not start any process. */
 export function RequestInvitation() {
   if (!mayStart(useContext(CurrentUser))) return null;
   return (

@@ -2,10 +2,10 @@
 import { readStored, REQUESTS_PREFIX, store } from '../../sign-in/personal-storage.js';
 import type { Person } from '../person.js';
 
-/** The most keys that a search may name. */
+/** The most instance keys that are remembered, which is also the most that one search may name. */
 const MAX_REMEMBERED = 1_000;
 
-/** Undefined for a person who is signed in. */
+/** Returns the keys of the instances that this typed name has started, or undefined for a signed-in user. */
 export function rememberedRequests({ username, canLogout }: Person): readonly string[] | undefined {
   return canLogout ? undefined : (readStored<readonly string[]>(`${REQUESTS_PREFIX}${username}`) ?? []);
 }

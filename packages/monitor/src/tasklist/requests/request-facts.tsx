@@ -1,4 +1,7 @@
-/** What a row and a page say about a request: its reference, its state, and who has its steps. */
+/**
+ * Formats the facts about a request (a process instance that the user has started): its reference, its state, and who has its
+ * current steps.
+ */
 import type { OwnRequest, RequestStep } from '@grevy/api';
 import { State, type StateName } from '../../parts/icon.js';
 import type { Names } from '../../people/names.js';
@@ -19,7 +22,10 @@ export const stepNameOf = ({ name }: Pick<RequestStep, 'name'>) => name ?? texts
 
 export const groupsOfDigits = (key: string): readonly string[] => key.match(/\d{1,4}/g) ?? [];
 
-/** The groups are for reading the number out. They have no spaces between them, so a copy is the plain key. */
+/**
+ * Shows a request's key in groups of digits that are easy to read aloud. The groups have no spaces between them, so copying gives
+ * the plain key.
+ */
 export function Reference({ request }: { request: OwnRequest }) {
   return (
     <span class="reference num" translate={false}>
@@ -39,7 +45,7 @@ export function RequestState({ request: { state } }: { request: OwnRequest }) {
   );
 }
 
-/** Undefined for a step that no person does. */
+/** Says to whom a step is assigned or offered. Returns undefined if the step is not a user task. */
 export function formatHolder(step: RequestStep, username: string, names: Names): string | undefined {
   const { isUserTask, assignee, candidateGroups, candidateUsers } = step;
   if (!isUserTask) return undefined;

@@ -11,11 +11,14 @@ import { formatDate } from '../dates.js';
 import { VariableTable } from '../variable-table.js';
 import { stepNameOf } from './request-facts.js';
 
-/** The start form only lends its labels. Drawing it would compute its fields anew, and hide values that a newer version lacks. */
+/**
+ * Shows the submitted values as a table with the start form's labels. Rendering the form itself would recompute its fields, and
+ * hide values that a newer version lacks.
+ */
 export function Submission({ history }: { history: RequestHistory }) {
   const load = async (): Promise<readonly Binding[]> =>
     bindingsOf(schemaOf((await startFormOf(history))?.schema ?? '{}'));
-  // The person may have lost the permission to read the form.
+  // If the form cannot be loaded, for example because the user has lost the permission, the values are shown without its labels.
   const { value: fields } = useQuery(history.processDefinitionKey, () => load().catch(() => []), never);
   return (
     <div class="request-part">

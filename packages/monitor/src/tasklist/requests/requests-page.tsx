@@ -1,4 +1,4 @@
-/** The list of a person's own requests beside the open one. */
+/** The page "My requests". It lists the process instances that the user has started, beside the selected one. */
 import type { OwnRequest, RequestPage as Requests } from '@grevy/api';
 import { setQuery, withQuery } from '../../address.js';
 import { LoadingOf } from '../../parts/loading.js';

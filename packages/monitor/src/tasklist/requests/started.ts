@@ -1,4 +1,4 @@
-/** What follows the start of a process: the person gets the reference, and goes to their first task or to the request. */
+/** Runs after the user has started a process: it shows the reference, and opens their first task or the new request. */
 import type { OwnRequest } from '@grevy/api';
 import { go } from '../../address.js';
 import { tell } from '../../parts/stage.js';
@@ -12,14 +12,17 @@ import { rememberRequest } from './remembered-requests.js';
 
 const NO_BREAK_SPACE = '\u00a0';
 
-/** Never rejects: the instance has started even if a query fails, as one does during a rolling upgrade. */
+/**
+ * Shows the notice and navigates. It never rejects, because the instance has started even if a query fails, as happens during a
+ * rolling upgrade.
+ */
 export async function showStarted(
   processInstanceKey: string,
   processName: string,
   person: Person,
 ): Promise<void> {
   rememberRequest(person, processInstanceKey);
-  // A query shows what the commands before it have done.
+  // These queries need not wait, because a query sees the effects of all earlier commands.
   const [task, request] = await Promise.all([
     nextTaskOf(processInstanceKey, person.username, 0),
     get<OwnRequest>(`/grevy/requests/${processInstanceKey}`).catch(() => undefined),
