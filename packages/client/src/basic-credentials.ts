@@ -9,7 +9,10 @@ export interface BasicAuthOptions {
 /** The environment variable prefixes of Camunda's Java and JavaScript clients, of its Spring starter, and of Zeebe. */
 const VARIABLE_PREFIXES = ['CAMUNDA_BASIC_AUTH', 'CAMUNDA_CLIENT_AUTH', 'ZEEBE_BASIC_AUTH'];
 
-/** @throws TypeError for a username that cannot be sent */
+/**
+ * Returns a credentials provider that sends the username and password with every call.
+ * @throws TypeError for a username that cannot be sent
+ */
 export function basicCredentials({ username, password }: BasicAuthOptions): CredentialsProvider {
   if (username === '' || username.includes(':')) {
     throw new TypeError(`Expected a username without a colon, but was '${username}'`);

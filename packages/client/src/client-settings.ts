@@ -177,12 +177,13 @@ const DEFAULT_CLOUD_REGION = 'bru-2';
 export const DEFAULT_AUTHORIZATION_URL = 'https://login.cloud.camunda.io/oauth/token/';
 
 /**
- * @throws RangeError for an environment variable that is no number of milliseconds
+ * Resolves a client's settings from its options, the environment and the defaults.
+ * @throws RangeError if an environment variable for a duration is not a number of milliseconds
  * @throws Error for a client id without a secret, or a secret without an id
  */
 export function resolveSettings(options: ClientOptions): ClientSettings {
   const environment = options.environment ?? process.env;
-  // A file of variables that Windows has saved leaves a carriage return behind each value.
+  // Values are trimmed, because an environment file that was saved on Windows leaves a carriage return after each value.
   const fromEnvironment = (name: string): string | undefined => nonEmpty(environment[name]?.trim());
   const { address, isEncrypted: isEncryptedByScheme } = resolveAddress(options, fromEnvironment);
   const runtime = options.runtime ?? PLATFORM_RUNTIME;
@@ -234,7 +235,10 @@ export function resolveSettings(options: ClientOptions): ClientSettings {
   };
 }
 
-/** @throws TypeError unless the text is `own`, `platform` or undefined */
+/**
+ * Parses the option `http2`, which defaults to `own`.
+ * @throws TypeError unless the text is `own`, `platform` or undefined
+ */
 function http2Of(text: string | undefined): Http2Implementation {
   if (text === undefined || text === 'own') return 'own';
   if (text === 'platform') return text;

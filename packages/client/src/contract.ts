@@ -9,7 +9,10 @@ import type { ServerStreamingCalls, UnaryCalls } from '@grevy/protocol/gateway-m
 export interface CallCodec<Request, Response> {
   /** HTTP/2 path: `/gateway_protocol.Gateway/<call>`. */
   readonly path: string;
-  /** @throws TypeError or RangeError for a request that the contract does not allow. */
+  /**
+   * Encodes a request as protobuf.
+   * @throws TypeError or RangeError for a request that the contract does not allow.
+   */
   encodeRequest(request: Request): Buffer;
   decodeResponse(bytes: Uint8Array): Response;
 }
@@ -45,7 +48,10 @@ export interface CallTypes {
 
 const typesOfCalls = new Map<string, CallTypes>();
 
-/** @throws TypeError for a call that the contract does not have */
+/**
+ * Returns the protobuf types of a call's request and response.
+ * @throws TypeError for a call that the contract does not have
+ */
 export function callTypes(name: string): CallTypes {
   let types = typesOfCalls.get(name);
   if (types === undefined) typesOfCalls.set(name, (types = lookedUpTypes(name)));

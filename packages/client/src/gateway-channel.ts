@@ -23,13 +23,13 @@ export interface CallOptions {
   /** Whether the request may reach the gateway twice; by default that depends on the call. */
   readonly isRepeatable?: boolean;
   /**
-   * Returns how many more messages of a stream the caller can take now. Without this option, 64 KB of pushed jobs may be in
-   * flight.
+   * Returns how many more messages of a stream the caller can accept now, which sizes the flow-control window. Without this
+   * option, the gateway may send up to 64 KB ahead.
    */
   readonly readAhead?: () => number;
 }
 
-/** The headers of calls that no hook sees. The map can be shared, because only hooks add headers. */
+/** The empty header map that all calls share if no hook is configured. Sharing is safe, because only hooks add headers. */
 const NO_HEADERS = new Map<string, string>();
 
 export class GatewayChannel {
@@ -149,8 +149,8 @@ export class GatewayChannel {
     try {
       for (let hasRenewed = false; ;) {
         try {
-          // The attempt is awaited even if it is ready, as for streams, so that calls are sent in the order in which they were
-          // made.
+          // The attempt is always awaited, even if it is ready. Streams do the same, so all calls are sent in the order in which
+          // they were made.
           return await send(await this.#attempt(info, timeoutMs, signal));
         } catch (error) {
           // If the gateway has rejected the credentials and new ones are available, retry once without a delay.

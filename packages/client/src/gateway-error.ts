@@ -25,7 +25,7 @@ const STATUS_NAMES = [
 /** Name of the status of a failed call, as in `NOT_FOUND`. */
 export type StatusName = Exclude<(typeof STATUS_NAMES)[number], 'OK'>;
 
-/** The status of one attempt, where the gateway made several. */
+/** One entry in the details of a gRPC status. If the gateway made several attempts, each entry is the status of one attempt. */
 export interface StatusDetail {
   readonly code: StatusName;
   readonly message: string;

@@ -73,7 +73,7 @@ export class GrevyClient implements JobGateway {
   readonly #workers = new Set<JobWorker>();
   #isClosing = false;
 
-  /** The client does not connect until its first call. */
+  /** Creates a client. It does not connect until its first call. */
   constructor(options: ClientOptions = {}) {
     this.settings = resolveSettings(options);
     const transport = options.transport ?? new GrpcTransport(this.settings);
@@ -114,7 +114,7 @@ export class GrevyClient implements JobGateway {
     options?: CallOptions,
   ): Answer<N> {
     noteIfReport(name, request);
-    // The transports add the warnings, and all their fields are optional.
+    // The cast is safe, because the result type only adds optional fields, such as the warnings that the transports set.
     return this.#channel.unary(name, request, options) as Answer<N>;
   }
 
@@ -174,7 +174,10 @@ export class GrevyClient implements JobGateway {
     return this.call('AssignProcessInstanceBusinessId', request, options);
   }
 
-  /** With `skipListeners`, the instance ends without its `canceling` and `cancel` listeners, and the call goes to the REST API. */
+  /**
+   * Cancels a process instance. With `skipListeners`, its `canceling` and `cancel` listeners do not run, and the call goes to the
+   * REST API.
+   */
   async cancelProcessInstance(
     {
       skipListeners,
@@ -195,7 +198,10 @@ export class GrevyClient implements JobGateway {
     await this.#rest.call('SuspendProcessInstance', suspensionCall(request), options);
   }
 
-  /** @throws GatewayError (FAILED_PRECONDITION) if the instance is not suspended */
+  /**
+   * Resumes a suspended process instance. The call goes to the REST API.
+   * @throws GatewayError (FAILED_PRECONDITION) if the instance is not suspended
+   */
   async resumeProcessInstance(request: SuspensionRequest, options?: CallOptions): Promise<void> {
     await this.#rest.call('ResumeProcessInstance', suspensionCall(request), options);
   }

@@ -50,13 +50,13 @@ export interface CallRetry {
   readonly call: CallName;
   /** The status with which the attempt failed. */
   readonly code: StatusName;
-  /** The attempt that failed; the first is 1. */
+  /** The number of the attempt that failed, starting at 1. */
   readonly attempt: number;
   readonly delayMs: number;
 }
 
 export interface ClientMetrics {
-  /** A unary call ended. */
+  /** Called when a unary call has ended. */
   callEnded?(end: CallEnd): void;
   /** Called when a unary call has failed and will be retried after a delay. */
   callRetried?(retry: CallRetry): void;
@@ -66,8 +66,8 @@ export interface ClientMetrics {
 export type JobSource = 'poll' | 'stream';
 
 /**
- * How a handler left a job: `unreported` if it returned without a report (it may have made one through a client, or
- * left the job to another process), `lost` if the worker had no lease any more, or the report failed.
+ * How a handler left a job. `unreported`: it returned without a report through its context. `lost`: the worker no longer had the
+ * lease, or the report failed.
  */
 export type JobOutcome = 'completed' | 'failed' | 'errorThrown' | 'unreported' | 'lost';
 

@@ -19,7 +19,7 @@ const MAX_INT64 = 2n ** 63n - 1n;
 const MAX_UINT64 = 2n ** 64n - 1n;
 
 /**
- * @param name the field's name, for error messages
+ * Validates a 64-bit integer and splits it into halves. `name` is the field's name, for error messages.
  * @throws TypeError if the value is not an integer, or is a number that may have lost digits
  * @throws RangeError for an integer that has more than 64 bits
  */
@@ -50,7 +50,7 @@ function integerOf(value: unknown, name: string): bigint {
   );
 }
 
-/** Decimal text of an integer that the protobuf library has read, or that a gateway in this process gives. */
+/** Returns the decimal text of a 64-bit integer from the protobuf library or from an in-process gateway. */
 export function int64Text(value: unknown, unsigned: boolean): string {
   if (typeof value !== 'object' || value === null) return String(value);
   const { low, high } = value as Pick<Int64Halves, 'low' | 'high'>;

@@ -17,17 +17,20 @@ export type Variables = string | object;
 
 export interface JsonMapper {
   stringify(value: object): string;
-  /** @throws SyntaxError if the text is not valid JSON */
+  /**
+   * Parses JSON text.
+   * @throws SyntaxError if the text is not valid JSON
+   */
   parse(text: string): unknown;
 }
 
-/** The shortest integer that a number may not hold exactly has 16 digits (2^53 = 9007199254740992). */
+/** Matches 16 digits in a row, the length from which an integer may not fit a number exactly (2^53 = 9007199254740992). */
 const MAY_HAVE_LARGE_INTEGER = /\d{16}/;
 const INTEGER = /^-?\d+$/;
 
 /**
- * Integers from -(2^53 - 1) to 2^53 - 1 are numbers, those beyond are bigints; decimals are numbers.
- * Numbers and bigints are written with all their digits. A value that JSON cannot represent is a TypeError.
+ * The default mapper. It parses integers beyond ±(2^53 - 1) as bigints, and all other numbers as numbers. It writes both with all
+ * their digits, and throws a TypeError for a value that JSON cannot represent.
  */
 export const EXACT_JSON: JsonMapper = {
   stringify: (value) => {
@@ -42,7 +45,7 @@ export const EXACT_JSON: JsonMapper = {
     MAY_HAVE_LARGE_INTEGER.test(text) ? parse(text, undefined, exactNumber) : JSON.parse(text),
 };
 
-/** `JSON.parse`, which rounds integers beyond 2^53, and `JSON.stringify`, which refuses bigints. */
+/** A mapper that uses plain `JSON.parse`, which rounds integers beyond 2^53, and `JSON.stringify`, which throws for bigints. */
 export const PLAIN_JSON: JsonMapper = {
   stringify: (value) => JSON.stringify(value, rejectLossyValue),
   parse: (text): unknown => JSON.parse(text),

@@ -27,7 +27,10 @@ export class KeyedStarts {
     private readonly transport: Transport,
   ) {}
 
-  /** @throws the same errors as `GatewayChannel.unary` */
+  /**
+   * Starts a process instance with an idempotency key.
+   * @throws the same errors as `GatewayChannel.unary`
+   */
   async send<N extends StartName>(
     name: N,
     request: UnaryCalls[N]['request'],

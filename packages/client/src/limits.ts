@@ -69,8 +69,8 @@ export const STABLE_STREAM_MS = 5_000;
 export const WAITED_LEASE_SHARE = { renewed: 0.1, abandoned: 0.95 } as const;
 
 /**
- * The interval, in ms, at which a worker checks its stream. If it was waiting for most of it, the stream's buffers count as
- * empty.
+ * The interval, in ms, at which a worker checks its job stream. If the worker has spent most of an interval waiting for jobs, the
+ * stream's buffers count as empty.
  */
 export const BUFFER_CHECK_MS = 250;
 

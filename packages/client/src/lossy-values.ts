@@ -1,6 +1,6 @@
 /** Finds the values that JSON would change without an error, such as a promise, which it writes as `{}`. */
 
-/** The enumerable properties of these objects are not their content. */
+/** The kinds of objects whose content JSON would lose, because it is not in their enumerable properties. */
 const OPAQUE_KINDS: ReadonlySet<string> = new Set(['Map', 'Set', 'Error']);
 const WRITABLE_KINDS: ReadonlySet<string> = new Set(['Object', 'Array', 'String', 'Number', 'Boolean']);
 

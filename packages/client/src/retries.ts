@@ -54,7 +54,10 @@ export class Retries {
     return this.#delayMs;
   }
 
-  /** Returns the error of the whole call. That error must not say "no effect" if an earlier attempt may have had one. */
+  /**
+   * Returns the error to report for the whole call. If an earlier attempt may have taken effect, the error says so, even if the
+   * last attempt had no effect.
+   */
   failureAfter(last: GatewayError): GatewayError {
     const earlier = this.#uncertain;
     if (earlier === undefined || !(last.isUnsent || TURNED_AWAY.has(last.code))) return last;

@@ -47,7 +47,8 @@ const REPEATABLE_CALLS: ReadonlySet<keyof UnaryCalls> = new Set([
   'ResolveIncident',
   'EvaluateDecision',
   'CompleteJob',
-  // A repeated FailJob may take the job from a worker that has activated it since, but so may an expiring lease.
+  // A repeated FailJob may take the job away from a worker that has activated it since. That is accepted, because an expiring
+  // lease can do the same.
   'FailJob',
   'ThrowError',
   'UpdateJobRetries',
@@ -65,8 +66,8 @@ export function isRepeatable<N extends keyof UnaryCalls>(
 }
 
 /**
- * Returns how long after the first attempt a repeatable request may be sent again, in ms. The engine forgets the id of a message when
- * its time to live ends, and half of that time is left for the last attempt to arrive.
+ * Returns how long after the first attempt a repeatable request may be resent, in ms. For a message, this is half its time to
+ * live, because the engine deduplicates its id only until it expires.
  */
 export function repeatWindowMs<N extends keyof UnaryCalls>(
   name: N,

@@ -25,7 +25,10 @@ export interface Destination {
   readonly lookup?: LookupFunction | undefined;
 }
 
-/** @throws Error with the reason if the connection fails */
+/**
+ * Opens an HTTP/2 connection to a gateway.
+ * @throws Error with the reason if the connection fails
+ */
 export async function dial(destination: Destination, framing: Http2Framing): Promise<Http2Connection> {
   const { address, tls, proxy, lookup } = destination;
   const host = hostOf(address);
@@ -99,7 +102,10 @@ function encrypted(socket: Socket, host: string, options: ConnectionOptions): Pr
   });
 }
 
-/** @throws Error if the port is not a number */
+/**
+ * Returns the port of an address, or the default port if it has none.
+ * @throws Error if the port is not a number
+ */
 function portOf(address: string): number {
   const text = /:([^:]*)$/.exec(address)?.[1] ?? '';
   if (text === '') return Number(DEFAULT_PORT);
@@ -116,7 +122,10 @@ function dialError(error: Error, host: string, port: number): Error {
   return last instanceof Error ? last : error;
 }
 
-/** @throws Error for a file that cannot be read, or holds no certificate */
+/**
+ * Returns a function that gives the TLS options for a new connection, with the certificates from the configured files.
+ * @throws Error for a file that cannot be read, or holds no certificate
+ */
 export function tlsOptions(tls: TlsSettings): () => ConnectionOptions {
   return renewedTls(() => readTlsOptions(tls));
 }

@@ -27,7 +27,7 @@ export interface AnswerSink {
   message(bytes: Buffer): void;
   /** Receives the call's trailers, before `end` is called. */
   trailers?(trailers: ResponseHeaders): void;
-  /** @param error undefined if the status is OK */
+  /** Called once when the call ends, with its error, or with undefined if the status is OK. */
   end(error: Error | undefined): void;
 }
 

@@ -136,7 +136,10 @@ export class GrpcTransport implements Transport {
     this.#connection.close();
   }
 
-  /** @returns the request, or throws a GatewayError if it is too large to be sent */
+  /**
+   * Encodes a request once, and returns a function that gives it for each attempt. That function throws a GatewayError if the
+   * request is too large to be sent.
+   */
   #prepared<Request>(
     name: string,
     codec: CallCodec<Request, unknown>,

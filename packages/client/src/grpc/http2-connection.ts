@@ -26,7 +26,7 @@ export interface ResponseReceiver {
    */
   readonly windowBytes?: number;
   /**
-   * @param status the HTTP status
+   * Receives the HTTP status and the headers of the response.
    * @param isWhole true if the headers are also the trailers, so that nothing follows
    */
   headers(status: number, headers: ResponseHeaders, isWhole: boolean): void;
@@ -39,7 +39,7 @@ export interface ResponseReceiver {
 export interface Http2Stream {
   /** Cancels the stream, so that the server stops sending the response. */
   cancel(): void;
-  /** Data that arrives from now on stays in the connection, whose flow control stops the sender. */
+  /** Stops reading the response. Further data stays in the connection, and flow control then stops the sender. */
   pause(): void;
   resume(): void;
 }
@@ -55,9 +55,9 @@ export interface Http2Connection {
   ping(onAnswer: () => void): void;
   /** Sets whether the connection keeps the process alive. */
   hold(isHeld: boolean): void;
-  /** Takes no more requests, and ends when those that are open have ended. */
+  /** Closes the connection gracefully: it accepts no more requests, and ends when its open requests have ended. */
   close(): void;
-  /** Ends at once, with all streams. */
+  /** Ends the connection and all its streams immediately. */
   destroy(): void;
 }
 

@@ -1,4 +1,4 @@
-/** Messages on the wire: a flag for compression, four bytes of length, the message (gRPC over HTTP/2). */
+/** The framing of gRPC messages: a compression flag and four bytes of length, followed by the message (gRPC over HTTP/2). */
 import { FrameSplitter } from '@grevy/runtime/memory';
 
 const PREFIX_BYTES = 5;
@@ -7,7 +7,10 @@ export class MessageTooLargeError extends Error {
   override readonly name = 'MessageTooLargeError';
 }
 
-/** @throws MessageTooLargeError */
+/**
+ * Prepends the gRPC frame header to a message.
+ * @throws MessageTooLargeError if the message exceeds the size limit
+ */
 export function framed(message: Uint8Array, maxMessageSizeBytes: number): Buffer {
   if (message.length > maxMessageSizeBytes) {
     throw new MessageTooLargeError(
@@ -39,7 +42,7 @@ export class MessageReader {
   }
 
   /**
-   * @returns the messages that this chunk completes
+   * Adds a chunk of data, and returns the messages that it completes.
    * @throws MessageTooLargeError, or Error for a compressed message, because the client never requests compression
    */
   add(chunk: Buffer): readonly Buffer[] {

@@ -104,7 +104,7 @@ class PlatformConnection implements Http2Connection {
 }
 
 class PlatformStream implements Http2Stream {
-  /** Set while the stream is paused. */
+  /** The function that ends the current pause. It is set only while the stream is paused. */
   #release: (() => void) | undefined;
 
   constructor(private readonly stream: ClientHttp2Stream) {}

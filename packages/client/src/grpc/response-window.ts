@@ -8,7 +8,10 @@ const CALLS_WITH_LARGE_RESPONSES: ReadonlySet<string> = new Set([
   'EvaluateDecision',
 ]);
 
-/** A granted window cannot be revoked, so the estimated message size drops immediately but rises by at most this factor. */
+/**
+ * The largest factor by which the estimated message size rises in one step. It rises slowly but drops immediately, because a
+ * flow-control window cannot be revoked once it is granted.
+ */
 const SIZE_GROWTH = 1.25;
 
 export class ResponseWindow {

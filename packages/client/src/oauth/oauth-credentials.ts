@@ -36,7 +36,10 @@ export class OAuthCredentials implements CredentialsProvider {
     if (cacheFile !== undefined) this.#cache = new TokenCache(cacheFile, [authorizationUrl, clientId, scope]);
   }
 
-  /** @throws Error if no token can be obtained */
+  /**
+   * Adds the access token to a call's headers, and requests a token first if necessary.
+   * @throws Error if no token can be obtained
+   */
   async applyCredentials(headers: Map<string, string>): Promise<void> {
     const { tokenType, accessToken } = await this.#current();
     // The token type is case-insensitive (RFC 6749, section 5.1), but many gateways accept only `Bearer`.

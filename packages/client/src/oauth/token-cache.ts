@@ -47,7 +47,7 @@ export class TokenCache {
    */
   async read(audience: string): Promise<AccessToken | undefined> {
     const credentials = member(member(member(await this.#entries(), audience), 'auth'), 'credentials');
-    // Other tools do not record the owner.
+    // A token of another grant is ignored. An entry without an owner is accepted, because other tools do not record one.
     if ((member(credentials, 'grevyowner') ?? this.#owner) !== this.#owner) return undefined;
     const accessToken = member(credentials, 'accesstoken');
     const tokenType = member(credentials, 'tokentype');

@@ -1,4 +1,4 @@
-/** A call was not sent because no access token could be obtained. */
+/** The error for a call that was not sent because no access token could be obtained. */
 export class TokenError extends Error {
   override readonly name = 'TokenError';
 }

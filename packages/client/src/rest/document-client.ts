@@ -8,16 +8,16 @@ import { instanceKeyText } from './process-instance-requests.js';
 import type { RestCaller } from './rest-calls.js';
 
 export interface UploadDocumentRequest {
-  /** A string is stored as UTF-8. */
+  /** The content of the file. A string is stored as UTF-8. */
   readonly content: Uint8Array | string;
   /** The file name, which defaults to the document's ID. */
   readonly fileName?: string;
-  /** `application/octet-stream` by default. */
+  /** The file's media type, `application/octet-stream` by default. */
   readonly contentType?: string;
-  /** A date, or its ISO 8601 string. */
+  /** When the document expires, as a date or an ISO 8601 string. */
   readonly expiresAt?: Date | string;
   readonly processDefinitionId?: ProcessId;
-  /** The document is erased with this instance. */
+  /** The key of a process instance. When that instance is erased, the document is erased too. */
   readonly processInstanceKey?: Int64Input;
   readonly customProperties?: object;
   /** The document's ID. By default it is random. */

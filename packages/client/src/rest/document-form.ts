@@ -1,7 +1,10 @@
 /** The multipart form that uploads a document. */
 import type { RestRequest } from './rest-transport.js';
 
-/** @param metadata JSON text. It has the file's name and type, so no header of the form contains the caller's text. */
+/**
+ * Builds the multipart body of an upload.
+ * @param metadata JSON text. It has the file's name and type, so no header of the form contains the caller's text.
+ */
 export function documentForm(
   content: Uint8Array,
   metadata: string,

@@ -17,7 +17,10 @@ export interface CorrelateMessageResponse {
   readonly tenantId: string;
 }
 
-/** @throws SyntaxError or TypeError if the variables are no JSON object */
+/**
+ * Builds the REST request that correlates a message.
+ * @throws SyntaxError or TypeError if the variables are not a JSON object
+ */
 export function correlationCall({
   variables,
   correlationKey = '',

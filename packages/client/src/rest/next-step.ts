@@ -7,7 +7,10 @@ export interface WaitForNextStepRequest {
   readonly processInstanceKey: Int64Input;
   /** The wait also ends when one of these elements has been reached, even if the instance has left it since. */
   readonly elementIds?: readonly string[];
-  /** Ignores the tasks and incidents of other elements. A named user task then counts only while it can be completed. */
+  /**
+   * Whether to ignore the tasks and incidents of elements that are not in `elementIds`. A listed user task then counts only while
+   * it can be completed.
+   */
   readonly onlyNamed?: boolean;
   /**
    * The key of the previous task or element instance. The wait ignores that task and all elements that were reached up to then.

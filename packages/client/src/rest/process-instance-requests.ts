@@ -29,7 +29,10 @@ export function forcedCancellationCall({
   };
 }
 
-/** @throws TypeError or RangeError if the key is not a 64-bit integer */
+/**
+ * Validates a process instance key, and returns it as decimal text.
+ * @throws TypeError or RangeError if the key is not a 64-bit integer
+ */
 export function instanceKeyText(key: Int64Input | undefined): string {
   return int64Text(int64Halves(key, 'processInstanceKey', false), false);
 }

@@ -27,7 +27,8 @@ interface Route<N extends RestCallName> {
 const ROUTES: { readonly [N in RestCallName]: Route<N> } = {
   SearchUserTasks: { ...userTask('POST', '/search'), isIdempotent: true },
   GetUserTask: { ...userTask('GET', ''), isIdempotent: true },
-  // A change that has timed out may still wait for its listeners, so it is not sent twice.
+  // Changes of user tasks are not marked as idempotent, because a request that has timed out may still be waiting for its task
+  // listeners.
   AssignUserTask: userTask('POST', '/assignment'),
   UnassignUserTask: userTask('DELETE', '/assignee'),
   UpdateUserTask: userTask('PATCH', ''),
@@ -97,7 +98,10 @@ export class RestCaller {
     private readonly transport: Transport | undefined,
   ) {}
 
-  /** @param request a function if each attempt needs a request of its own */
+  /**
+   * Makes a call, with retries.
+   * @param request the request, or a function that builds a new request for each attempt
+   */
   call<N extends RestCallName>(
     name: N,
     request: RestCalls[N] | (() => RestCalls[N]),

@@ -18,13 +18,18 @@ export interface RestRequest {
   /** The path relative to `/v2`, including the query string. */
   readonly path: string;
   readonly body?: string | Uint8Array | undefined;
-  /** JSON by default. */
+  /** The media type of the body. The default is JSON. */
   readonly contentType?: string | undefined;
-  /** The client's request timeout by default. */
+  /** The timeout in ms. The default is the client's request timeout. */
   readonly timeoutMs?: number | undefined;
-  /** Whether a successful response has a `stream` in place of its body. The timeout then ends with the headers. */
+  /**
+   * Whether a successful response has a `stream` in place of its body. The timeout then applies only until the headers arrive.
+   */
   readonly isStreamed?: boolean | undefined;
-  /** Whether the request may arrive twice. It then shares a connection, and is sent again if the server has just closed that one. */
+  /**
+   * Whether the request is safe to send twice. Such a request uses a pooled connection, and is resent if the server has just
+   * closed that connection.
+   */
   readonly isRepeatable?: boolean | undefined;
 }
 
@@ -120,7 +125,7 @@ export class RestTransport {
         pool,
         isRepeatable,
         signal,
-        // A call whose time is used up must not get 0, which means no timeout.
+        // The timeout is at least 1 ms even if the call's time is used up, because 0 would mean no timeout.
         [isStreamed ? 'silenceTimeoutMs' : 'timeoutMs']: Math.max(timeoutMs, 1),
         onConnected: () => (isUnsent = false),
       });

@@ -11,8 +11,8 @@ import type { RestCaller } from './rest-calls.js';
 import type * as messages from './user-task-messages.js';
 
 /**
- * A change resolves when the listeners of the task are done. It rejects with a `GatewayError` of the code
- * `FAILED_PRECONDITION` if one of them denies it, or if another change is under way.
+ * The calls for user tasks. A change resolves when the task's listeners are done. It rejects with a `GatewayError`
+ * (`FAILED_PRECONDITION`) if a listener denies it, or if another change is in progress.
  */
 export class UserTaskClient {
   /** @internal */
@@ -21,7 +21,7 @@ export class UserTaskClient {
     private readonly settings: ClientSettings,
   ) {}
 
-  /** Ended tasks are found too, unless the filter has a `state`. */
+  /** Searches for user tasks. Ended tasks are found too, unless the filter has a `state`. */
   async search(
     { filter, ...request }: messages.SearchUserTasksRequest = {},
     options?: CallOptions,
@@ -54,7 +54,10 @@ export class UserTaskClient {
     await this.#send('UpdateUserTask', { ...keyOf(request), body }, options);
   }
 
-  /** With generated types, the variables must fit some user task, or the one in `complete<'approve'>(…)`. */
+  /**
+   * Completes a user task. With generated types, the variables must fit some user task, or the task that is named as in
+   * `complete<'approve'>(…)`.
+   */
   async complete<U extends UserTaskId = keyof Grevy.UserTasks>(
     request: Checked<messages.CompleteUserTaskRequest, { variables?: UserTaskOutput<U> }>,
     options?: CallOptions,
@@ -82,7 +85,10 @@ export class UserTaskClient {
   }
 }
 
-/** @throws TypeError or RangeError if `userTaskKey` is not a valid key */
+/**
+ * Validates the task's key, and converts it to decimal text.
+ * @throws TypeError or RangeError if `userTaskKey` is not a valid key
+ */
 function keyOf({ userTaskKey }: messages.UserTaskRequest): UserTaskCall {
   return { userTaskKey: int64Text(int64Halves(userTaskKey, 'userTaskKey', false), false) };
 }

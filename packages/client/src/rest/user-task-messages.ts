@@ -3,7 +3,7 @@ import type { Int64Input } from '@grevy/protocol/gateway-messages/client';
 import type { Variables } from '../json-mapper.js';
 import type { ProcessId, UserTaskId } from '../typed/names.js';
 
-/** A state that ends in `ING` means that a task listener runs. */
+/** The state of a user task. A state that ends in `ING` means that a task listener is running. */
 export type UserTaskState =
   | 'CREATING'
   | 'CREATED'
@@ -15,7 +15,7 @@ export type UserTaskState =
   | 'CANCELED'
   | 'FAILED';
 
-/** Dates are ISO 8601 strings. */
+/** A user task as the REST API returns it. Dates are ISO 8601 strings. */
 export interface UserTask {
   readonly userTaskKey: string;
   readonly name: string | null;
@@ -84,7 +84,7 @@ export interface SearchUserTasksRequest {
     readonly field: 'creationDate' | 'completionDate' | 'followUpDate' | 'dueDate' | 'priority' | 'name';
     readonly order?: 'ASC' | 'DESC';
   }[];
-  /** `after` takes the `endCursor` of the previous page, `before` the `startCursor` of the next one. */
+  /** The page to return. `after` takes the `endCursor` of the previous page, and `before` the `startCursor` of the next page. */
   readonly page?: {
     readonly limit?: number;
     readonly from?: number;
@@ -117,7 +117,7 @@ export interface AssignUserTaskRequest extends ChangeUserTaskRequest {
 }
 
 export interface UpdateUserTaskRequest extends ChangeUserTaskRequest {
-  /** An attribute that is left out stays as it is; an empty string or list clears it. */
+  /** The attributes to change. An omitted attribute keeps its value, and an empty string or list clears it. */
   readonly changeset?: {
     readonly dueDate?: string;
     readonly followUpDate?: string;

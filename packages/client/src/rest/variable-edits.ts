@@ -7,7 +7,10 @@ import type { JsonMapper } from '../json-mapper.js';
 export type VariableEdit = {
   /** The path in FEEL syntax, such as `customer.iban`, or `items[1].price` for the first item. */
   readonly path: string;
-  /** The request is rejected unless the path has this value. A masked value is `"(hidden)"`. By itself, it only compares. */
+  /**
+   * The value that the path must currently have, or else the request is rejected. For a masked value, pass `"(hidden)"`. Without
+   * `value` or `unset`, the edit only checks this.
+   */
   readonly expected?: unknown;
   /**
    * The process or element instance that has the variable. By default the path refers to the original variable, and not to a copy
@@ -19,7 +22,7 @@ export type VariableEdit = {
 interface EditOptions {
   /** Whether to recompute the copies of the variables that running steps and called processes hold. */
   readonly refreshCopies?: boolean;
-  /** Applies a change that was rejected as a likely mistake. */
+  /** Whether to apply a change that would otherwise be rejected as a likely mistake. */
   readonly force?: boolean;
   /** If true, nothing is changed, and the response shows what the request would do. */
   readonly dryRun?: boolean;

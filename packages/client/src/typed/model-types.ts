@@ -1,6 +1,6 @@
 /**
- * The types that belong to a name, as in `ProcessTypes<'order'>['variables']`. An unchecked name, or `string`, has the types
- * of a program without generated types.
+ * Looks up the generated types of a process, job type or other name, as in `ProcessTypes<'order'>['variables']`. For an unchecked
+ * name or a plain `string`, the result is untyped.
  */
 import type { JsonObject, JsonValue, Variables } from '../json-mapper.js';
 import type { ElementId, Field, IfTyped, Name, Unchecked } from './names.js';
@@ -14,7 +14,10 @@ import type {
   WithoutIndexSignature,
 } from './variables.js';
 
-/** An indexed access is covariant, unlike a conditional type. So a `JobContext<'charge'>` is also a `JobContext`. */
+/**
+ * Looks up a name in a table of generated types. It uses an indexed access, which unlike a conditional type is covariant, so a
+ * `JobContext<'charge'>` is also a `JobContext`.
+ */
 type Lookup<Table, Key extends string, Untyped> = IfTyped<
   (WithoutIndexSignature<Table> & Record<string, Untyped>)[Key],
   Untyped

@@ -22,7 +22,7 @@ export type Unchecked = string & { readonly unchecked: true };
  * await client.publishMessage({ name: unchecked('of-another-team'), variables: { any: 1 } });
  */
 export function unchecked(name: string): Unchecked;
-// The result also fits an annotation such as `ProcessTypes<'order'>['start']`.
+// This overload's result can be assigned to any expected type, such as `ProcessTypes<'order'>['start']`.
 export function unchecked<Expected = unknown>(variables: Variables): Unchecked & Expected;
 export function unchecked(nameOrVariables: Variables): Unchecked {
   return nameOrVariables as Unchecked;
@@ -30,7 +30,7 @@ export function unchecked(nameOrVariables: Variables): Unchecked {
 
 export type Name<Known> = IfTyped<(Known & string) | Unchecked, string>;
 
-/** A field of a model; for a union of models, the union of their fields. */
+/** The type of one field of a model. For a union of models, it is the union of that field's types. */
 export type Field<Model, Key extends string> =
   Model extends Readonly<Record<Key, infer Value>> ? Value : never;
 
@@ -40,7 +40,7 @@ export type MessageName = Name<keyof Grevy.Messages>;
 export type SignalName = Name<keyof Grevy.Signals>;
 export type DecisionId = Name<keyof Grevy.Decisions>;
 export type UserTaskId = Name<keyof Grevy.UserTasks>;
-/** An element of any process. */
+/** The ID of an element in any of the processes. */
 export type ElementId = Name<Field<Grevy.Processes[keyof Grevy.Processes], 'elementId'>>;
 /** An error code of any job type. */
 export type ErrorCode = Name<Field<Grevy.JobTypes[keyof Grevy.JobTypes], 'errorCode'>>;

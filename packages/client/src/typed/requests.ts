@@ -18,7 +18,7 @@ export type WithVariables<R extends { readonly variables?: string }> = Omit<R, '
   readonly variables?: Variables;
 };
 
-/** With generated types, `Fields` replace the request's fields of the same names. */
+/** A request in which `Fields` replace the fields of the same names. Without generated types, the request is unchanged. */
 export type Checked<Request, Fields> = IfTyped<Omit<Request, keyof Fields> & Readonly<Fields>, Request>;
 
 /** A request with typed variables. Its field `variables` is required if any variable is required. */

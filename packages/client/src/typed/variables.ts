@@ -6,20 +6,23 @@ import type { Field, IfContract, IfTyped, Name, Unchecked } from './names.js';
 /** Makes the compiler's messages show the properties instead of the names of these helper types. */
 type Expanded<T> = { [K in keyof T]: T[K] } & {};
 
-/** The compiler's message shows this text as the expected type. */
+/** The type of a variable that no model declares. It is a sentence, so that the compiler's error message shows it as advice. */
 type UndeclaredVariable =
   'No model has this variable here. Correct its name, or declare it in Grevy.Variables.';
 
 type KeysOf<Union> = Union extends object ? keyof Union : never;
 
-/** Unlike `Omit`, this keeps the named properties of a type that has an index signature. */
+/** Removes keys from a type. Unlike `Omit`, it keeps the named properties of a type that has an index signature. */
 export type Without<T, Keys> = { [K in keyof T as K extends Keys ? never : K]: T[K] };
 
 export type WithoutIndexSignature<T> = {
   [K in keyof T as string extends K ? never : number extends K ? never : K]: T[K];
 };
 
-/** A value whose type is an interface or a class fits no index signature, so its named properties have to suffice. */
+/**
+ * Also accepts values of interface or class types. They never match an index signature, so only their named properties are
+ * checked.
+ */
 type OrInterface<T> = string extends keyof T ? T | (WithoutIndexSignature<T> & object) : T;
 
 type SentValue<T> = T extends object ? OrInterface<{ [K in keyof T]: SentValue<T[K]> }> : T;
@@ -50,7 +53,10 @@ export type IfRequired<V, Required, Optional> = IfContract<
   Optional
 >;
 
-/** The parameters of a call that sends the variables `V`, which it may take in the form `Given`. */
+/**
+ * The parameter list of a call that sends the variables `V`. The first parameter has the type `Given`, and is optional unless a
+ * variable is required.
+ */
 export type VariableArguments<V, Rest extends unknown[] = [], Given = V> = IfRequired<
   V,
   [variables: Exclude<Given, undefined>, ...Rest],

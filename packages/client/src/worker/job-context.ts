@@ -39,17 +39,17 @@ export interface AdHocResult<T extends string = string> {
     readonly variables?: JobTypes<T>['otherVariables'];
   }[];
   readonly isCompletionConditionFulfilled?: boolean;
-  /** Terminates what is running in the sub-process first. */
+  /** Whether to terminate the sub-process's active elements first. */
   readonly isCancelRemainingInstances?: boolean;
 }
 
 /** What the worker of a task listener decides. It either denies the change of the task or corrects it. */
 export interface TaskListenerResult {
-  /** Only `assigning`, `updating` and `completing` listeners can deny. */
+  /** Whether to deny the change. Only `assigning`, `updating` and `completing` listeners can do so. */
   readonly denied?: boolean;
   /** The reason for the denial, which is returned to the caller who requested the change. */
   readonly deniedReason?: string;
-  /** An attribute that is left out stays as it is; an empty string or list clears it. */
+  /** The task attributes to correct. An omitted attribute keeps its value, and an empty string or list clears it. */
   readonly corrections?: {
     readonly assignee?: string;
     readonly dueDate?: string;
@@ -138,8 +138,9 @@ export class JobContext<
   }
 
   /**
+   * Completes the job.
    * @param result a business id, or the decision of an ad-hoc sub-process or of a task listener
-   * @throws GatewayError if the gateway does not accept it
+   * @throws GatewayError if the gateway does not accept the completion
    */
   async complete(
     ...[variables, result]: VariableArguments<
@@ -166,7 +167,10 @@ export class JobContext<
     });
   }
 
-  /** @throws GatewayError if the gateway does not accept it */
+  /**
+   * Fails the job.
+   * @throws GatewayError if the gateway does not accept the failure
+   */
   async fail({ errorMessage, retries, retryBackOffMs, variables }: JobFailure<T>): Promise<void> {
     await this.#report(
       'failed',
@@ -181,7 +185,7 @@ export class JobContext<
           },
           this.#reportOptions,
         ),
-      // If this report is rejected, its replacement keeps the requested incident (0 retries) and backoff.
+      // If the gateway rejects this failure, the worker reports another one, which keeps the handler's 0 retries and backoff.
       {
         ...(retries === 0 && { retries }),
         ...(retryBackOffMs !== undefined && Number.isSafeInteger(retryBackOffMs) && { retryBackOffMs }),

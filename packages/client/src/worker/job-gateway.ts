@@ -1,4 +1,4 @@
-/** What a worker needs of a client. */
+/** The part of the client's interface that a worker uses. */
 import type { Runtime } from '@grevy/protocol';
 import type { CallOptions } from '../gateway-channel.js';
 import type { Tracing } from '../instrumentation.js';
@@ -23,7 +23,7 @@ export type JobResultInput = Omit<JobResult, 'activateElements'> & {
   }[];
 };
 
-/** How a request names a job and, if it has a lease, its activation. */
+/** Identifies a job in a request. The lease token, if there is one, also identifies the activation. */
 export interface JobReference {
   readonly jobKey: string;
   readonly jobLeaseToken?: string;

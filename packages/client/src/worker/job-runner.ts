@@ -33,9 +33,9 @@ interface HeldJob {
   readonly done: LazyAbort;
   /** Aborted when the handler's result is of no use any more. */
   readonly useless: LazyAbort;
-  /** The failure that replaces the first rejected report, unless the handler makes another report. */
+  /** The failure to report because the handler's first report was rejected. It is dropped if the handler makes another report. */
   rejection?: JobFailure;
-  /** Shared with the job's context. */
+  /** The validated input and the output schema. This object is shared with the job's context. */
   readonly validation: { input?: JsonObject; readonly outputSchema: StandardSchema | undefined };
 }
 
@@ -87,7 +87,8 @@ export class JobRunner {
         continue;
       }
       this.#waiting.push(held);
-      // The first renewal comes after half a lease. By then, an older job may belong to another worker.
+      // The first lease renewal comes after half a lease. A job that is already that old is not renewed, because another worker
+      // may have it by then.
       if (ageMs < this.settings.timeoutMs / 2) this.#keepLease(held);
     }
     this.#startHandlers();

@@ -60,7 +60,7 @@ export class JobStream {
 
   /**
    * Returns how many jobs the stream may read ahead: at most half of the free capacity, because polls may take the rest. A quiet
-   * stream gets less, because its window would stay open while polls fill the worker.
+   * stream gets less, because its unused window cannot be revoked when polls fill the worker.
    */
   readonly #readAhead = (): number =>
     Math.floor(Math.min(this.capacity.free / 2, this.#recentJobs(this.settings.runtime.monotonicMs())));

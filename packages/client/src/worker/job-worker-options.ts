@@ -91,7 +91,7 @@ export interface JobWorkerOptions<
   readonly stream?: boolean;
   /** The time after which the stream is reopened, in ms. */
   readonly streamLifetimeMs?: number;
-  /** Pause after a poll that brought no job, in ms. With a stream it grows as `backoff` says. */
+  /** The pause after a poll that returned no job, in ms. While a stream is open, the pause grows according to `backoff`. */
   readonly pollIntervalMs?: number;
   /** The worker polls when its active jobs are at most this fraction of `maxJobsActive`. */
   readonly pollThreshold?: number;
@@ -145,7 +145,10 @@ export interface JobWorkerSettings {
   readonly runtime: Runtime;
 }
 
-/** @throws RangeError for an invalid numeric option */
+/**
+ * Validates a worker's options, and fills in the defaults.
+ * @throws RangeError for an invalid numeric option
+ */
 export function workerSettings(options: JobWorkerOptions, runtime: Runtime): JobWorkerSettings {
   const maxJobsActive = atLeastOne('maxJobsActive', options.maxJobsActive ?? DEFAULT_MAX_JOBS_ACTIVE);
   const pollThreshold = Math.round(maxJobsActive * (options.pollThreshold ?? DEFAULT_POLL_THRESHOLD));

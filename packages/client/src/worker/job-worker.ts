@@ -22,7 +22,7 @@ export interface CloseOptions {
   readonly deadlineMs?: number;
 }
 
-/** The type parameters only check the options. */
+/** A worker for one job type. Its type parameters serve only to type-check the options. */
 export class JobWorker<
   T extends JobType = JobType,
   Input = JobTypes<T>['input'],
@@ -39,7 +39,7 @@ export class JobWorker<
   /** Resolves when the worker has ended. */
   readonly closed: Promise<void>;
 
-  /** The worker starts immediately. */
+  /** Creates the worker, which starts immediately. */
   constructor(gateway: JobGateway, options: JobWorkerOptions<T, Input, Output, Result>);
   constructor(gateway: JobGateway, options: JobWorkerOptions) {
     this.#settings = workerSettings(options, gateway.runtime ?? PLATFORM_RUNTIME);

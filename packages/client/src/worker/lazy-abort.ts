@@ -18,7 +18,7 @@ export class LazyAbort {
     return this.#controller.signal;
   }
 
-  /** Only the first reason counts. */
+  /** Aborts the signal. If it is called several times, the first reason is kept. */
   abort(reason?: unknown): void {
     if (this.#abort !== undefined) return;
     this.#abort = { reason };

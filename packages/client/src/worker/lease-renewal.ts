@@ -11,7 +11,7 @@ import { WAITED_LEASE_SHARE } from '../limits.js';
 import { type JobGateway, referenceTo } from './job-gateway.js';
 import type { JobWorkerSettings } from './job-worker-options.js';
 
-/** @param stopped is aborted when the job is done */
+/** Renews a job's lease periodically until `stopped` is aborted, the job is lost, or the renewal time limit is reached. */
 export async function renewLease(
   job: ActivatedJob,
   gateway: JobGateway,

@@ -8,7 +8,7 @@ import { isTooLarge } from '../retry-policy.js';
 
 /** Whether the report had no effect because of its content, and not because of the connection or the state of the job. */
 export function isRejectedReport(error: unknown, { kind }: ActivatedJob): boolean {
-  // Any other error means that the request could not be encoded.
+  // An error that is not a GatewayError means that the request could not be encoded.
   if (!(error instanceof GatewayError)) return true;
   switch (error.code) {
     case 'INVALID_ARGUMENT':
@@ -18,10 +18,10 @@ export function isRejectedReport(error: unknown, { kind }: ActivatedJob): boolea
       return isTooLarge(error);
     case 'FAILED_PRECONDITION':
       return !/is in state|\blease|suspended/.test(error.description);
-    // The result may name an unknown element.
+    // The result for an ad-hoc sub-process may name an element that does not exist.
     case 'NOT_FOUND':
       return kind === 'AD_HOC_SUB_PROCESS' && !error.description.includes('no such job');
-    // The records of the result do not fit into a batch, or processing them has failed.
+    // These codes occur if the result's records do not fit into a batch, or if processing them has failed.
     case 'UNKNOWN':
     case 'INTERNAL':
       return error.description.includes('rejected with code');

@@ -20,7 +20,10 @@ export class InvalidVariables extends Error {
   override readonly name = 'InvalidVariables';
 }
 
-/** @throws InvalidVariables, or the error of a validator that fails itself */
+/**
+ * Validates variables with a schema, and returns the schema's output.
+ * @throws InvalidVariables, or any error that the validator itself throws
+ */
 export async function validated<Output>(
   schema: StandardSchema<unknown, Output>,
   variables: unknown,
@@ -31,7 +34,10 @@ export async function validated<Output>(
   throw new InvalidVariables(`The ${side} of the job is invalid: ${issuesText(result.issues)}`);
 }
 
-/** @throws TypeError if the option is set to something else than a schema, such as its method `parse` */
+/**
+ * Returns the value of a schema option after checking that it is a Standard Schema.
+ * @throws TypeError if it is something else, such as the schema's method `parse`
+ */
 export function checkedSchema<Schema extends Partial<StandardSchema>>(
   option: string,
   schema: Schema | undefined,

@@ -1,6 +1,6 @@
 /**
- * Notices a handler that returns without ending its job. A handler may end the job through any client instead of its context,
- * so all clients of the process share this module's state.
+ * Detects a handler that returns without ending its job. A handler may end the job through any client instead of its context, so
+ * all clients in the Node.js process share this module's state.
  */
 import type { ActivatedJob } from '@grevy/protocol/gateway-messages/client';
 
