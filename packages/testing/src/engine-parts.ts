@@ -1,4 +1,4 @@
-/** Puts together what a test engine consists of: a clock, partitions in memory, and a gateway in front of them. */
+/** Assembles a test engine from a clock, in-memory partitions and a gateway. */
 import { OpenJobStreams } from '@grevy/broker/core';
 import { openGateway, type GatewayCore } from '@grevy/gateway';
 import { DEFAULT_TENANT_ID } from '@grevy/protocol';
@@ -31,7 +31,10 @@ export interface EngineParts {
   readonly expressionRuntime: () => { nowMs: number; zone: string; random: () => number };
 }
 
-/** @param rested resolves when the engine and the application are idle */
+/**
+ * Creates the parts of a test engine.
+ * @param rested resolves when the engine and the application are idle
+ */
 export function engineParts(
   options: TestEngineOptions,
   files: ProjectFiles,

@@ -44,7 +44,10 @@ export const MAX_SIMULATED_PATHS = 1_000_000;
 /** A path with more steps counts as endless. A loop that ends by chance practically never takes this many. */
 export const MAX_SIMULATED_STEPS = 400;
 
-/** The equivalent of MAX_RECORDS_WITHOUT_REST for simulations. It is lower, because a simulation runs many paths. */
+/**
+ * The equivalent of MAX_RECORDS_WITHOUT_REST for simulations: the most records without time passing. It is lower, because a
+ * simulation runs many paths.
+ */
 export const SIMULATED_RECORDS_WITHOUT_REST = 10_000;
 
 /** A simulation stops after this many endless paths, because each of them takes long. */
@@ -67,10 +70,10 @@ export const MAX_MISSED_MESSAGES = 5;
  */
 export const MAX_COMPARED_ZONE_INSTANTS = 20;
 
-/** Models that the shadow run keeps parsed. */
+/** The maximum number of parsed models that a shadow run caches. */
 export const MAX_SHADOW_MODELS = 500;
 
-/** Events that a replay may write beyond those of the records, before it counts as endless. */
+/** How many more events than were recorded a replay may write before it counts as endless. */
 export const MAX_SURPLUS_EVENTS = 10_000;
 
 /**
@@ -83,7 +86,7 @@ export const DUE_DATE_TOLERANCE_MS = 10_000;
 export const MAX_DRAWS_PER_CONDITION = 64;
 export const MAX_DRAWS_PER_INSTANCE = 1_000;
 
-/** After other time zones have failed to explain the same difference for this many instances, the search is skipped. */
+/** The search for a fitting time zone is skipped after it has failed to explain the same difference for this many instances. */
 export const MAX_ZONE_SEARCHES = 2;
 
 /** The maximum number of causes that a report lists for a process. The counts always include all causes. */
@@ -91,7 +94,7 @@ export const MAX_REPORTED_CAUSES = 100;
 export const MAX_REPORTED_EXAMPLES = 3;
 export const MAX_REPORTED_VALUE_LENGTH = 400;
 
-/** Seeds that are tried for a printed test whose path depends on random numbers. */
+/** The maximum number of seeds that are tried for a generated test whose path depends on random numbers. */
 export const MAX_TEST_SEEDS = 256;
 
 /**

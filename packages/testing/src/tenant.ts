@@ -47,7 +47,7 @@ export interface StartOptions<P extends string = string> extends ActorOption {
   readonly tags?: readonly string[];
   /** The instance's business id, which called instances inherit. */
   readonly businessId?: string;
-  /** A repetition with the same key gives the same instance, also after it has ended. */
+  /** An idempotency key. A repeated start with the same key returns the same instance, even after it has ended. */
   readonly idempotencyKey?: string;
 }
 

@@ -85,7 +85,7 @@ export class TestEngine {
       const all = [...(files.jobPolicies ?? []), ...commands];
       return Promise.all(all.map((command) => engine.write(command))).then(() => engine);
     };
-    // Invalid options throw at once, unless files have to be read first.
+    // If no files have to be read, the engine is created synchronously, so that invalid options throw immediately.
     return (options.contract ?? options.jobPoliciesFrom) === undefined
       ? open({})
       : readProjectFiles(options).then(open);
@@ -401,7 +401,10 @@ export class TestEngine {
     if (directory !== undefined) writeCoverage(directory, this.records, this.#deployed);
   }
 
-  /** @param tenantId the caller's only tenant, or undefined for a caller with access to all tenants */
+  /**
+   * Creates the operations and clients for one caller.
+   * @param tenantId the caller's only tenant, or undefined for a caller with access to all tenants
+   */
   #newTenant(settings: Pick<Connection, 'tenantId'>, tenantId?: string): Tenant {
     const connectionOf = (sender?: Sender): Connection => ({
       ...settings,
@@ -433,7 +436,10 @@ export class TestEngine {
     );
   }
 
-  /** @throws CommandRefused */
+  /**
+   * Submits a command, and waits until the engine is idle.
+   * @throws CommandRefused if the engine rejects the command
+   */
   async #write<V extends ValueType>(request: CommandRequest<V>): Promise<void> {
     let rejection: string | undefined;
     this.#parts.partitions.submit(request, (outcome) => {

@@ -1,7 +1,7 @@
 /** The secrets of a test engine, which are given as an option and not as files. */
 import type { SecretSource } from '@grevy/gateway';
 
-/** @param values the secrets by name, all of which every tenant can use */
+/** Returns a secret source with the given values, keyed by name. Every tenant can use all of them. */
 export function testSecrets(values: Readonly<Record<string, string>>): SecretSource {
   const known = new Map(Object.entries(values));
   return {

@@ -56,7 +56,7 @@ export class ApplicationWork {
       },
       stream: (name, request) => {
         const call = transport.stream(name, request);
-        // A stream has no wanted job type, because it receives only new jobs and not the existing ones.
+        // A job stream does not count as polling for its type, because it receives only new jobs and not the existing ones.
         const jobType = name === 'StreamActivatedJobs' ? undefined : (request.type ?? '');
         const followed = (attempt: Attempt): Stream => this.#polled(jobType, call(attempt));
         return followed;

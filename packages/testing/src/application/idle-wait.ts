@@ -13,7 +13,10 @@ export class IdleWait {
     private readonly handlerTimeoutMs: number,
   ) {}
 
-  /** @throws Error when the handler of a worker does not end */
+  /**
+   * Resolves when the application's calls and workers have nothing left to do.
+   * @throws Error if a worker's handler does not end
+   */
   async untilIdle(): Promise<void> {
     const { work, partitions, handlerTimeoutMs } = this;
     const startedMs = performance.now();
@@ -31,7 +34,7 @@ export class IdleWait {
     }
   }
 
-  /** Types of the jobs that workers have, or are about to get. */
+  /** The types of the jobs that workers are handling or are about to receive. */
   get #unfinishedTypes(): readonly string[] {
     const waiting = [...this.work.wantedTypes].filter((type) =>
       this.partitions.states.some((state) => {

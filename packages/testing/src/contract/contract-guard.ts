@@ -131,8 +131,8 @@ export class ContractGuard {
   }
 
   /**
-   * @param isPartial whether the schema describes only some of the variables, as for a task that also has a form, or for a job's
-   * input
+   * Describes how the variables violate the contract, or returns undefined if they do not.
+   * @param isPartial whether the schema describes only some of the variables, as for a task with a form, or for a job's input
    */
   #violation(
     subject: string,

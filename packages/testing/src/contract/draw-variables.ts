@@ -57,7 +57,7 @@ function drawOnce(schema: SchemaObject, random: Random, suggest: Suggest): unkno
   });
 }
 
-/** Values for one field, the best first. */
+/** Yields the candidate values for one field, in order of preference. */
 function* candidates(
   field: SchemaObject,
   drawn: unknown,

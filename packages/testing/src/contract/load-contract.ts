@@ -1,4 +1,4 @@
-/** Reads the contract of models, together with the code that validates and draws its values. */
+/** Loads the contract of a set of models, together with the functions that validate and generate its variables. */
 import type { Contract, SchemaObject } from '@grevy/bpmn/data-flow';
 import type { JsonObject, JsonValue } from '@grevy/client';
 import { readContract, readContractFile } from '@grevy/gateway/model-check/contract/read-contract';
@@ -7,8 +7,9 @@ export interface LoadedContract extends Contract {
   /** Names the fields that break the schema; undefined for a valid value. */
   readonly violationOf: (schema: SchemaObject, value: unknown) => string | undefined;
   /**
-   * @param suggest proposes a value for the field at a path, which is taken if the schema allows it
-   * @throws RangeError when no valid variables are found
+   * Generates random variables that satisfy a schema.
+   * @param suggest proposes a value for the field at a path, which is used if the schema allows it
+   * @throws RangeError if no valid variables are found
    */
   readonly drawVariables: (
     schema: SchemaObject,
@@ -18,9 +19,9 @@ export interface LoadedContract extends Contract {
 }
 
 /**
+ * Loads a contract, or returns undefined if the models have none.
  * @param source the paths of the models, or the path of the contract itself
- * @returns undefined for models without a contract
- * @throws Error with the mistakes in the contract
+ * @throws Error that lists the mistakes in the contract
  */
 export async function loadContract(source: readonly string[] | string): Promise<LoadedContract | undefined> {
   const isNamed = typeof source === 'string';

@@ -14,7 +14,7 @@ const ajv = new Ajv2020({
   allErrors: true,
   verbose: true,
   ownProperties: true,
-  // In binary floating point, 19.99 is no exact multiple of 0.01.
+  // `multipleOf` needs a tolerance, because in binary floating point 19.99 is not an exact multiple of 0.01.
   multipleOfPrecision: 6,
   code: { regExp: Object.assign(regExpOf, { code: 'regExpOf' }) },
 });

@@ -17,13 +17,19 @@ const recordResponse = root.lookupType('engine_protocol.RecordResponse');
 /** The encoding of a request or response that has no fields. */
 export const EMPTY_MESSAGE = new Uint8Array(0);
 
-/** @throws Error if the bytes are not a valid request */
+/**
+ * Decodes the duration in a request that advances the clock.
+ * @throws Error if the bytes are not a valid request
+ */
 export function millisecondsOf(request: Uint8Array): number {
   const { milliseconds } = increaseTimeRequest.decode(request) as protobuf.Message & { milliseconds: number };
   return milliseconds;
 }
 
-/** @throws Error if the bytes are not a valid request */
+/**
+ * Decodes the timeout in a request that waits for the engine.
+ * @throws Error if the bytes are not a valid request
+ */
 export function timeoutMsOf(request: Uint8Array): number {
   const message = waitRequest.decode(request);
   return Number(waitRequest.toObject(message, { longs: Number, defaults: true })['timeout']);

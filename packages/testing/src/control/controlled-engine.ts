@@ -42,7 +42,7 @@ export class ControlledEngine {
     return this.#isStarted;
   }
 
-  /** The records of the current engine as JSON, in log order. The list grows. */
+  /** The records of the current engine as JSON, in log order. Later records are appended to this same list. */
   get recordTexts(): readonly string[] {
     return this.#engine.recordTexts;
   }

@@ -15,7 +15,7 @@ function fileText({ name, parts }: CoveredFile): string {
   const ids = [...new Set(conditions.map(({ id }) => id))];
   return [
     'TN:',
-    // A line break would begin another field.
+    // Line breaks in the file name are replaced, because lcov would read them as the start of another field.
     `SF:${name.replaceAll(/[\r\n]/g, ' ')}`,
     ...[...lines].map(([line, count]) => `DA:${line},${count}`),
     `LF:${lines.size}`,

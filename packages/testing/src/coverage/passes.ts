@@ -18,7 +18,7 @@ export const passOfFlow = (flowId: string): string => `flow ${flowId}`;
 /** Returns the key that counts one combination of flows which a conditional gateway has taken. */
 export const passOfChoice = (gatewayId: string, flowIds: readonly string[]): string =>
   `choice ${[gatewayId, ...flowIds].join(' ')}`;
-/** @param ruleIndex the rule's 1-based number */
+/** Returns the key of a decision rule's pass count. `ruleIndex` starts at 1. */
 export const passOfRule = (decisionId: string, ruleIndex: number): string =>
   `rule ${decisionId} ${ruleIndex}`;
 
@@ -62,7 +62,7 @@ class PassCounter {
         this.#countElement(record);
         break;
       case 'INCIDENT':
-        // A gateway that finds no flow has evaluated all of its conditions to false.
+        // A gateway that finds no flow has evaluated all its conditions to false, so the incident counts as a choice of no flows.
         if (record.intent === 'CREATED' && record.value.errorType === 'CONDITION_ERROR') {
           this.#add(record.value.processDefinitionKey, passOfChoice(record.value.elementId, []));
         }

@@ -1,4 +1,4 @@
-/** The command with which a job ends. */
+/** Builds the command that completes or fails a job, or throws a BPMN error for it. */
 import { VALUE_TYPES, type CommandRequest, type Key } from '@grevy/protocol';
 import { senderOf } from '../actor.js';
 import { jobResultOf } from '../partition/ad-hoc-requests.js';
@@ -6,9 +6,9 @@ import { documentOf, requestOf } from '../partition/command-requests.js';
 import type { JobEnd } from './test-job.js';
 
 /**
+ * Returns the command that ends a job, or undefined if the job is kept without a response.
  * @param retriesLeft the job's current retries. A failure subtracts one unless it specifies the retries.
  * @param ignoresLease true for a job that a worker has activated with a lease
- * @returns undefined if the job is kept without a response
  */
 export function jobEndRequest(
   key: Key,

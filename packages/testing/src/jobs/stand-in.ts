@@ -1,4 +1,4 @@
-/** Ends the jobs of one type as a test says, in place of the application's worker. */
+/** A mock worker, which ends the jobs of one type with the outcomes that a test declares. */
 // oxlint-disable typescript/no-redundant-type-constituents -- the generated types are empty in this package
 import type {
   AdHocResult,
@@ -83,7 +83,7 @@ export class StandIn<T extends string = string> {
     return this.#then(() => ({ kind: 'keep' }));
   }
 
-  /** How the next job ends. */
+  /** Returns the declared outcome for the next job. */
   endOf(job: TestJob): JobEnd {
     const end = this.#ends[Math.min(this.#next, this.#ends.length - 1)];
     this.#next += 1;

@@ -71,7 +71,10 @@ export function jobsAt(
     .sort((a, b) => a.key - b.key);
 }
 
-/** @throws Error that lists the waiting jobs, if the element has no job with this number */
+/**
+ * Returns the job with this 1-based number at an element.
+ * @throws Error that lists the waiting jobs, if there is no such job
+ */
 export function jobWaitingAt(states: readonly EngineState[], elementId: string, number: number) {
   const job = states.flatMap((state) => jobsAt(state, elementId))[number - 1];
   if (job === undefined) {

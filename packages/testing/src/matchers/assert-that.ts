@@ -7,6 +7,7 @@ import type { TestUserTask } from '../user-tasks/test-user-task.js';
 import { CHECKS, DEEP_EQUALS, failureMessage, type CheckResult, type ExpectedIncident } from './checks.js';
 
 /**
+ * Returns chainable assertions about a process instance.
  * @example
  * assertThat(order).hasPassed('charge', 'ship').hasVariable('paid', true).hasCompleted();
  */

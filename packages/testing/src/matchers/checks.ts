@@ -20,7 +20,7 @@ export interface CheckResult {
 
 export interface ExpectedIncident {
   readonly errorType?: string;
-  /** A part of the message, or a pattern. */
+  /** A substring of the incident's error message, or a pattern that the message must match. */
   readonly errorMessage?: string | RegExp;
   /** The element that has the incident, or a call activity that leads to it. */
   readonly elementId?: ElementId;

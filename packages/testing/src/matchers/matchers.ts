@@ -18,7 +18,10 @@ type ProcessOf<Received> = [Awaited<Received>] extends [
   ? P
   : string;
 
-/** What `expect(instance)` offers; `R` is what a matcher returns there, and `Received` is the type of the instance. */
+/**
+ * The matchers of `expect(instance)`. `R` is a matcher's return type in the test runner, and `Received` is the type of the
+ * instance.
+ */
 export interface ProcessMatchers<R = void, Received = unknown, P extends string = ProcessOf<Received>> {
   toBeActive(): R;
   toBeSuspended(): R;

@@ -26,7 +26,10 @@ export function requestOf<V extends ValueType>(
   return { partitionId, valueType, intent, key, value, authorizedTenants };
 }
 
-/** @throws TypeError if `variables` is a string that is not a JSON object */
+/**
+ * Converts variables to the engine's JSON document.
+ * @throws TypeError if `variables` is a string that is not a JSON object
+ */
 export function documentOf(variables: Variables | undefined): JsonDocument {
   const text = typeof variables === 'string' ? variables : EXACT_JSON.stringify(variables ?? {});
   const parsed = parseDocument(text);

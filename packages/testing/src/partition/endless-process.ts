@@ -1,4 +1,4 @@
-/** A process that writes records without end while no time passes. */
+/** Describes an endless process, which keeps writing records while no time passes. */
 import type { AnyRecord } from '@grevy/protocol';
 
 /** The number of most recent records that are inspected to find the loop. */

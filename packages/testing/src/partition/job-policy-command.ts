@@ -15,7 +15,10 @@ export interface TestJobPolicy extends JobPolicyDefinition {
   readonly tenantId?: string | undefined;
 }
 
-/** @throws RangeError for an invalid policy */
+/**
+ * Builds the command that sets a job policy.
+ * @throws RangeError for an invalid policy
+ */
 export function jobPolicyCommand(policy: TestJobPolicy): LogCommand<'JOB_POLICY'> {
   const violation = jobPolicyViolation(policy);
   if (violation !== undefined) throw new RangeError(violation);

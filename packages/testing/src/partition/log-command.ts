@@ -1,4 +1,4 @@
-/** A command as a log has it, for tests that write one themselves. */
+/** The types for commands that a test writes directly into the engine's log. */
 import {
   NO_KEY,
   partitionOfKey,

@@ -39,7 +39,7 @@ import { RecordLog } from './record-log.js';
 /** The id of the first partition, which by default is the only one. */
 export const PARTITION_ID = 1;
 
-/** Check settings without delays, so that everything is triggered exactly when it is due. */
+/** The settings of the engine's due date checks, without any delays, so that everything is triggered exactly when it is due. */
 const WITHOUT_PAUSES = { ...DEFAULT_CHECKS, jobTimeoutPeriodMs: 0, dueDateResolutionMs: 0 };
 
 /** A command that a partition sends to another one, or to itself. */
@@ -121,7 +121,7 @@ export class MemoryPartition implements CommandTarget {
     this.#core = replay.becomeLeader({ flowControl: 'none', checks }, this.#at);
   }
 
-  /** Everything that is on the log, in order. The list grows. */
+  /** All records of the log, in order. Later records are appended to this same list. */
   get records(): readonly AnyRecord[] {
     return this.#log.records;
   }
@@ -159,7 +159,7 @@ export class MemoryPartition implements CommandTarget {
     const result = this.#core.query(request, this.#at.nowMs);
     if (result !== undefined) {
       respond(outcomeOf(result, this.position));
-      // A query for jobs counts as demand, which a job queue may have to report.
+      // The partition runs again, because a query for jobs counts as demand, which a job queue may have to report.
       if (request.valueType === 'JOB_QUEUE') this.run();
       return undefined;
     }
@@ -221,7 +221,7 @@ export class MemoryPartition implements CommandTarget {
     this.#waiting.clear();
   }
 
-  /** Takes no more commands. */
+  /** Closes the partition, which then accepts no more commands. */
   close(): void {
     this.#core.close();
     const outcomeOf = this.#core.end(this.#core.lastPosition);
@@ -244,7 +244,10 @@ export class MemoryPartition implements CommandTarget {
     }
   }
 
-  /** The current time for the core. The monotonic clock is constant, so only the test's clock ends delays. */
+  /**
+   * The clock reading for the partition's core. The monotonic time is constant, so a delay ends only when the test moves its
+   * clock.
+   */
   get #at(): Moment {
     return { nowMs: this.options.now(), monotonicMs: 0 };
   }
@@ -269,7 +272,7 @@ export class MemoryPartition implements CommandTarget {
       for (const task of turn.postCommitTasks) this.#carryOut(task);
       for (const { error } of turn.exceptions) this.options.engineFailed(error);
     }
-    // A mock worker for the jobs of user tasks also takes the native ones.
+    // Notifies the mock worker for user task jobs, because it also handles native user tasks.
     if (recordCount > 0 && this.state.userTasks.native.size > 0) this.options.userTasksChanged?.();
   }
 

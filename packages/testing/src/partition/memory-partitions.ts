@@ -80,7 +80,10 @@ export class MemoryPartitions {
     return this.#paused.size > 0;
   }
 
-  /** @throws RangeError if there is no partition with this id */
+  /**
+   * Returns the partition with this id.
+   * @throws RangeError if there is none
+   */
   partition(id: number): MemoryPartition {
     const partition = this.all[id - 1];
     if (partition !== undefined) return partition;
@@ -105,7 +108,7 @@ export class MemoryPartitions {
     this.#atRest(() => this.all.forEach((partition) => partition.run()));
   }
 
-  /** @param id the partition to pause; by default all are paused */
+  /** Pauses the partition with this id, or all partitions if no id is given. */
   pause(id?: number): void {
     for (const partition of this.#named(id)) {
       partition.pause();

@@ -60,7 +60,10 @@ export function conflictsIn(
   );
 }
 
-/** @throws Error if the instance has ended, or there is no such version */
+/**
+ * Builds the command that migrates a process instance.
+ * @throws Error if the instance has ended, or the target version does not exist
+ */
 export function migrationCommand(
   states: readonly EngineState[],
   instanceKey: string,

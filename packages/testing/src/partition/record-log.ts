@@ -20,7 +20,7 @@ export class RecordLog {
     this.payloads.push(payload);
   }
 
-  /** Everything so far, in log order: commands, events and rejections. The list grows. */
+  /** All commands, events and rejections, in log order. Later records are appended to this same list. */
   get records(): readonly AnyRecord[] {
     for (const payload of this.payloads.slice(this.#decodedPayloads)) {
       const reader = new BatchReader(payload);

@@ -10,7 +10,10 @@ import {
 } from '@grevy/api/near-misses';
 import { MAX_MISSED_MESSAGES } from '../limits.js';
 
-/** @param records of all partitions, since a message lives on the partition of its correlation key */
+/**
+ * Describes the messages that nearly matched a subscription of the instance, with one line each.
+ * @param records the records of all partitions, because a message is stored on the partition of its correlation key
+ */
 export function missedMessages(records: readonly AnyRecord[], processInstanceKey: Key): readonly string[] {
   const lines = nearMisses(messagesIn(records), unansweredSubscriptions(records, processInstanceKey)).map(
     (miss) =>

@@ -95,7 +95,7 @@ function currentStep(partitions: MemoryPartitions, request: NextStepRequest, acc
   };
 }
 
-/** The history of the instance and of those that it has called. */
+/** Collects the history of a root instance and its called instances from the records. */
 function historyOf({ records }: MemoryPartitions, root: Key) {
   const scopes = new Map<Key, ProcessInstanceValue>();
   const incidents = new Map<Key, Step['incidents'][number]>();

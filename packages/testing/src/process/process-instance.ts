@@ -62,7 +62,7 @@ export class ProcessInstance<P extends string = string> {
     const trail: string[] = [];
     for (const { intent, value } of this.#countedRecords) {
       if (intent === 'ELEMENT_COMPLETED' || intent === 'SEQUENCE_FLOW_TAKEN') trail.push(value.elementId);
-      // A migration moves a waiting token to a flow of the new version.
+      // A flow is removed from the list if a migration has moved its waiting token to a flow of the new version.
       if (intent === 'SEQUENCE_FLOW_DELETED') trail.splice(trail.lastIndexOf(value.elementId), 1);
     }
     return trail;

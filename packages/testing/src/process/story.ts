@@ -59,7 +59,10 @@ function eventText(record: AnyRecord, processInstanceKey: Key): string | undefin
   }
 }
 
-/** The words that precede an element's id in a trace. A multi-instance body needs them, because it has the id of its activity. */
+/**
+ * The words that precede an element's id in a trace, by element type. They distinguish a multi-instance body from its activity,
+ * which has the same id.
+ */
 const SUBJECTS: Readonly<Partial<Record<string, string>>> = {
   PROCESS: 'the process ',
   MULTI_INSTANCE_BODY: 'the loop of ',

@@ -230,7 +230,7 @@ function numberOf(key: Key, keys: readonly Key[]): number | undefined {
   return number === 1 ? undefined : number;
 }
 
-/** The options that do not have their defaults; undefined if there are none. */
+/** Returns the options without those that are empty or false, or undefined if none remain. */
 function given(options: object): object | undefined {
   const entries = Object.entries(options).filter(([, value]) =>
     Array.isArray(value) ? value.length > 0 : value !== undefined && value !== '' && value !== false,

@@ -37,7 +37,7 @@ function loggedEvents(record: AnyRecord): readonly AnyRecord[] {
     case 'INCIDENT RESOLVED':
       return [as('CREATED'), record];
     case 'TIMER TRIGGERED': {
-      // A downloaded timer has the key of its event's element instance, and needs one of its own.
+      // A downloaded timer shares its key with its event's element instance, so the negated key serves as a unique timer key.
       const key = (0 - record.key) as Key;
       return [as('CREATED', key), as('TRIGGERED', key)];
     }

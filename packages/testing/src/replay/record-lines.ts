@@ -14,7 +14,10 @@ export interface RecordLines {
   readonly truncatedLine: number | undefined;
 }
 
-/** @throws SyntaxError with the number of a line that is not a valid record */
+/**
+ * Parses records from JSON lines.
+ * @throws SyntaxError with the number of a line that is not a valid record
+ */
 export function readRecordLines(text: string): RecordLines {
   const lines = text.replace(/^\uFEFF/, '').split(/\r?\n/);
   const lastNumber = lines.findLastIndex((line) => line.trim() !== '') + 1;

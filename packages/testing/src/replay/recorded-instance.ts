@@ -56,6 +56,7 @@ export function chosenStart(
 }
 
 /**
+ * Collects the events and definitions that the replay of one instance needs.
  * @param records the records of the instance's partition
  * @param givenFiles files that replace the recorded definitions
  * @throws NotRepeatable if a definition is unknown or rejected
@@ -89,7 +90,7 @@ export function recordingOf(
   };
 }
 
-/** The message, the signal, the evaluation of conditions, or the creation of the timer that has started an instance. */
+/** Returns the record of the message, signal, conditional evaluation or timer that has started an instance. */
 export function triggerOf(records: readonly AnyRecord[], start: AnyRecord): AnyRecord | undefined {
   const trigger = records.find((record) => {
     const { valueType, value } = record;

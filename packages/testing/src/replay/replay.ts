@@ -91,7 +91,7 @@ interface Attempt {
   readonly writer: TestWriter;
   readonly timeZone: string;
   readonly seed: number;
-  /** Where the test leaves the recorded path; undefined if it does not. */
+  /** A description of where the test leaves the recorded path, or undefined if it follows the path. */
   readonly deviation: string | undefined;
 }
 

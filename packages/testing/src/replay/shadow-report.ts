@@ -62,7 +62,7 @@ export interface DifferenceExample {
   readonly version: number;
   /** The time as an ISO 8601 string. */
   readonly time: string;
-  /** What the source did. The next field says what Grevy does instead. */
+  /** A description of what the recorded instance did. `replayed` says what Grevy did instead. */
   readonly recorded: string;
   readonly replayed: string;
   /** The elements and sequence flows that both the recorded and the replayed instance passed before the difference. */

@@ -25,7 +25,7 @@ export interface RecordedHierarchy {
    * exported.
    */
   readonly events: readonly AnyRecord[];
-  /** ELEMENT_ACTIVATING of the root; undefined if the records begin later. */
+  /** The root instance's ELEMENT_ACTIVATING record, or undefined if the records begin after it. */
   readonly start: RecordOf<'PROCESS_INSTANCE'> | undefined;
   /** True if the hierarchy has too many events, so that `events` has only the first ones. */
   readonly isTooLarge: boolean;

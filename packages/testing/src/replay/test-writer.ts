@@ -216,7 +216,10 @@ export class TestWriter implements ReplayEngine {
     }
   }
 
-  /** @param written the variables of the start event, for records that lack the trigger */
+  /**
+   * Starts the instance by triggering one of its start events.
+   * @param written the variables that the start event wrote, which are used if the records lack the trigger
+   */
   #triggerStartEvent(startEventId: string, written: JsonDocument): void {
     const { bpmnProcessId, businessId } = this.#source.recording.start.value;
     const { processDefinitionKey } = found(this.state.latestProcess(bpmnProcessId, DEFAULT_TENANT_ID)).value;
@@ -316,7 +319,9 @@ export class TestWriter implements ReplayEngine {
     });
   }
 
-  /** Lets time pass until the timer is due. If another one would be due by then, the timer is fired instead. */
+  /**
+   * Advances the clock until the timer is due. If that would also trigger something else, the timer is fired directly instead.
+   */
   #awaitTimer(key: Key): void {
     const dueMs = this.state.timers.get(key)?.value.dueDate;
     if (dueMs === undefined || (dueMs > this.#recordedMs && this.#isChangedByFiles(dueMs))) return;

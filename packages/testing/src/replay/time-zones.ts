@@ -39,6 +39,7 @@ export function candidateZones(records: readonly AnyRecord[]): Generator<string>
 }
 
 /**
+ * Yields the time zones to try for an instance, most likely first.
  * @param values the values of the instance's variables
  * @param allInstants when the instance began and ended, and when its timers were created and due
  */

@@ -96,7 +96,10 @@ export class ScenarioEngine {
     if (command !== undefined) this.#submit(requestOfCommand(command, [DEFAULT_TENANT_ID]));
   }
 
-  /** @throws RefusedStep with the validation errors of a model */
+  /**
+   * Deploys the files together.
+   * @throws RefusedStep with the validation errors of a model
+   */
   deploy(resources: readonly ScenarioResource[]): void {
     const files = resources.map(({ name, content }) => ({
       resourceName: resourceNameOfFile(name, content),
@@ -107,6 +110,7 @@ export class ScenarioEngine {
   }
 
   /**
+   * Performs one step, and runs the engine until it is idle.
    * @throws RefusedStep if the engine rejects the step
    * @throws EndlessProcess if the process never becomes idle
    */
@@ -177,7 +181,10 @@ export class ScenarioEngine {
     }
   }
 
-  /** @throws RefusedStep */
+  /**
+   * Writes a command directly into the log.
+   * @throws RefusedStep if the engine rejects the command
+   */
   write(command: LogCommand, sender: Sender | undefined): void {
     this.#submit({ ...requestOfCommand(command, [DEFAULT_TENANT_ID]), sender });
   }

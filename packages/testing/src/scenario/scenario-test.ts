@@ -34,7 +34,10 @@ export function scenarioTest(scenario: Scenario): string {
   return testText(scenario, [...clusterVariables.map(clusterVariableLine), deployLine(paths), '', ...lines]);
 }
 
-/** @param options further options of the test engine */
+/**
+ * Returns the source code of a Vitest test that runs the given lines.
+ * @param options further options of the test engine
+ */
 export function testText(
   scenario: Omit<Scenario, 'paths' | 'steps'>,
   lines: readonly string[],
@@ -147,7 +150,7 @@ function startArguments(step: Extract<SimulatedStep, { readonly kind: 'start' }>
 
 /** Returns expectations that describe the instance's current state. */
 export function observed({ state, passed, incidents, definition }: ProcessInstance): readonly string[] {
-  // After a migration, assertions accept only the ids of the new version.
+  // Elements that the instance's current version lacks are left out, because after a migration the assertions reject their ids.
   const ids = passed
     .filter(({ elementId }) => definition.elementsById.has(elementId))
     .map(({ elementId }) => text(elementId));

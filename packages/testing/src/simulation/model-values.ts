@@ -131,7 +131,7 @@ export class ModelValues {
     );
   }
 
-  /** A value for each of these variables that a client may change. */
+  /** Generates a value for each of these variables, except for unknown variables and those that must stay constant. */
   valuesOf(names: readonly string[], random: Random): JsonObject {
     const changeable = names.filter(
       (name) => this.#variables.fieldNames.includes(name) && !this.#constant.has(name),

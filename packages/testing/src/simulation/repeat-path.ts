@@ -27,7 +27,10 @@ export interface RepeatOptions {
   readonly importFrom?: string | undefined;
 }
 
-/** @throws RefusedStep when the files cannot be deployed */
+/**
+ * Simulates the path with this seed, and generates a test for it.
+ * @throws RefusedStep if the files cannot be deployed
+ */
 export function repeatPath(
   resources: readonly ScenarioResource[],
   seed: number,
@@ -62,7 +65,8 @@ function wished({ kind, processId, elementIds: [elementId = ''] }: Finding, mode
     case 'incident':
       return 'not.toHaveIncident()';
     case 'done-twice': {
-      // A multi-instance activity is passed once for each item, but the flow behind it only once.
+      // For a multi-instance activity, the test counts its outgoing flow, because the activity itself is passed once for each
+      // item.
       const element = model.element(processId, elementId);
       const flow = element?.elementType === 'MULTI_INSTANCE_BODY' ? element.outgoing[0] : undefined;
       return `toHavePassedTimes(${text(flow?.id ?? elementId)}, 1)`;

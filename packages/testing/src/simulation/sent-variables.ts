@@ -47,7 +47,8 @@ export class SentVariables {
   ofJob({ type, elementId }: JobValue): string {
     if (type === USER_TASK_JOB_TYPE) return this.#result(this.contract?.userTasks.get(elementId), elementId);
     const payload = this.contract?.jobs.get(type)?.returns;
-    // A listener of a user task does not fill in the task's form.
+    // The element id is omitted for a job that the contract declares, so that a user task's listener does not fill in the task's
+    // form.
     return this.#result(payload, payload === undefined ? elementId : '');
   }
 

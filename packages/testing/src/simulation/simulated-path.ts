@@ -25,7 +25,7 @@ import { SentVariables } from './sent-variables.js';
 import type { SimulatedModel } from './simulated-model.js';
 import { pick, type Random } from './values/domain.js';
 
-/** How a message comes on one path. */
+/** When a message arrives on a simulated path, relative to its subscription. */
 type Arrival = 'in-time' | 'early' | 'twice' | 'never';
 const ARRIVALS: readonly Arrival[] = ['in-time', 'in-time', 'in-time', 'early', 'early', 'twice', 'never'];
 
@@ -43,9 +43,9 @@ export interface SentMessage {
 }
 
 export interface EarlyMessage extends SentMessage {
-  /** The number of records before the message. */
+  /** The number of records that the log had when the message was published. */
   readonly recordCount: number;
-  /** The elements at which the instance was waiting for something else. */
+  /** The elements at which the instance was waiting when the message was published. */
   readonly during: readonly ValueOf<'PROCESS_INSTANCE'>[];
 }
 
@@ -180,7 +180,7 @@ export class SimulatedPath {
     const own = timers.find(
       (each) => each.bpmnProcessId === this.process.id && each.elementId === startEventId,
     );
-    // A date in the past has no timer any more, because it has started its instance at the deployment.
+    // A start date in the past has no timer, because that timer fired at the deployment.
     const dueMs = own?.dueDate ?? nextDueDate(this.state, nowMs);
     if (dueMs === undefined) return;
     const pausedSchedules = timers.flatMap(({ dueDate, ...schedule }) => (dueDate < dueMs ? schedule : []));
@@ -369,7 +369,7 @@ export class SimulatedPath {
         ([, { value }]) => value.messageName === name,
       );
       if (isOpen) {
-        // If a timer leads away and back, the message may still come between two waits.
+        // The message can still be early if a timer can interrupt this wait and the process can return to it later.
         const mayWaitAgain =
           this.model.repeatedElements(this.process).has(element.id) && this.#nextDueMs() !== undefined;
         if (!mayWaitAgain) this.#arrivals.set(name, 'in-time');

@@ -33,7 +33,7 @@ export class ThrownErrors {
       )
         continue;
       const codes = this.#byType.get(type) ?? new Set();
-      // A catch-all event reveals nothing about the errors of other tasks of this type.
+      // A catch-all event is skipped, because it names no error that other tasks of this type could throw.
       for (const code of caughtAt(element)) if (code !== ANY_ERROR) codes.add(code);
       this.#byType.set(type, codes);
     }
@@ -89,7 +89,7 @@ function caughtAt({ boundaryEvents, flowScope }: Activity): readonly string[] {
   const codes = boundaryEvents.flatMap(({ event }) =>
     event.type === 'ERROR' ? [event.errorCode === '' ? ANY_ERROR : event.errorCode] : [],
   );
-  // The boundary events of a multi-instance activity are attached to its body.
+  // The codes of a multi-instance body are included, because its activity's boundary events are attached to the body.
   return flowScope.elementType === 'MULTI_INSTANCE_BODY' ? [...codes, ...caughtAt(flowScope)] : codes;
 }
 

@@ -97,7 +97,7 @@ class TaskHistory {
     const statesByIntent: Readonly<Partial<Record<string, State | undefined>>> = STATES;
     const state = statesByIntent[intent] ?? known?.state ?? 'CREATED';
     const isUnderWay = state.endsWith('ING');
-    // A change is shown when its listeners have ended, but a migration at once.
+    // A change becomes visible only after its listeners have ended, except for a migration, which is visible immediately.
     const current = known === undefined || intent === 'MIGRATED' ? value : known.value;
     // The model's assignee is not shown yet, because the task is assigned only after it is created.
     const shown = isUnderWay ? { ...current, assignee: known?.value.assignee ?? '' } : value;
@@ -115,7 +115,7 @@ class TaskHistory {
         ...userTaskOfHeaders(value.customHeaders),
         creationTimestamp: timestamp,
       });
-    // A migration may replace the form.
+    // The form is read from the headers again after a migration, which may have replaced it.
     const { formKey, externalFormReference } = userTaskOfHeaders(value.customHeaders);
     const form = intent === 'MIGRATED' && { formKey, externalFormReference };
     this.#tasks.set(key, { value: { ...task, ...form }, state, endedMs: endOf(state, timestamp) });

@@ -12,7 +12,10 @@ const LISTS: Readonly<Partial<Record<string, 'candidateGroups' | 'candidateUsers
   tags: 'tags',
 };
 
-/** @throws GrpcError (INVALID_ARGUMENT) for a cursor that no search has given */
+/**
+ * Returns one page of the user tasks that match a search.
+ * @throws GrpcError (INVALID_ARGUMENT) for a cursor that no search has returned
+ */
 export function searchUserTasks(
   records: readonly AnyRecord[],
   { filter, sort, page }: SearchRequest,

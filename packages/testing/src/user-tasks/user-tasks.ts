@@ -23,7 +23,7 @@ import { documentOf, requestOf } from '../partition/command-requests.js';
 import type { SubmittedForms } from './submitted-forms.js';
 import { openUserTasks, type TestUserTask } from './test-user-task.js';
 
-/** An attribute that is left out stays as it is; an empty string or list clears it. */
+/** The attributes of a task to change. An omitted attribute keeps its value, and an empty string or list clears it. */
 export type UserTaskChanges = Omit<NonNullable<TaskListenerResult['corrections']>, 'assignee'>;
 
 export interface UserTaskOptions extends ActorOption {
@@ -51,7 +51,10 @@ export class UserTasks {
     return this.states.flatMap(openUserTasks);
   }
 
-  /** @throws Error when no task is open at the element */
+  /**
+   * Returns the oldest open task at an element.
+   * @throws Error if no task is open there
+   */
   at(elementId: UserTaskId): TestUserTask {
     const { open } = this;
     const task = open.find((each) => each.elementId === elementId);
@@ -75,7 +78,10 @@ export class UserTasks {
     return this.#send('ASSIGN', task, {}, options);
   }
 
-  /** @param options the options, or only the action as a string */
+  /**
+   * Changes attributes of the task.
+   * @param options the options, or only the action as a string
+   */
   update(
     task: UserTaskId | TestUserTask,
     changes: UserTaskChanges,
@@ -85,7 +91,10 @@ export class UserTasks {
     return this.#send('UPDATE', task, { ...attributes, changedAttributes: names }, options);
   }
 
-  /** @param options the options, or only the action as a string */
+  /**
+   * Completes the task.
+   * @param options the options, or only the action as a string
+   */
   complete<U extends UserTaskId = keyof Grevy.UserTasks>(
     task: IfTyped<U, string> | TestUserTask,
     ...[variables, options = {}]: VariableArguments<
@@ -110,7 +119,10 @@ export class UserTasks {
     await this.#send('COMPLETE', task, { variables: this.forms.ofTask(this.#keyOf(task), entries) }, options);
   }
 
-  /** Unlike `client.setVariables`, this resolves while the job of an `updating` listener still waits. */
+  /**
+   * Sets variables through a task. Unlike `client.setVariables`, it resolves even while the job of an `updating` listener is
+   * waiting.
+   */
   async setVariables(
     task: UserTaskId | TestUserTask,
     variables: AnyVariables,

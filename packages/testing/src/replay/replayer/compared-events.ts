@@ -106,7 +106,10 @@ export function comparedValueOf({ valueType, value }: AnyRecord): string | undef
   return JSON.stringify({ messageName: value.messageName, correlationKey: value.correlationKey });
 }
 
-/** @param path the path of a field in the compared value */
+/**
+ * Names the compared value in a report, such as "the variable 'order.total'".
+ * @param path the path of a field in the compared value
+ */
 export function subjectOf({ valueType, value }: AnyRecord, path: string): string {
   return valueType === 'VARIABLE'
     ? `the variable '${clipped(value.name + path)}'`

@@ -41,7 +41,8 @@ export function startOf(start: RecordOf<'PROCESS_INSTANCE'>, { events, definitio
       event.value.bpmnElementType === 'START_EVENT',
   );
   const model = definitions.modelOf(processDefinitionKey);
-  // An instance that has not got past its start listeners may have been started by any event.
+  // If the instance never got past its start listeners, the records name no start event, so the none start event or the first one
+  // is assumed.
   const targetElementId =
     startEvent?.valueType === 'PROCESS_INSTANCE'
       ? idAtStart(startEvent, events)
@@ -272,7 +273,7 @@ function modificationOf(
     );
   });
   const activateInstructions = modified.activateInstructions.map((instruction) => {
-    // A token that has arrived at a join is listed with its sequence flow (spec 30 §9.1).
+    // The record names a token at a join by its sequence flow (spec 30 §9.1), whereas the command must name the join.
     const element = model?.elementsById.get(instruction.elementId);
     const elementId = element?.elementType === 'SEQUENCE_FLOW' ? element.target.id : instruction.elementId;
     return {
@@ -292,7 +293,7 @@ function modificationOf(
   return VALUE_TYPES.PROCESS_INSTANCE_MODIFICATION.value.create({ processInstanceKey, ...instructions });
 }
 
-/** Returns the variable writes that directly follow an event, or the ELEMENT_ACTIVATED after it. */
+/** Returns the variable writes that directly follow an event. The element's own ELEMENT_ACTIVATED may lie in between. */
 function writesBehind(events: readonly AnyRecord[], event: AnyRecord): readonly ValueOf<'VARIABLE'>[] {
   const writes: ValueOf<'VARIABLE'>[] = [];
   findBehind(events, event, (next) => {

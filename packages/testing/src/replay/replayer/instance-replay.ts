@@ -135,7 +135,8 @@ export class InstanceReplay implements InputContext {
       const mayRace = this.#assumesRaces && events[0].timestamp - this.#current.event.timestamp < RACE_MS;
       if (index > 0 && beginsAtRest && !mayRace && this.#pathOnly === undefined) this.#comeToRest();
       checkMigration(batch);
-      // Cancellations alone do not explain a batch, because a modification also begins by canceling jobs and timers.
+      // A batch whose only inputs are cancellations counts as unexplained, because a modification also begins by canceling jobs
+      // and timers.
       this.#uncaused =
         index > 0 && [...inputs].every(({ intent }) => intent === 'CANCELED') ? events[0] : undefined;
       this.engine.beginBatch(index);
@@ -193,7 +194,7 @@ export class InstanceReplay implements InputContext {
     }
     if (isRewrite(event, this.#recordedValues)) return;
     const id = `${this.ownKey(signature.ownerKey)} ${signature.text}`;
-    // A subscription is opened again if it has declined a message during a suspension.
+    // The source reopens a subscription that declined a message during a suspension. The replay need not write that event.
     const isReopened = event.valueType === 'PROCESS_MESSAGE_SUBSCRIPTION' && this.#ownKeys.has(event.key);
     if ((isReopened || !this.#isRequired(event)) && !this.#bySignature.has(id)) return;
     const volatile = this.definitions.volatileAt(place);
@@ -287,7 +288,8 @@ export class InstanceReplay implements InputContext {
     ) {
       throw new NotRepeatable('The records end in the middle of one of its steps.');
     }
-    // The recorded instance may have stopped at the same element with the same incident, which was just not exported.
+    // Before a difference is reported, this checks that such events are exported. The recorded instance may have had the same
+    // incident without a record.
     requireRecords(this.facts, surplus.event, surplus.event.valueType);
     this.#reportSurplus(surplus);
   }

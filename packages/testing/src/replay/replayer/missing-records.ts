@@ -8,7 +8,10 @@ import { kindOf, type RecordedBatch } from './recorded-batches.js';
 import type { Recording } from './recording.js';
 import type { SourceFacts } from './source-facts.js';
 
-/** @throws NotRepeatable if the source has no record of one of the value types on the day of the event */
+/**
+ * Checks that the source exported each of these value types on the day of the event.
+ * @throws NotRepeatable if it has no record of one of them for that day
+ */
 export function requireRecords(
   facts: SourceFacts,
   { timestamp }: AnyRecord,
@@ -21,7 +24,10 @@ export function requireRecords(
     );
 }
 
-/** @throws NotRepeatable if only the replay has this event because the source does not export such events */
+/**
+ * Checks whether an event that only the replay has is a real difference.
+ * @throws NotRepeatable if the source merely does not export such events
+ */
 export function checkSurplus(facts: SourceFacts, event: AnyRecord, { elementId }: Place): void {
   if (event.valueType === 'JOB' && event.value.jobKind !== 'BPMN_ELEMENT' && !facts.hasJobKinds) {
     const what = event.value.jobKind === 'AD_HOC_SUB_PROCESS' ? 'is an ad-hoc sub-process' : 'has a listener';
@@ -35,7 +41,10 @@ export function checkSurplus(facts: SourceFacts, event: AnyRecord, { elementId }
   else if (event.value.errorType === 'FORM_NOT_FOUND') requireRecords(facts, event, 'FORM');
 }
 
-/** @throws NotRepeatable if instances were migrated in this batch, but the record with the plan is missing */
+/**
+ * Checks that a batch that migrates an instance includes the record with the migration plan.
+ * @throws NotRepeatable if that record is missing
+ */
 export function checkMigration({ events }: RecordedBatch): void {
   const kinds = events.map(kindOf);
   if (
@@ -55,7 +64,10 @@ export function hiddenCausesOf({ valueType }: AnyRecord): readonly ValueType[] {
     : ['PROCESS_INSTANCE_MODIFICATION', 'SIGNAL', 'AD_HOC_SUB_PROCESS_INSTRUCTION'];
 }
 
-/** @throws NotRepeatable if the replay may have begun with other data than the instance, which explains a difference */
+/**
+ * Checks that the records show all data with which the instance began.
+ * @throws NotRepeatable if they do not, because the missing data could explain a difference
+ */
 export function checkBeginning(recording: Recording): void {
   const { start, events, facts } = recording;
   if (facts.isInFirstBatch(start))
@@ -68,7 +80,10 @@ export function checkBeginning(recording: Recording): void {
     requireRecords(facts, start, 'PROCESS_INSTANCE_CREATION');
 }
 
-/** @throws NotRepeatable if the records lack the cluster variables that the replay needs */
+/**
+ * Checks that the records have the value of each cluster variable that the models read.
+ * @throws NotRepeatable if one is missing
+ */
 export function checkClusterVariables({ start, facts, definitions }: Recording): void {
   const unknown = definitions.clusterVariableNames.find((name) => !facts.hasClusterVariable(name, start));
   if (unknown !== undefined)

@@ -85,7 +85,7 @@ export function batchesOf(events: readonly AnyRecord[]): readonly RecordedBatch[
   let firstFollowUp = Infinity;
   for (const group of groups.toReversed()) {
     const last = group.filter((event) => isWrittenLast(event, group) && !taskUpdates.has(event.key));
-    // A correction updates the variables of several scopes in one batch.
+    // All variable document events move to the front, because a correction updates several scopes in one batch.
     const late = last.filter((event, index) => index === 0 || event.valueType === 'VARIABLE_DOCUMENT');
     const [first = group[0], ...others] = new Set([...late, ...group]);
     const ordered = [first, ...others] as const;
@@ -140,9 +140,11 @@ function inputsOf(
     const isInput =
       late.includes(event) ||
       ALWAYS_INPUTS.has(kindOf(event)) ||
-      // A job-based user task has no listeners, so each change is one event.
+      // For a job-based user task, these events are inputs themselves, because it has no listeners and each change writes only
+      // one event.
       (jobKeys.has(event.key) && /^USER_TASK (ASSIGNED|UPDATED)$/.test(kindOf(event))) ||
-      // A batch operation gives a job new retries and resolves its incident in one batch.
+      // A resolution can be an input even after other inputs, because a batch operation updates a job's retries and resolves its
+      // incident in one batch.
       (kindOf(event) === 'INCIDENT RESOLVED' && late.length === 0 && inputs.size === index) ||
       (index === 0 && (LEADING_INPUTS.has(kindOf(event)) || isCancellation(event)));
     if (isInput) inputs.add(event);

@@ -89,7 +89,10 @@ export class RecordedDefinitions {
     return this.#formIds.get(formKey);
   }
 
-  /** @throws NotRepeatable if the definition is unknown or rejected */
+  /**
+   * Returns the parsed process definition of an instance.
+   * @throws NotRepeatable if the definition is unknown or rejected
+   */
   process(instance: ValueOf<'PROCESS_INSTANCE'>, runsUserTasksAsJobs: boolean): ShadowProcess {
     const { processDefinitionKey, bpmnProcessId, version, tenantId } = instance;
     return cached(this.#processes, `${processDefinitionKey} ${runsUserTasksAsJobs}`, () => {
@@ -120,7 +123,10 @@ export class RecordedDefinitions {
     });
   }
 
-  /** @throws NotRepeatable if the decisions are unknown or rejected */
+  /**
+   * Returns the parsed decision requirements of an evaluation.
+   * @throws NotRepeatable if the decisions are unknown or rejected
+   */
   decisions({
     decisionRequirementsKey: key,
     decisionRequirementsId: id,

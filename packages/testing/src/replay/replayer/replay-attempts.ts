@@ -18,7 +18,7 @@ const EXTREMES = [undefined, 0, 1 - Number.EPSILON];
 export class ReplayAttempts {
   /** The time zone that most recently matched the records. */
   zone: string;
-  /** The zones that instances have needed. */
+  /** The time zones that a search has found to match an instance's records. */
   readonly foundZones = new Set<string>();
   readonly #isZoneGiven: boolean;
   /** The number of unsuccessful time zone searches for each cause of a difference. */
@@ -29,7 +29,10 @@ export class ReplayAttempts {
     this.#isZoneGiven = zone !== undefined;
   }
 
-  /** @throws NotRepeatable */
+  /**
+   * Replays an instance, and retries under other assumptions if it differs.
+   * @throws NotRepeatable if the records do not allow a replay
+   */
   outcomeOf(recording: Recording): Outcome {
     const outcome = withFittingDraws(recording, this.zone);
     if (outcome.verdict !== 'different') return outcome;
@@ -48,7 +51,10 @@ export class ReplayAttempts {
     return best;
   }
 
-  /** If no zone fits, returns the difference of the zone in which the replay gets furthest. */
+  /**
+   * Replays the instance in other time zones until one matches. If none does, returns the difference from the zone in which the
+   * replay got furthest.
+   */
   #inOtherZone(recording: Recording, first: Difference): Outcome {
     const { place, summary } = first;
     const cause = `${place.bpmnProcessId} ${place.elementId} ${summary}`;
@@ -104,7 +110,7 @@ function withFittingDraws(recording: Recording, zone: string, assumesRaces = fal
 interface Attempt {
   readonly zone: string;
   readonly assumesRaces: boolean;
-  /** The attempt number for each command that draws. It determines the random numbers, so a replay is reproducible. */
+  /** The attempt number for each command that draws random numbers. It seeds those numbers, so that a replay is reproducible. */
   readonly attempts: ReadonlyMap<number, number>;
   readonly probe?: Probe;
 }

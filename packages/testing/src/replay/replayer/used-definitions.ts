@@ -65,7 +65,7 @@ export class UsedDefinitions {
     return this.#processes.get(processDefinitionKey)?.model;
   }
 
-  /** The element, or the inner activity if that is a multi-instance body. */
+  /** Returns the element at a place. For a multi-instance body, it returns the inner activity. */
   activityAt({ processDefinitionKey, elementId }: Pick<Place, 'processDefinitionKey' | 'elementId'>) {
     const element = this.modelOf(processDefinitionKey)?.elementsById.get(elementId);
     return element?.elementType === 'MULTI_INSTANCE_BODY' ? element.innerActivity : element;

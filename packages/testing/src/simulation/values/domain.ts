@@ -249,7 +249,7 @@ export class Domain {
       (typeof value !== 'number' || (value >= min && value <= max));
     const choices = this.values.filter((value) => value === null || fits(value));
     if (choices.some(fits)) return choices;
-    // A text field may well hold a date or a duration.
+    // A text field may hold a date or a duration, so it gets typical values of the type that the expressions expect.
     const expected = declared === 'string' ? TYPICAL[this.#type ?? declared] : [];
     return [...choices, ...(fits(expected[0]) ? expected : TYPICAL[declared])];
   }

@@ -6,7 +6,7 @@ import { Domain, type ValueType } from './domain.js';
 
 /** The functions that return the length of a list. */
 const COUNTING: ReadonlySet<string> = new Set(['count']);
-/** Functions of a list of numbers. */
+/** The functions that take a list of numbers. */
 const OF_NUMBERS: ReadonlySet<string> = new Set(['sum', 'min', 'max', 'mean', 'median', 'product', 'stddev']);
 const OF_A_NUMBER: ReadonlySet<string> = new Set([
   'abs',
@@ -69,7 +69,10 @@ export class ExpressionReader {
   /** @param variables the outermost context */
   constructor(private readonly variables: Domain) {}
 
-  /** @param expected the type that the expression's context requires */
+  /**
+   * Analyzes one expression, and adds what it reveals to the domains of its variables.
+   * @param expected the type that the expression's context requires
+   */
   read(text: string, expected?: ValueType | 'list'): void {
     const tree = readExpression(text);
     if (!tree.ok) return;
@@ -89,7 +92,7 @@ export class ExpressionReader {
     this.#definitions.push([name, value]);
   }
 
-  /** To be called when all expressions are read. */
+  /** Carries the values of computed variables over to their operands. Call it after all expressions have been read. */
   finish(): void {
     const scope: Scope = (name) => this.variables.field(name);
     const definitions = this.#definitions.filter(([name]) => this.variables.fieldNames.includes(name));

@@ -80,7 +80,7 @@ class FormReader {
     }
   }
 
-  /** @returns the allowed values for each variable */
+  /** Finishes the analysis, and returns the allowed values for each variable. */
   finish(today: string): ReadonlyMap<Domain, readonly JsonValue[]> {
     this.#expressions.finish();
     for (const [field, domain] of this.#bound) {

@@ -2,7 +2,10 @@
 import { hasRows, optionsOf, propertyOf, type FormField } from '@grevy/forms';
 import type { Domain } from './domain.js';
 
-/** @param fields the fields of one form, in document order */
+/**
+ * Records the type that each form field declares in the domain of its variable.
+ * @param fields the fields of one form, in document order
+ */
 export function declareFormTypes(variables: Domain, fields: readonly FormField[]): void {
   const scopes = new Map<FormField | undefined, Domain>();
   for (const field of fields) {

@@ -57,7 +57,7 @@ function valueOf(
   const allowed = rules.allowed.get(domain);
   if (allowed !== undefined) return pick(allowed, random);
   if (domain.isList) {
-    // Deeper lists have one item, or their number would double with each level.
+    // Deeply nested lists get only one item, because the number of items would otherwise double with each level.
     const items = depth <= 2 ? [0, 1] : [0];
     return items.map(() => valueOf(domain.item, name, rules, random, depth + 1) ?? null);
   }
