@@ -9,7 +9,7 @@ export class ChangedForm implements FormState {
   #computing: { readonly old: FieldInstance; readonly instance: FieldInstance } | undefined;
 
   readonly isFilteredOut: FormState['isFilteredOut'] = memoized((instance) => {
-    // The result is cached, so it must not depend on which expression field happens to be computing.
+    // The field that is being computed is cleared meanwhile, because this result is cached and must not depend on it.
     const computing = this.#computing;
     this.#computing = undefined;
     const isHidden = instance.isHidden(instance.scope.unfilteredLookup);
@@ -28,8 +28,8 @@ export class ChangedForm implements FormState {
   }
 
   /**
-   * Runs `compute` so that an expression that reads its own field gets the old value. Otherwise a counter would never settle, and
-   * a forged value could confirm itself.
+   * Runs `compute` so that an expression that reads its own field gets the old value. Otherwise `count + 1` would never settle,
+   * and a forged value could pass the check by reading itself.
    */
   computing<Result>(old: FieldInstance, instance: FieldInstance, compute: () => Result): Result {
     this.#computing = { old, instance };

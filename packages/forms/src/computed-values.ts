@@ -6,7 +6,10 @@ import { areEqual, contentKey } from './form-values.js';
 
 const UNREPEATABLE = /\b(?:now|uuid|random number)\s*\(/;
 const TIMESTAMP = /^\d{4}-\d\d-\d\dT/;
-/** A day, an hour, a minute, a second and a millisecond, so that every part of a time differs. */
+/**
+ * How far the clock is shifted for a sample evaluation: a day, an hour, a minute, a second and a millisecond, so that every part
+ * of a time differs.
+ */
 const CLOCK_SHIFT_MS = 90_061_001;
 
 export function isComputedValue(value: FeelValue, instance: FieldInstance): boolean {

@@ -10,7 +10,7 @@ const ZONES: ReadonlyMap<unknown, string> = new Map([
   ['utc_offset', String.raw`[+-](?:0\d|1[0-4]):[0-5]\d`],
 ]);
 
-/** A date, a time or both, as FEEL, Java and SQL write them. */
+/** Matches a date, a time or both, in the formats that FEEL, Java and SQL write. */
 const STORED = new RegExp(
   String.raw`^(?:(?<date>\d{4}-\d\d?-\d\d?)(?:[T ]|$))?` +
     String.raw`(?:(?<time>(?:[01]?\d|2[0-3]):[0-5]\d(?::[0-5]\d(?:\.\d{1,9})?)?)` +
@@ -64,7 +64,8 @@ export function dateTimeProblem(
   const parts = typeof value === 'string' ? new RegExp(`^${format}$`).exec(value)?.groups : undefined;
   if (parts === undefined) return "is not a date or time in the field's format";
   const { date, hour, minute } = parts;
-  // A UTC time was entered in an unknown zone. The local date may be a day later, and the offset is any multiple of 15 minutes.
+  // A time in UTC was entered in an unknown time zone, so the checks allow for a local date one day later, and for any offset
+  // that is a multiple of 15 minutes.
   const isUtc = hour !== undefined && zone === 'Z';
   if (date !== undefined) {
     if (!exists(date, feel)) return 'is a date that does not exist';

@@ -19,7 +19,10 @@ interface Row {
   readonly edited: Fields;
 }
 
-/** @param maskedRows the indexes of the edited rows that have a placeholder */
+/**
+ * Returns why the rows of an edited list cannot safely keep their masked values, or undefined if they can.
+ * @param maskedRows the indexes of the edited rows that have a placeholder
+ */
 export function problemOfRows(
   before: readonly FeelValue[],
   after: readonly FeelValue[],

@@ -121,7 +121,9 @@ const filePicker: FieldType = {
   },
 };
 
-/** The type of an expression field. Nobody can enter its value, which `computed-values.ts` checks instead. */
+/**
+ * The type of an expression field. A person cannot enter its value, so `computed-values.ts` checks the submitted value instead.
+ */
 const expression: FieldType = { empty: null, show: (variable) => variable, problemOf: () => 'is computed' };
 
 export const FIELD_TYPES: ReadonlyMap<string, FieldType> = new Map(

@@ -63,7 +63,9 @@ export class FilledField {
   /** The entered or computed value; undefined if the field leaves its variable as it is. */
   change: Value;
   isHidden = false;
-  /** The random numbers of an expression field, so that its `uuid()` stays the same. */
+  /**
+   * The random numbers that an expression field has drawn. They are reused, so that its `uuid()` is the same in every evaluation.
+   */
   readonly #draws: number[] = [];
 
   constructor(

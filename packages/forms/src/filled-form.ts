@@ -53,7 +53,7 @@ export class FilledForm {
   update(nowMs = this.feel.nowMs): void {
     this.feel.nowMs = nowMs;
     this.feel.budget.steps = FORM_UPDATE_STEPS;
-    // A field that reads a later one needs up to two more rounds.
+    // Each field that reads a later field can delay the final values by up to two rounds.
     const settlingRounds = 2 * (this.layout.fields.length + 1);
     for (let round = 0; ; round++) {
       const changed = this.#evaluateRound();
@@ -86,7 +86,7 @@ export class FilledForm {
     );
   }
 
-  /** @returns the fields that have changed */
+  /** Evaluates every field once, and returns the fields that have changed. */
   #evaluateRound(): readonly FilledField[] {
     const { opened } = this.root;
     const form = new ChangedForm(opened);

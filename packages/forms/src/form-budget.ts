@@ -7,7 +7,10 @@ export class FormBudget implements Budget {
 
   constructor(readonly onSpent?: Budget['onSpent']) {}
 
-  /** @throws LimitExceeded when the budget is spent */
+  /**
+   * Charges work to the budget.
+   * @throws LimitExceeded when the budget is spent
+   */
   spend(work: Exclude<keyof typeof FORM_CHECK_STEPS, 'total'>, count = 1): void {
     this.steps -= Math.ceil(FORM_CHECK_STEPS[work] * count);
     if (this.steps < 0) throw new LimitExceeded('The form takes too many steps');

@@ -29,7 +29,7 @@ export class FormFeel {
   readonly #rule = memoized(compile);
   readonly #tests = memoized((text: string) => compileFormUnaryTests(this.#source(text)));
   readonly #pattern = memoized((pattern: string) => javaPatternOf(pattern, this.budget));
-  /** The value of a property that cannot be an expression. */
+  /** Converts a property to a FEEL value literally, without evaluating it as an expression. */
   readonly constant: (property: unknown) => FeelValue = memoized((property) =>
     readValue(JSON.stringify(property ?? null), this.budget),
   );

@@ -17,7 +17,7 @@ export interface Binding {
   readonly row: Layout | undefined;
 }
 
-/** The bindings as a tree, by the names of their paths. */
+/** The bindings as a tree, with one level for each segment of their variable paths. */
 export type Branch = Map<string, Branch | Binding>;
 
 /** The bindings of a form, or of one row of a dynamic list. */

@@ -23,7 +23,9 @@ export interface FormState {
   readonly feel: FormFeel;
   /** The root scope of the form as it was opened. It is undefined if this state is itself the opened form. */
   readonly opened: Scope | undefined;
-  /** The value that an expression gets for a field. It is called for a list too, where the result is not used. */
+  /**
+   * Returns the value that an expression reads for a field. It is also called when a list is read, but that result is ignored.
+   */
   read(instance: FieldInstance): FeelValue;
   /**
    * Returns whether expressions cannot see the field, because it is hidden when its conditions are evaluated with
@@ -107,7 +109,8 @@ export class Scope {
     }
     const get = (name: string): Value => this.#view(node.get(name), childOf(variable, name), isFiltered);
     if (isFiltered && node !== this.root.layout.tree && !this.#remains(node, variable)) {
-      // The fields count as read, because showing one of them would bring the object back.
+      // The hidden fields are still recorded as inputs of the expression, because showing any of them would make the object exist
+      // again.
       for (const name of node.keys()) get(name);
       return undefined;
     }

@@ -17,7 +17,8 @@ export function isShownAs(
   maskedValues: readonly string[] | undefined,
   budget: FormBudget,
 ): boolean {
-  // A modified copy of a masked object has even its short values replaced by placeholders.
+  // A short string may be shown as a single placeholder, because even short values are masked in a modified copy of a masked
+  // object.
   if (shown === PLACEHOLDER && stored.length < MIN_HIDDEN_PART_LENGTH) return true;
   const [first = '', ...others] = shown.split(PLACEHOLDER);
   if (!stored.startsWith(first)) return false;

@@ -26,7 +26,10 @@ export class OpenedForm implements FormState {
 
   constructor(readonly feel: FormFeel) {}
 
-  /** Returns a field's value. Expression fields are computed only during a trace; otherwise the caller gets the initial data. */
+  /**
+   * Returns a field's initial value. While an expression's inputs are being traced, an expression field returns its computed
+   * result instead.
+   */
   read(instance: FieldInstance): FeelValue {
     this.#inputs?.add(instance);
     return this.#inputs !== undefined && instance.field.type === 'expression'
@@ -92,7 +95,7 @@ export class OpenedForm implements FormState {
   }
 
   #canChange(instance: FieldInstance): boolean {
-    // For expressions, a property of a variable also changes when its field is hidden or shown.
+    // A nested property also changes when its field is hidden or shown, because expressions cannot see hidden fields.
     const isPart = instance.scope.list === undefined && instance.binding.path.length > 1;
     if (isPart && this.#canAnyChange(this.#filter(instance).inputs)) return true;
     if (instance.field.type === 'expression') return this.#canAnyChange(this.#compute(instance).inputs);
@@ -102,7 +105,7 @@ export class OpenedForm implements FormState {
   #compute(instance: FieldInstance): Traced<FeelValue> {
     const known = this.#computed.get(instance);
     if (known !== undefined) return known;
-    // An expression that reads its own field finds the initial value there.
+    // The initial value is cached first, so that an expression that reads its own field gets it instead of recursing.
     this.#computed.set(instance, { result: instance.shown, inputs: new Set() });
     const { computeOn, expression } = instance.field.properties;
     const computed = this.#trace(() =>

@@ -28,7 +28,7 @@ export function javaPatternOf(pattern: string, budget: FormBudget): string | nul
   try {
     return new RegExp(pattern).source.replace(TOKEN, (token, syntax: string | undefined) => {
       if (syntax === undefined) return characterClassOf(token, budget);
-      // The name of a group in Java has only letters and digits.
+      // `_` and `$` in group names are replaced, because Java allows only letters and digits there.
       return ASSERTIONS.get(token) ?? (token.endsWith('>') ? token.replace(/[_$]/g, 'X0') : token);
     });
   } catch (error) {

@@ -21,7 +21,7 @@ export interface SentVariables {
 /** Thrown if sending the form would undo another person's change that the form does not show. */
 export class OutdatedForm extends Error {}
 
-/** Sending the form would store the placeholder in place of the hidden part of a string. */
+/** Thrown if sending the form would store the placeholder in place of the masked part of a string. */
 export class HiddenPartSent extends Error {}
 
 interface Patch {
@@ -33,7 +33,11 @@ interface Patch {
   applyTo(value: Value): FeelValue;
 }
 
-/** @throws OutdatedForm, HiddenPartSent */
+/**
+ * Returns the variables that the form sends.
+ * @throws OutdatedForm if that would undo another person's change
+ * @throws HiddenPartSent if that would store a placeholder inside a string
+ */
 export function sentVariables(form: FilledForm, latestVariables: Variables = form.variables): SentVariables {
   const sent = new Map<string, FeelValue>();
   for (const [name, node] of form.layout.tree) {
@@ -91,8 +95,8 @@ function patchOfField(field: FilledField, original: Value, latest: Value): Patch
   if (value instanceof Masked || latest instanceof Masked || (!isEditable && latest !== undefined))
     return undefined;
   if (opened.isObstructed) return write(false);
-  // An unticked checkbox means "no", and so replaces null. Null means "not answered", and is the initial output element of
-  // parallel reviews.
+  // An unticked checkbox sends false even if the variable is null. Null means "not answered", and is the initial output element
+  // of a multi-instance review.
   const isNo = opened.field.type === 'checkbox' && value === false;
   if (latest === undefined || (latest === null && isNo)) return write(isNo ? isEditable : !isEmpty(value));
   return isSame(original, latest) ? write(false, latest) : write(true);

@@ -28,7 +28,10 @@ export class SubmittedForm extends ChangedForm {
     super(opened);
   }
 
-  /** @param prefix the path of the scope, with a dot at its end; empty for the form */
+  /**
+   * Returns the violations in one scope, which is the whole form or one row of a list.
+   * @param prefix the path of the scope, with a dot at its end; empty for the form
+   */
   violationsOf(before: Scope, after: Scope, prefix = ''): readonly Violation[] {
     const { bindings, tree } = after.layout;
     this.feel.budget.spend('field', bindings.length);
@@ -43,7 +46,7 @@ export class SubmittedForm extends ChangedForm {
       if (isOmitted && !field.isHidden() && this.openedForm.isReachable(old))
         this.values.set(field, field.binding.type?.empty ?? null);
     }
-    // Lists come first, so that expressions over their rows find the values.
+    // Lists are checked first, so that their rows have values when the expressions of other fields read them.
     const ofBindings = [...lists, ...fields].flatMap(([old, field]) =>
       this.#ofBinding(old, field, prefix + field.binding.path.join('.')),
     );
@@ -155,7 +158,7 @@ export class SubmittedForm extends ChangedForm {
       if (node instanceof Map)
         return this.#ofUnbound(node, childOf(before, name), childOf(after, name), `${prefix}${name}.`);
       if (node !== undefined) return [];
-      // The page fills the gaps of a list with null.
+      // A missing list item counts as null, because the page fills the gaps of a list with null.
       const old = (): Value => (isList ? (childOf(before, name) ?? null) : childOf(before, name));
       return prefix !== '' && this.#areEqual(old(), childOf(after, name))
         ? []
