@@ -9,7 +9,7 @@ export type Decoded =
   | {
       readonly ok: false;
       readonly message: string;
-      /** The text before the place that cannot be decoded. */
+      /** The text up to the first byte that cannot be decoded. */
       readonly readable: string;
     };
 
@@ -83,7 +83,7 @@ function hasUtf8Mark(bytes: Uint8Array): boolean {
   return UTF_8_MARK.every((byte, index) => bytes[index] === byte);
 }
 
-/** Text in an encoding in which ASCII characters are one byte. */
+/** Decodes bytes in an encoding in which each ASCII character is one byte. */
 function decodeBytes(bytes: Uint8Array, encoding: string): Decoded {
   const name = encoding.toLowerCase();
   switch (ALIASES.get(name) ?? name) {
@@ -108,7 +108,7 @@ function undecodable(message: string, readable = ''): Decoded {
   return { ok: false, message, readable };
 }
 
-/** The encoding of the XML declaration with which a text begins. */
+/** Returns the encoding that the text's XML declaration names, if any. */
 export function declaredEncoding(text: string): string | undefined {
   return ENCODING_DECLARATION.exec(text)?.[2];
 }
@@ -210,7 +210,7 @@ function malformedUtf8(bytes: Uint8Array): { readonly offset: number; readonly m
   return { offset, message: invalidByte(1, 1) };
 }
 
-/** What is wrong with a sequence that should have `size` bytes, if anything is. */
+/** Describes the error in a UTF-8 sequence that should have `size` bytes, or returns undefined if it is valid. */
 function malformedSequence(sequence: Uint8Array, size: number): string | undefined {
   const [lead = 0, second = 0] = sequence;
   for (let n = 1; n < size; n++) {

@@ -25,7 +25,7 @@ export interface XmlElement {
   readonly name: string;
   readonly prefix: string;
   readonly localName: string;
-  /** Empty if the element is in no namespace. */
+  /** The element's namespace, or an empty string if it has none. */
   readonly namespace: string;
   /** The attributes in document order, including namespace declarations (`xmlns…`). */
   readonly attributes: readonly XmlAttribute[];
@@ -44,7 +44,10 @@ export interface XmlElement {
   attribute(localName: string, namespace?: string): string | undefined;
   /** The character data directly inside the element; that of child elements is not included. */
   text(): string;
-  /** The namespace that a prefix stands for here ('' is the default namespace); undefined if not bound. */
+  /**
+   * Returns the namespace that a prefix is bound to at this element, or undefined if it is unbound. The prefix '' gives the
+   * default namespace.
+   */
   lookupNamespace(prefix: string): string | undefined;
 }
 

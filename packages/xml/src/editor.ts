@@ -35,7 +35,7 @@ export function isEditable(bytes: Uint8Array): boolean {
 
 export class XmlEditor {
   readonly #utf16: ReturnType<typeof utf16Of>;
-  /** One character for each code unit of the file. */
+  /** The file's content as a string with one character for each code unit, which is a byte except in UTF-16. */
   readonly #units: string;
   readonly #isUtf8: boolean;
   readonly #lineEnd: string;
@@ -170,7 +170,7 @@ export class XmlEditor {
   }
 }
 
-/** An ASCII prefix that stands for the namespace inside an element. */
+/** Returns an ASCII prefix that is bound to the namespace at this element, if there is one. */
 function prefixOf(uri: string, element: XmlElement): string | undefined {
   for (let scope: XmlElement | undefined = element; scope !== undefined; scope = scope.parent) {
     for (const { namespace, localName, value } of scope.attributes) {

@@ -195,7 +195,7 @@ function placeOf(violation: Violation): number {
   if (finding === 'disallowed character in tag name') return source.lastIndexOf('<', position - 1);
   const isTruncated = message(violation) === TRUNCATED;
   const isUnfinished = isTruncated && (startTag !== undefined || isInsideVerbatim(violation));
-  // A line feed that ends the document inside of markup is not counted.
+  // If the document ends with a line feed inside markup, the position before that line feed is reported.
   return isUnfinished && source.endsWith('\n') ? source.length - 1 : position;
 }
 

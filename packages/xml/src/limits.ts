@@ -7,7 +7,7 @@ export const XML_LIMITS = {
   maxDepth: 512,
   /** Most attributes (namespace declarations included) of one element. */
   maxAttributes: 10_000,
-  /** Characters of a text or an attribute's value that count as one lookup of an `XmlMeter`. */
+  /** How many characters of a text or an attribute value count as one lookup of an `XmlMeter`. */
   charactersPerLookup: 16,
 } as const;
 

@@ -20,7 +20,7 @@ export type XmlParseResult =
   | {
       readonly ok: false;
       readonly fatal: Fatal;
-      /** What was read before the violation, if the root element was reached. */
+      /** The partial document that was read before the violation, or undefined if the root element was not reached. */
       readonly rest: XmlDocument | undefined;
     };
 
@@ -120,7 +120,7 @@ function parseText(decoded: Decoded, tree: Tree, meter: XmlMeter | undefined): T
     }
     const attributes = Object.values(tag.attributes).map(toAttribute);
     meter?.xmlNodes(1 + attributes.length);
-    // The namespace of a name is searched through all open elements.
+    // The cost grows with the depth, because resolving a name's namespace searches all open elements.
     meter?.lookups(depth * (1 + attributes.length));
     const name = { name: tag.name, prefix: tag.prefix, localName: tag.local, namespace: tag.uri };
     open = new TreeElement(name, attributes, open, parser.line, meter);

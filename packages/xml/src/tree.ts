@@ -1,4 +1,4 @@
-/** Builds the tree while the parser reads. The only place that changes an element. */
+/** Builds the document tree during parsing. No other module changes an element. */
 import { XML_NAMESPACE, XMLNS_NAMESPACE, type XmlAttribute, type XmlElement } from './document.js';
 import { XML_LIMITS } from './limits.js';
 import type { XmlMeter } from './meter.js';

@@ -27,9 +27,9 @@ export interface ContentModel {
   readonly leaves: readonly Leaf[];
   /** Whether the model allows no children at all. */
   readonly isEmpty: boolean;
-  /** Leaves that may come first, as indexes. */
+  /** The indexes of the leaves that may match the first child. */
   readonly first: readonly number[];
-  /** Leaves that may come after each leaf. */
+  /** For each leaf, the indexes of the leaves that may follow it. */
   readonly follow: readonly (readonly number[])[];
   /** Whether the element may have no children. */
   readonly nullable: boolean;
@@ -39,7 +39,7 @@ export interface ContentModel {
 
 /** The automaton's state while the children of an element are matched. */
 export interface ContentState {
-  /** Leaves that may come next, as indexes. */
+  /** The indexes of the leaves that may match the next child. */
   readonly allowed: readonly number[];
   readonly complete: boolean;
   /** The leaf that matched the previous child, or undefined at the start. */

@@ -48,7 +48,7 @@ export function unexpectedText({ name, endLine }: XmlElement, content: ContentMo
   return { line: endLine, message };
 }
 
-/** The element that has to occur twice and occurred once (`a, a+` in the content model). */
+/** Returns the name of an element that must occur at least twice (`a, a+` in the content model) but has occurred only once. */
 function missingRepetition(
   content: ContentModel,
   { allowed, complete, previous }: ContentState,

@@ -18,7 +18,7 @@ export function firstInHashOrder(names: readonly string[]): string | undefined {
   return first;
 }
 
-/** s[0]·31^(n-1) + … + s[n-1] in 32 bits. */
+/** Computes Java's `String.hashCode`: s[0]·31^(n-1) + … + s[n-1] in 32 bits. */
 function hashOf(text: string): number {
   let hash = 0;
   for (let i = 0; i < text.length; i++) hash = (Math.imul(hash, 31) + text.charCodeAt(i)) | 0;

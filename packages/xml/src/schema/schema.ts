@@ -15,11 +15,11 @@ export interface NamespaceTable {
   readonly namespace: string;
   /** Global elements and the names of their types. */
   readonly elements: Readonly<Record<string, string>>;
-  /** Substitution groups: head → members, which are global elements too. */
+  /** The substitution groups, keyed by the name of their head element. Their members are global elements too. */
   readonly substitutions?: Readonly<Record<string, Readonly<Record<string, string>>>>;
   readonly types: Readonly<Record<string, TypeEntry>>;
   readonly enumerations?: Readonly<Record<string, readonly string[]>>;
-  /** Unions of anyURI and names. */
+  /** The simple types that allow any URI or one of the listed names, keyed by type name. */
   readonly uriOrNames?: Readonly<Record<string, readonly string[]>>;
 }
 
@@ -130,7 +130,7 @@ interface FlatType {
   readonly isMixed: boolean;
 }
 
-/** A type with what it inherits: attributes and content of the base come first. */
+/** Merges a type with its base types. The inherited attributes and content come first. */
 function flatten(
   name: string,
   resolver: NameResolver,
@@ -192,7 +192,8 @@ function addComplexType(
     isMixed: flat.isMixed,
     attributes: new Map(flat.attributes.map((attribute) => [attribute.name, attribute])),
     anyAttribute: flat.anyAttribute,
-    // A document uses few of the types, and compiling them all would delay the first deployment.
+    // The content model is compiled on first use. A document uses few types, and compiling them all would delay the first
+    // deployment.
     get content() {
       return (content ??= compile());
     },

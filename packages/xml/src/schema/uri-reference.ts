@@ -29,7 +29,7 @@ function isOpaque(text: string): boolean {
   return !NOT_IN_OPAQUE.test(body) && !NOT_IN_OPAQUE.test(fragment.slice(1));
 }
 
-/** `//authority/path?query#fragment`, the authority optional. */
+/** Whether the text has the form `//authority/path?query#fragment`. The authority is optional. */
 function isHierarchical(text: string): boolean {
   if (text === '//') return false;
   const [beforeQuery, tail] = split(text, /[?#]/);

@@ -56,7 +56,7 @@ export function validate(document: XmlDocument, schema: Schema): SchemaViolation
   return validator.unboundReference(root.endLine);
 }
 
-/** The type of elements that the schema does not know: any content, known elements in it are checked. */
+/** The type of elements that the schema does not know. It allows any content, but known elements inside it are still checked. */
 const ANY_TYPE = { kind: 'any' } as const;
 
 type EffectiveType = TypeDefinition | typeof ANY_TYPE;
@@ -97,7 +97,7 @@ class Validator {
     return { line, message: `cvc-id.1: There is no ID/IDREF binding for IDREF '${reference}'.` };
   }
 
-  /** The declared type, or the one that `xsi:type` chooses. */
+  /** Returns the type to validate an element against: the type that `xsi:type` names, or else the declared type. */
   #effectiveType(element: XmlElement, declared: EffectiveType): EffectiveType | SchemaViolation {
     const written = writtenAttribute(element, 'type', XSI_NAMESPACE);
     if (written === undefined) return abstractType(element, declared) ?? declared;
