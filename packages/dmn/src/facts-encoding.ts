@@ -20,7 +20,7 @@ import { readDmn } from './reader/read-dmn.js';
 
 export interface DmnFactRequest {
   readonly id: string;
-  /** The model. */
+  /** The DMN model as XML. */
   readonly xml: string;
   /** The id of the decision to evaluate. If it is undefined, the model is only parsed. */
   readonly decision: string | undefined;

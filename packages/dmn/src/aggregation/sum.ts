@@ -1,4 +1,4 @@
-/** SUM of the collected numbers. */
+/** The SUM aggregator adds up the collected numbers. */
 import { add } from '@grevy/feel';
 import { ofNumbers } from './aggregator.js';
 

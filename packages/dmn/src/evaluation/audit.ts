@@ -21,7 +21,7 @@ export type LogicKind =
 
 export interface EvaluatedInput {
   readonly id: string;
-  /** The label, else the input expression cut to 30 characters. */
+  /** The input's label or, if it has none, its expression cut to 30 characters. */
   readonly name: string;
   readonly label: string;
   readonly value: FeelValue;
@@ -29,7 +29,7 @@ export interface EvaluatedInput {
 
 export interface EvaluatedOutput {
   readonly id: string;
-  /** The label, else the name of the output column. */
+  /** The output column's label or, if it has none, its name. */
   readonly name: string;
   readonly label: string;
   readonly columnName: string;
@@ -38,7 +38,7 @@ export interface EvaluatedOutput {
 
 export interface MatchedRule {
   readonly ruleId: string;
-  /** Position in the table, from 1. */
+  /** The rule's position in the table, starting at 1. */
   readonly ruleIndex: number;
   readonly outputs: readonly EvaluatedOutput[];
 }

@@ -1,4 +1,4 @@
-/** The result of evaluating anything: failures are values here, never exceptions. */
+/** The result type of every DMN evaluation. A failure is returned as a value, and never thrown. */
 import type { FeelValue } from '@grevy/feel';
 
 export interface Success {

@@ -26,7 +26,7 @@ export class Scope implements FeelRuntime {
 
   private constructor(
     private readonly evaluation: Evaluation,
-    /** The scope of the input variables; undefined in that scope itself. */
+    /** The outermost scope, which holds the input variables. It is undefined if this is that scope. */
     private readonly root: Scope | undefined,
     readonly lookup: Lookup,
   ) {
@@ -43,7 +43,7 @@ export class Scope implements FeelRuntime {
     return new Scope(evaluation, undefined, lookup);
   }
 
-  /** A scope in which some names have new values. */
+  /** Returns a nested scope with additional bindings. */
   with(bindings: ReadonlyMap<string, FeelValue>): Scope {
     return this.extend((name) => bindings.get(name));
   }
@@ -58,7 +58,7 @@ export class Scope implements FeelRuntime {
     });
   }
 
-  /** The scope of the input variables, without anything that was bound since. */
+  /** The outermost scope, which has only the input variables. */
   get inputs(): Scope {
     return this.root ?? this;
   }

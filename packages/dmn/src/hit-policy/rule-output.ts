@@ -78,7 +78,7 @@ export function results(outputs: readonly RuleOutput[]): readonly FeelValue[] {
   return outputs.map((output) => (isSingle ? output.singleValue() : contextOf(output.values)));
 }
 
-/** The text of several outputs in a failure. */
+/** Formats the outputs of several rules for a failure message. */
 export function listed(outputs: readonly RuleOutput[]): string {
   return `List(${outputs.join(', ')})`;
 }

@@ -53,7 +53,7 @@ export class BusinessKnowledgeModel {
   }
 }
 
-/** A scope in which business knowledge models are functions by their names. */
+/** Returns a nested scope in which each business knowledge model is bound to its name as a function. */
 export function withModels(scope: Scope, models: readonly BusinessKnowledgeModel[]): Scope {
   if (models.length === 0) return scope;
   return scope.with(new Map(models.map((model) => [model.name, model.asFunction(scope)])));

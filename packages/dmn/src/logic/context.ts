@@ -18,7 +18,7 @@ export class Context implements DecisionLogic {
 
   constructor(
     private readonly entries: readonly ContextEntry[],
-    /** The entry without a name. */
+    /** The expression of the final, unnamed entry, if there is one. Its value is the context's result. */
     private readonly result: BoxedExpression | undefined,
   ) {}
 

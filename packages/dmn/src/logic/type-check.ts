@@ -23,7 +23,7 @@ function temporalOf(...kinds: readonly Temporal['kind'][]): (value: FeelValue) =
 /** DMN 1.1 files name the built-in types with this prefix. */
 const FEEL_PREFIX = 'feel:';
 
-/** The value itself, or a failure if it is not of the type. */
+/** Checks a value against a type, and returns either the value or a failure. */
 export function checkType(value: FeelValue, typeRef: string): Outcome {
   if (value === null || typeRef === '') return success(value);
   const typeName = typeRef.startsWith(FEEL_PREFIX) ? typeRef.slice(FEEL_PREFIX.length) : typeRef;

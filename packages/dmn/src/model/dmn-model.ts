@@ -5,7 +5,7 @@ export class DmnModel {
   readonly #byId: ReadonlyMap<string, Decision>;
 
   constructor(
-    /** Id of the `definitions`; '' if it has none. */
+    /** The id of the `definitions` element, or '' if it has none. */
     readonly id: string,
     readonly name: string,
     readonly namespace: string,

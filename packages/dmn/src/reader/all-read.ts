@@ -1,6 +1,6 @@
-/** Reading goes on after a part that failed, so that the failures of all parts are found. */
+/** Reads a list of parts without stopping at the first failure, so that the failures of all parts are reported. */
 
-/** Reads all parts, also after one that failed; undefined if any failed. */
+/** Reads every part, even after one has failed. Returns undefined if any part has failed. */
 export function allRead<Part, Result>(
   parts: readonly Part[],
   read: (part: Part, index: number) => Result | undefined,

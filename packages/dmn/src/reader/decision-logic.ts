@@ -1,4 +1,4 @@
-/** Reads the logic of decisions and business knowledge models by the name of its element. */
+/** Reads the logic of decisions and business knowledge models. The name of the XML element selects the reader. */
 import type { XmlElement } from '@grevy/xml';
 import type { DecisionLogic } from '../logic/logic.js';
 import { NoLogic } from '../logic/no-logic.js';
@@ -22,18 +22,18 @@ const MODEL_LOGIC: ReadonlyMap<string, LogicReader> = new Map<string, LogicReade
   ['literalExpression', readLiteralExpression],
 ]);
 
-/** The reader of a kind of logic that a decision may have. */
+/** The reader for each kind of logic that a decision may have, keyed by XML element name. */
 export const DECISION_LOGIC: ReadonlyMap<string, LogicReader> = new Map<string, LogicReader>([
   ...MODEL_LOGIC,
   ['invocation', readInvocation],
 ]);
 
-/** The logic of a `decision`. */
+/** Reads the logic of a `decision` element. */
 export function readDecisionLogic(decision: XmlElement, reading: Reading): DecisionLogic | undefined {
   return readLogic(boxedExpression(decision), DECISION_LOGIC, 'unsupported decision expression', reading);
 }
 
-/** The logic of a business knowledge model from its `encapsulatedLogic`. */
+/** Reads the logic of a business knowledge model from its `encapsulatedLogic` element. */
 export function readModelLogic(
   encapsulatedLogic: XmlElement | undefined,
   reading: Reading,

@@ -1,4 +1,4 @@
-/** Reads invocations: the name of a business knowledge model as a literal text, and bindings. */
+/** Reads boxed invocations, which consist of the name of a business knowledge model and bindings for its parameters. */
 import type { XmlElement } from '@grevy/xml';
 import type { BusinessKnowledgeModel } from '../logic/business-knowledge-model.js';
 import { Invocation, type Binding } from '../logic/invocation.js';

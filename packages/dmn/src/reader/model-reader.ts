@@ -68,7 +68,7 @@ export class ModelReader implements Reading {
     return this.#models.has(name) ? this.#models.get(name) : this.fail(`no BKM found with name '${name}'`);
   }
 
-  /** All decisions in document order; undefined when there are failures. */
+  /** Reads all decisions in document order. Returns undefined if there are failures. */
   decisions(definitions: XmlElement): readonly Decision[] | undefined {
     const elements = children(definitions, 'decision');
     const logics = new Map<XmlElement, DecisionWithoutRequirements>();

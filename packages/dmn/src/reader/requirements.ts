@@ -116,7 +116,7 @@ function resolve(
   return target;
 }
 
-/** An element on the path of a walk, and which of its targets is next. */
+/** One element on the current path of the depth-first search, with the index of the next requirement to visit. */
 interface Step {
   readonly element: XmlElement;
   readonly targets: readonly XmlElement[];
@@ -125,7 +125,7 @@ interface Step {
   depth: number;
 }
 
-/** The length of the longest path along the targets. Works without recursion, in linear time. */
+/** Returns the length of the longest chain of requirements, or `cyclic`. It runs in linear time, without recursion. */
 function depth(targetsOf: Targets): number | 'cyclic' {
   const depths = new Map<XmlElement, number>();
   const onPath = new Set<XmlElement>();

@@ -4,7 +4,7 @@
  */
 import type { XmlElement } from '@grevy/xml';
 
-/** Thrown by the readers of elements, caught by `readDmn`. */
+/** The error that an element's reader throws for such a model. `readDmn` catches it. */
 export class UnexpectedModel extends Error {
   override readonly name = 'UnexpectedModel';
 

@@ -1,4 +1,4 @@
-/** The schema that every DMN file has to follow, by the version that its namespace names. */
+/** The XML schemas of the DMN versions. A file's namespace selects the schema that it must follow. */
 import { defineSchema, type Schema } from '@grevy/xml';
 import { diagramTables } from './diagram-tables.js';
 import { modelTable } from './model-table.js';
@@ -6,7 +6,7 @@ import { namespacesOf } from './namespaces.js';
 
 const schemas = new Map<string, Schema>();
 
-/** The schema of files with this model namespace; undefined when it is none of DMN 1.1 to 1.5. */
+/** Returns the schema for a model namespace, or undefined if the namespace is not that of DMN 1.1 to 1.5. */
 export function dmnSchema(modelNamespace: string): Schema | undefined {
   const namespaces = namespacesOf(modelNamespace);
   if (namespaces === undefined) return undefined;

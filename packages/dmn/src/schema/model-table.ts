@@ -5,7 +5,7 @@
 import type { NamespaceTable } from '@grevy/xml';
 import type { DmnVersion } from './namespaces.js';
 
-/** The table of a version for its model namespace. */
+/** Returns the schema table of a DMN version's model elements. */
 export function modelTable(version: DmnVersion, namespace: string): NamespaceTable {
   const since = (first: DmnVersion) => version >= first;
   const sinceOrElse = (first: DmnVersion, then: string, otherwise: string) =>
