@@ -81,8 +81,8 @@ function sizeText(bytes: number): string | undefined {
 }
 
 /**
- * Whether the user may open documents. Users who may read user tasks may also open the documents whose references they see (spec
- * 32 §4).
+ * Whether the user may open documents. Users who may read user tasks may also open the documents whose references they see
+ * (spec 32 §4).
  */
 function useMayReadDocuments(): boolean {
   const permissions = useContext(CurrentUser)?.permissions;

@@ -1,6 +1,6 @@
 /**
- * The HTML component of a form. It replaces the form-js component, whose style elements the content security policy forbids (ADR
- * 139).
+ * The HTML component of a form. It replaces the form-js component, whose style elements the content security policy forbids
+ * (ADR 139).
  */
 import { Html, useTemplateEvaluation } from '@bpmn-io/form-js-viewer';
 import { useEffect, useLayoutEffect, useMemo, useRef } from 'preact/hooks';
