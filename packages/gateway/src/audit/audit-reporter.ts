@@ -1,6 +1,7 @@
 /**
- * Reports to the audit log what leaves no command of its own there: refused changes, changes of documents, revealed secrets,
- * sign-ins and exports (ADR 127). An entry that no partition takes, as during a rolling upgrade, becomes a line in the server's log.
+ * Writes audit entries for actions that leave no command of their own on the log: refused changes, changes of documents, revealed
+ * secrets, sign-ins and exports (ADR 127). If no partition accepts an entry, as during a rolling upgrade, the entry goes to the
+ * server's log instead.
  */
 import {
   type AuditEntryValue,
@@ -30,7 +31,7 @@ import { FIRST_PARTITION } from '../routing/round-robin.js';
 import { type AuditedChange, entryOf } from './audited-change.js';
 import { type BudgetTimes, type OmittedRefusals, RefusalBudget } from './refusal-budget.js';
 
-/** An entry is written even if its caller has disconnected, so `gone` is left out. */
+/** The caller that an audit entry names. `gone` is left out, because the entry is written even if the caller has disconnected. */
 export type Actor = Pick<Caller, 'access' | 'answered'>;
 
 export interface AuditReporterOptions {
@@ -41,16 +42,18 @@ export interface AuditReporterOptions {
   readonly observer: GatewayObserver | undefined;
 }
 
-/** Each has a budget of its own, so that a flood of one kind hides nothing of another. */
+/**
+ * The kinds of rate-limited audit entries. Each kind has its own budget, so that a flood of one kind cannot hide another kind.
+ */
 const LIMITED_KINDS = ['refused changes', 'sign-ins', 'failed sign-ins'] as const;
 type LimitedKind = (typeof LIMITED_KINDS)[number];
 
 const SIGN_IN = { entityType: 'USER', operationType: 'EVALUATE', kind: 'Sign-in' } as const;
 
-/** Its promises never reject. They resolve when the entry is on the log, or after `AUDIT_WAIT_MS`. */
+/** Writes audit entries. Its methods never reject: they resolve when the entry is on the log, or after `AUDIT_WAIT_MS`. */
 export class AuditReporter {
   readonly #budgets: Readonly<Record<LimitedKind, RefusalBudget>>;
-  /** When each caller's reading of each secret was last reported. */
+  /** When a reading of a secret was last audited, for each pair of caller and secret. */
   readonly #revealedMs = new BoundedMap<string, number>(MAX_CACHED_SECRETS);
 
   constructor(private readonly options: AuditReporterOptions) {
@@ -67,7 +70,9 @@ export class AuditReporter {
     return this.#report(entryOf(change, actor.access, undefined), actor);
   }
 
-  /** A caller has been given the value of a secret. */
+  /**
+   * Audits that a caller was given the value of a secret, at most once per `REVEAL_AUDIT_INTERVAL_MS` for each caller and secret.
+   */
   async revealed(change: AuditedChange, actor: Actor): Promise<void> {
     const id = JSON.stringify([actor.access.sender, change.tenantId, change.entityKey]);
     const nowMs = this.options.runtime.monotonicMs();
@@ -94,8 +99,9 @@ export class AuditReporter {
   }
 
   /**
-   * The response does not wait for the entry, because the wait would show which usernames have a budget of their own.
-   * @param username only that of an existing user: people type passwords into the field for the name
+   * Audits a failed sign-in without waiting for the entry, because the response time would show which usernames have their own
+   * budget.
+   * @param username undefined unless the user exists, because people sometimes type their password into the name field
    */
   signInFailed(username: string | undefined, reason: string, address: string): void {
     const entry = entryOf({ ...SIGN_IN, entityKey: username, note: `from ${address}` }, FULL_ACCESS, reason);
@@ -150,7 +156,10 @@ export class AuditReporter {
     }
   }
 
-  /** Only the partition of a key knows its process instance, with which the entry is read and expires. */
+  /**
+   * Returns the partition that writes an entry. For a key, that is the key's own partition, because only that partition knows the
+   * process instance that the entry belongs to.
+   */
   #partitionOf({ entityKey }: AuditEntryValue): number {
     const key = keyFromText(entityKey);
     const owner = key === undefined ? FIRST_PARTITION : partitionOfKey(key);

@@ -1,4 +1,4 @@
-/** What a request wants to change, as far as the audit log names it (ADR 127). It has ids and names, but never a value. */
+/** Describes a requested change for the audit log (ADR 127). The description has ids and names, but never values. */
 import {
   type Access,
   type AuditedEntity,
@@ -24,11 +24,14 @@ export interface AuditedChange {
   readonly tenantId?: string | undefined;
   /** The MCP tool of a process that was called. */
   readonly toolName?: string | undefined;
-  /** What else an auditor needs to know of the request, such as its start instructions. */
+  /** Further details of the request for an auditor, such as its start instructions. */
   readonly note?: string | undefined;
 }
 
-/** @param refusal why the change was refused; undefined if it was made */
+/**
+ * Builds the audit entry of a change.
+ * @param refusal why the change was refused; undefined if the change was made
+ */
 export function entryOf(change: AuditedChange, access: Access, refusal: string | undefined): AuditEntryValue {
   const { entityType, operationType, kind, related } = change;
   const entityKey = shortened(change.entityKey ?? '', MAX_AUDITED_ID_LENGTH);
@@ -50,8 +53,8 @@ export function entryOf(change: AuditedChange, access: Access, refusal: string |
 }
 
 /**
- * Identity data is audited in the default tenant. Any other attempt stays with a tenant of the caller, because a foreign one
- * must not learn the caller's name.
+ * Returns the tenant of an audit entry. Changes of identity data go to the default tenant. Other changes go to one of the
+ * caller's own tenants, because other tenants must not learn the caller's name.
  */
 function tenantOf({ entityType, tenantId }: AuditedChange, { tenants }: Access): string {
   if (tenants.kind === 'all' || isAuditedIdentity(entityType)) return DEFAULT_TENANT_ID;
@@ -59,7 +62,9 @@ function tenantOf({ entityType, tenantId }: AuditedChange, { tenants }: Access):
   return tenantId !== undefined && tenantIds.includes(tenantId) ? tenantId : tenantForAudit(tenantIds);
 }
 
-/** Control characters could forge lines wherever the entry is printed, and half a surrogate pair cannot be stored. */
+/**
+ * Truncates a string, and replaces control characters (which could forge log lines) and lone surrogates (which cannot be stored).
+ */
 function shortened(text: string, maxLength: number): string {
   const kept = text.length > maxLength ? `${text.slice(0, maxLength - 1)}…` : text;
   return kept.replace(/[\p{Cc}\p{Cs}]/gu, '\uFFFD');

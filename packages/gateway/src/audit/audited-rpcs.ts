@@ -22,7 +22,10 @@ export function handleUnary<N extends keyof UnaryCalls>(
     : audited(answer, changeOfRpc(rpc.name, request), caller, services);
 }
 
-/** @throws as the handler does before its stream has begun */
+/**
+ * Runs the handler of a server-streaming call. If the handler throws a refusal before the stream begins, audits it and rethrows
+ * it.
+ */
 export function handleStreaming<N extends keyof ServerStreamingCalls>(
   rpc: ServerStreamingRpc<N, Deliveries<ServerStreamingCalls[N]['response']>>,
   request: ServerStreamingCalls[N]['request'],
@@ -38,7 +41,7 @@ export function handleStreaming<N extends keyof ServerStreamingCalls>(
   }
 }
 
-/** Never rejects. */
+/** Writes an audit entry if the error is the refusal of a change. Never rejects. */
 export async function auditIfRefused(
   error: unknown,
   change: AuditedChange | undefined,
@@ -48,7 +51,7 @@ export async function auditIfRefused(
   if (change !== undefined && isRefusal(error)) await audit.refused(change, error.message, actor);
 }
 
-/** A function of its own, so that a call which waits for its answer does not keep its request in memory. */
+/** Audits the call if it is refused. This is a separate function so that its closure does not keep the request in memory. */
 function audited<Answer>(
   answer: Promise<Answer>,
   change: AuditedChange | undefined,
@@ -61,7 +64,7 @@ function audited<Answer>(
   });
 }
 
-/** No handler refuses such a caller, whose calls therefore need not pay for the audit. */
+/** Whether the caller has all permissions and all tenants. Such a caller is never refused, so its calls skip the audit. */
 function isUnrestricted({ permissions, tenants }: Access): boolean {
   return permissions.kind === 'all' && tenants.kind === 'all';
 }

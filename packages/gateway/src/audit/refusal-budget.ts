@@ -1,8 +1,7 @@
 /**
- * Decides which refused changes or sign-ins get an entry of their own (ADR 127), and counts the others.
- *
- * Invariant: a caller's first refusal in a period is admitted whatever other callers have used up, for up to
- * `MAX_REFUSED_CALLERS` callers.
+ * Rate-limits the audit entries of refused changes and sign-ins, and counts the omitted entries (ADR 127).
+ * Invariant: for up to `MAX_REFUSED_CALLERS` callers, each caller's first refusal in a period gets an entry, even if other
+ * callers have used up the total budget.
  */
 import type { AuditEntryValue, Runtime, Sender, Timer } from '@grevy/protocol';
 import {
@@ -20,7 +19,7 @@ interface Spent {
 }
 
 export interface OmittedRefusals {
-  /** Undefined for anonymous callers, and for those beyond `MAX_REFUSED_CALLERS`. */
+  /** The caller whose entries were omitted. Undefined for anonymous callers, and for callers beyond `MAX_REFUSED_CALLERS`. */
   readonly sender: Sender | undefined;
   count: number;
 }

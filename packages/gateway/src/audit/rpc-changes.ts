@@ -1,4 +1,4 @@
-/** What each gRPC call changes, for the audit log. The compiler asks for a line for every call. */
+/** Describes what each gRPC call changes, for the audit log. The table's type requires an entry for every call. */
 import { formatInstructions } from '@grevy/protocol';
 import type { Calls } from '../grpc/contract.js';
 import { givenKeyOf } from '../grpc/int64.js';
@@ -98,7 +98,7 @@ const RPC_CHANGES: { readonly [N in keyof Calls]: RpcChange<Calls[N]['request']>
 };
 
 /**
- * Undefined for a call that changes nothing.
+ * Describes the change that a gRPC call requests. Returns undefined for a call that changes nothing.
  * @param request undefined if the call is refused before its request is read
  */
 export function changeOfRpc<N extends keyof Calls>(

@@ -5,12 +5,17 @@ import { valuesInClaim } from './claim-path.js';
 import { textInClaim } from './claims.js';
 import { markOfAddressIn, trustedValuesInClaim } from './unverified-email.js';
 
-/** For the log. The sender of a token is not told of settings. */
+/**
+ * Advice for the operator about unverified addresses. It appears only in the log, because callers are not told about settings.
+ */
 export const WAY_IN_FOR_UNVERIFIED =
   'If the provider marks every address as unverified, as authentik does, and people cannot change their addresses, set grevy.security.people.ignoreEmailVerified';
 
 export class AddressWarnings {
-  /** Each is logged once. They name no person, so there are at most two for each rule. */
+  /**
+   * The warnings that have been logged, so that none is repeated. Warnings name no person, so there are at most two per mapping
+   * rule.
+   */
   readonly #logged = new Set<string>();
 
   /** @param areAddressesManaged whether the settings say that people cannot change their addresses */

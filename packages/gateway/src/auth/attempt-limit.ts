@@ -5,7 +5,7 @@ import { MAX_REMEMBERED_LOGINS } from '../limits.js';
 import { TooManyAttemptsError } from './errors.js';
 
 export class AttemptLimit {
-  /** When all attempts of a key are forgiven, in monotonic time. */
+  /** For each key, the monotonic time at which all its failed attempts stop counting against the limit. */
   readonly #forgivenAtMs = new BoundedMap<string, number>(MAX_REMEMBERED_LOGINS);
 
   constructor(
@@ -20,12 +20,12 @@ export class AttemptLimit {
     if (waitMs > 0) throw new TooManyAttemptsError(Math.ceil(waitMs / 1000));
   }
 
-  /** An attempt counts before its outcome is known, or many could be made at once. */
+  /** Counts an attempt. Call this before the outcome is known, or else many concurrent attempts could pass the limit. */
   count(key: string): void {
     this.#forgivenAtMs.set(key, this.runtime.monotonicMs() + this.#debtMs(key) + this.rate.intervalMs);
   }
 
-  /** Takes back an attempt that has succeeded. */
+  /** Removes an attempt from the count, because it has succeeded. */
   refund(key: string): void {
     const forgivenAtMs = this.#forgivenAtMs.get(key);
     if (forgivenAtMs !== undefined) this.#forgivenAtMs.set(key, forgivenAtMs - this.rate.intervalMs);

@@ -5,15 +5,15 @@ import type { IssuerNames } from './issuer-names.js';
 import type { RoleSettings } from './roles.js';
 
 /**
- * `none`: everybody may call, the `authorization` header is ignored. `identity`: every call needs a JWT of an issuer, which
- * says what the caller has. `basic` and `oidc`: a password or a JWT names the caller, and the identity data says the rest.
+ * How callers are authenticated. With `none`, everybody may call. With `identity`, every call needs a JWT, which also gives the
+ * caller's rights. With `basic` and `oidc`, a password or a JWT names the caller, and the stored identity data gives the rights.
  */
 export type AuthenticationSettings =
   | { readonly mode: 'none' }
   | {
       readonly mode: 'identity';
       readonly identity: IdentitySettings;
-      /** What callers may do by their tokens; undefined: everything. */
+      /** How the roles in a token limit what its caller may do. If undefined, every caller may do everything. */
       readonly roles?: RoleSettings | undefined;
     }
   | ({ readonly mode: 'basic' } & ApiProtection)
@@ -22,28 +22,34 @@ export type AuthenticationSettings =
 export interface ApiProtection {
   /** Whether only the web pages ask for credentials; false by default. */
   readonly unprotectedApi?: boolean;
-  /** Whether a caller may only do what it has been granted; true by default. It needs a protected API. */
+  /** Whether a caller may only do what it has been granted; true by default. It has no effect if the API is unprotected. */
   readonly authorizationsEnabled?: boolean;
 }
 
-/** A claim is a name or a JSONPath. */
+/** The settings of the authentication method `oidc`. A setting that selects a claim takes a claim name or a JSONPath. */
 export interface OidcSettings {
-  /** Where the discovery document is. Undefined: `jwkSetUri` has the keys. */
+  /** The URL below which the issuer's discovery document is found. If undefined, the signing keys come from `jwkSetUri`. */
   readonly issuerUri: string | undefined;
-  /** What the claim `iss` must be. Undefined: what the discovery document says, and without one `iss` is not checked. */
+  /**
+   * The required value of the claim `iss`. It defaults to the issuer in the discovery document; without a document, `iss` is not
+   * checked.
+   */
   readonly issuer?: IssuerNames;
   readonly jwkSetUri: string | undefined;
   readonly additionalJwkSetUris: readonly string[];
-  /** `aud` must have one of them; without any it is not checked. */
+  /** The accepted values of the claim `aud`. If the list is empty, the claim is not checked. */
   readonly audiences: readonly string[];
-  /** The client of the web pages, which is the audience of its ID tokens. */
+  /** The OAuth client id of the web pages, which is also the audience of their ID tokens. */
   readonly clientId: string | undefined;
   readonly usernameClaim: string;
-  /** A token with this claim is a client's, unless its provider marks it as a person's. */
+  /**
+   * The claim that has the client id. A token with this claim identifies a client, unless the provider marks it as a person's
+   * token.
+   */
   readonly clientIdClaim: string | undefined;
-  /** Whether a token with both claims is a user's. */
+  /** Whether a token that has both the username claim and the client id claim identifies a user. */
   readonly preferUsernameClaim: boolean;
-  /** Undefined: groups are kept in the identity data. */
+  /** The claim that lists the caller's groups. If undefined, group memberships come from the stored identity data. */
   readonly groupsClaim: string | undefined;
   readonly clockSkewMs: number;
 }
@@ -69,9 +75,9 @@ export function areGroupsClaimed(settings: AuthenticationSettings): boolean {
 export interface IdentitySettings {
   /** Address of the issuer, below which its discovery document is found (OpenID Connect Discovery 1.0, §4). */
   readonly issuerBackendUrl: string;
-  /** What the claim `iss` must be; undefined: what the discovery document says. */
+  /** The required value of the claim `iss`. It defaults to the issuer in the discovery document. */
   readonly issuer: IssuerNames;
-  /** Address of the issuer's keys; undefined: what the discovery document says. */
+  /** The URL of the issuer's signing keys. It defaults to the URL in the discovery document. */
   readonly jwksUrl: string | undefined;
   /** What the claim `aud` must be or contain. */
   readonly audience: string;
@@ -80,21 +86,24 @@ export interface IdentitySettings {
   readonly tenants: TenantSettings;
   /** Address of the Identity service that is asked for the tenants of a caller, instead of `tenants`. */
   readonly baseUrl: string | undefined;
-  /** Time for that service to answer, in ms. */
+  /** The timeout of a tenant lookup at the Identity service, in ms. */
   readonly tenantLookupTimeoutMs: number;
 }
 
-/** Where the tenants of a caller come from with multi-tenancy and without an Identity service: both lists together. */
+/** The sources of a caller's tenants when there is no Identity service. A caller gets the tenants from both sources. */
 export interface TenantSettings {
-  /** Claim with the tenant ids, a list of texts or one text; a dotted path reaches into objects. */
+  /** The claim that has the tenant ids, as a string or a list of strings. A dotted path selects a nested claim. */
   readonly claim: string;
-  /** Tenant ids of callers that are named here by their `client_id`, `azp` or `sub`. */
+  /** The tenant ids of specific callers, keyed by the caller's `client_id`, `azp` or `sub`. */
   readonly ofClients: Readonly<Record<string, readonly string[]>>;
 }
 
 export const NO_AUTHENTICATION: AuthenticationSettings = { mode: 'none' };
 
-/** @throws RangeError for settings that cannot work, with the name of the setting */
+/**
+ * Validates the authentication settings.
+ * @throws RangeError that names the invalid setting
+ */
 export function checkAuthentication(settings: AuthenticationSettings): void {
   if (settings.mode === 'identity') checkIdentity(settings.identity);
   if (settings.mode === 'oidc') checkOidc(settings.oidc);

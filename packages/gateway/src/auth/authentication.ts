@@ -1,4 +1,4 @@
-/** The check of a call's sender that the settings ask for. */
+/** Builds the authentication method that the settings select. */
 import type { Runtime } from '@grevy/protocol';
 import { type Authenticate, type Identified, NOBODY, noAuthentication } from '../caller.js';
 import type { IdentityDirectory } from '../identity/identity-directory.js';
@@ -14,9 +14,9 @@ import { OidcAuthentication, type TokenSignIn } from './oidc-authentication.js';
 
 export interface Authentication {
   readonly authenticate: Authenticate;
-  /** With the method `basic`. */
+  /** Checks sign-ins in a browser by password. Only set with the method `basic`. */
   readonly passwordSignIn?: PasswordSignIn;
-  /** With the method `oidc`. */
+  /** Checks sign-ins in a browser by token. Only set with the method `oidc`. */
   readonly tokenSignIn?: TokenSignIn;
 }
 
@@ -45,7 +45,10 @@ export function authenticationOf(
   };
 }
 
-/** An unprotected API lets everybody in. Valid credentials only give the caller a name (spec 32 §2). */
+/**
+ * Makes authentication optional, for an unprotected API: every call is admitted, and valid credentials only name the caller (spec
+ * 32 §2).
+ */
 function optional(authenticate: Authenticate, runtime: Runtime): Authenticate {
   const named = ({ sender, profile }: Identified): Identified => ({ sender, profile });
   const inTime = (pending: Promise<Identified>): Promise<Identified> =>

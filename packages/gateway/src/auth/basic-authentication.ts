@@ -12,7 +12,7 @@ import { type Credentials, PasswordChecks } from './password-checks.js';
 const BASIC = /^basic +(\S+) *$/i;
 const IN_PROCESS: Peer = { address: 'this process', connection: {} };
 
-/** What a sign-in with a browser needs of it. */
+/** The part of basic authentication that the sign-in of the web pages uses. */
 export interface PasswordSignIn {
   /** Throws or rejects with a `GrpcError` unless the password is the user's. */
   check(credentials: Credentials, peer: Peer): User | Promise<User>;
@@ -31,7 +31,10 @@ export class BasicAuthentication implements PasswordSignIn {
   readonly #passwords: PasswordChecks;
   readonly #log: RefusalLog;
   readonly #proven = new WeakMap<User, Proven>();
-  /** Spares the next call of a connection the digest of its password, until the stored user changes. */
+  /**
+   * The last admitted call of each connection. A call with the same credentials skips the password check, until the stored user
+   * changes.
+   */
   readonly #lastCalls = new WeakMap<object, AdmittedCall>();
 
   constructor(
@@ -53,7 +56,7 @@ export class BasicAuthentication implements PasswordSignIn {
       this.callers.isCurrent(last.user)
     )
       return this.identify(last.user);
-    // Otherwise a guesser on a proxy's connection could compare any number of passwords with the remembered one.
+    // Forget the last call, or else an attacker on a proxy's shared connection could test unlimited guesses against its password.
     this.#lastCalls.delete(connection);
     const admit = (user: User): Identified => {
       this.#lastCalls.set(connection, { authorization, address, user });
@@ -68,7 +71,7 @@ export class BasicAuthentication implements PasswordSignIn {
       const user = this.callers.userNamed(credentials.username);
       const isRight = this.#passwords.isRight(credentials, user?.passwordHash, peer);
       if (typeof isRight === 'boolean') return this.#conclude(isRight, user, peer);
-      // The user may have changed meanwhile, or just have been created through another gateway.
+      // During the check, the user may have changed, or may have been created through another gateway.
       const conclude = (result: boolean): User | Promise<User> => {
         const current = this.callers.userNamed(credentials.username);
         const isSame = current?.passwordHash === user?.passwordHash;

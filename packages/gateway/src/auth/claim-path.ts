@@ -3,7 +3,7 @@
 const WILDCARD = Symbol('wildcard');
 type Step = string | typeof WILDCARD;
 
-/** `.*` or `[*]`; `.name`; `['name']`; `["name"]`; `[0]`. */
+/** Matches one step of a JSONPath: `.*`, `[*]`, `.name`, `['name']`, `["name"]` or `[0]`. */
 const STEP = /(\.\*|\[\*\])|\.([^.[\]()]+)|\[\s*'([^']*)'\s*\]|\[\s*"([^"]*)"\s*\]|\[(\d+)\]/gy;
 
 /** Whether the text is a name, or a JSONPath that is supported. Filters, slices and `..` are not. */
@@ -11,12 +11,12 @@ export function isClaimPath(path: string): boolean {
   return !isJsonPath(path) || stepsOf(path) !== undefined;
 }
 
-/** The value of a claim, or its items if it is a list. A name may reach into objects with dots. */
+/** Returns the value of a claim, or its items if it is a list. A dotted name selects a nested claim. */
 export function valuesInClaim(claims: object, path: string): readonly unknown[] {
   return nodesAt(claims, path).flat();
 }
 
-/** An empty list is a statement too, whereas null stands for a missing claim (OpenID Connect Core 1.0, §5.3.2). */
+/** Whether a claim is present. An empty list counts as present, and null as missing (OpenID Connect Core 1.0, §5.3.2). */
 export function hasClaim(claims: object, path: string): boolean {
   const list = path.replace(/\[\*\]$/, '');
   return [path, list].some((each) => nodesAt(claims, each).some((node) => node !== null));

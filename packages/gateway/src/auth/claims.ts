@@ -1,9 +1,9 @@
-/** What the claims of a token say. */
+/** Reads the claims of a token, and derives from them who the caller is. */
 import type { Sender } from '@grevy/protocol';
 import { valuesInClaim } from './claim-path.js';
 import { trustedValuesInClaim } from './unverified-email.js';
 
-/** `Bearer` in any case, as names of schemes are (RFC 9110, §11.1). */
+/** Matches the scheme `Bearer`. Scheme names are case-insensitive (RFC 9110, §11.1). */
 const BEARER = /^bearer +/i;
 
 /** The token in an `authorization` header. */
@@ -11,7 +11,7 @@ export function bearerTokenOf(authorization: string): string {
   return authorization.replace(BEARER, '');
 }
 
-/** Checks no signature: only for tokens that were verified before. */
+/** Decodes the claims of a JWT without checking its signature, so the token must already be verified. */
 export function claimsOf(verifiedToken: string): object {
   const [, payload = ''] = verifiedToken.split('.');
   try {
@@ -27,7 +27,7 @@ export function textsInClaim(claims: object, path: string): readonly string[] {
   return trustedValuesInClaim(claims, path).filter((value) => typeof value === 'string');
 }
 
-/** Undefined unless the claim has exactly one text, and that is not empty. */
+/** Returns the value of a claim if it is exactly one non-empty string, and undefined otherwise. */
 export function textInClaim(claims: object, path: string): string | undefined {
   const [value, ...others] = valuesInClaim(claims, path);
   return typeof value === 'string' && value !== '' && others.length === 0 ? value : undefined;
@@ -44,11 +44,14 @@ export function omitsGroups(claims: object): boolean {
 /** Keycloak's usernames for the service accounts of clients. */
 const USER_OF_CLIENT = /^service-account-/;
 
-/** Entra ID's tokens of version 1 have `upn`, `unique_name` and `appid`, and Okta's have `cid`. */
+/**
+ * The claims that can name a user, and below, a client. `upn`, `unique_name` and `appid` are from Entra ID's v1 tokens, `cid`
+ * from Okta.
+ */
 const USER_CLAIMS = ['preferred_username', 'upn', 'unique_name'];
 const CLIENT_CLAIMS = ['client_id', 'azp', 'appid', 'cid'];
 
-/** Whose token it is, in the mode `identity`; undefined if no claim names anybody. */
+/** Returns the user or client that a token identifies in the mode `identity`, or undefined if no claim names a caller. */
 export function senderOf(claims: object): Sender | undefined {
   const user = usernameInClaims(claims);
   if (user !== undefined && !USER_OF_CLIENT.test(user)) return { kind: 'user', name: user };
@@ -60,15 +63,18 @@ export function senderOf(claims: object): Sender | undefined {
 }
 
 /**
- * A person's token also names the client that has asked for it. These signs are in people's tokens only: Entra ID's `scp`, which is
- * one text where other providers have a list, and Auth0's subjects `<connection>|<id>`.
+ * Whether a token belongs to a person, even though it also names the client that requested it. Two signs occur only in people's
+ * tokens: an `scp` claim that is a single string (Entra ID), and a subject of the form `<connection>|<id>` (Auth0).
  */
 export function isMarkedAsPerson(claims: object): boolean {
   const hasDelegatedScopes = typeof Reflect.get(claims, 'scp') === 'string';
   return (hasDelegatedScopes || textInClaim(claims, 'sub')?.includes('|') === true) && hasOwnSubject(claims);
 }
 
-/** A client is the subject of its own token (RFC 9068, §2.2), with Auth0 as `<client>@clients`, with Keycloak as a service account. */
+/**
+ * Whether the token's subject is somebody other than its client. In a client's own token, the subject is the client id (RFC 9068,
+ * §2.2), `<client>@clients` (Auth0), or a service account (Keycloak).
+ */
 function hasOwnSubject(claims: object): boolean {
   const subject = textInClaim(claims, 'sub');
   if (subject === undefined || subject.endsWith('@clients')) return false;
@@ -85,7 +91,10 @@ export function usernameInClaims(claims: object): string | undefined {
   return firstText(claims, USER_CLAIMS);
 }
 
-/** Some providers also grant `openid` to clients, so it is good enough for a name in a record, but not for rights. */
+/**
+ * Whether the token has the scope `openid`, which suggests a person. Some providers grant it to clients too, so it may decide the
+ * name in a record, but never rights.
+ */
 function hasScopeOfSignIn(claims: object): boolean {
   const scopes = ['scope', 'scp'].flatMap((name) => textsInClaim(claims, name));
   return scopes.some((text) => text.split(' ').includes('openid'));

@@ -8,7 +8,7 @@ export function credentialsMissing(): GrpcError {
   );
 }
 
-/** It does not say which of the two is wrong. */
+/** The error for a failed password check. It does not reveal whether the username or the password is wrong. */
 export function credentialsInvalid(): GrpcError {
   return unauthenticated('The username or the password is wrong');
 }
@@ -40,7 +40,10 @@ export function identityUnavailable(): GrpcError {
   );
 }
 
-/** The token may be valid, so its client should keep it and call again. */
+/**
+ * The error for a token that cannot be checked. It is UNAVAILABLE because the token may be valid, so the client should retry with
+ * it.
+ */
 export function signingKeysUnavailable(): GrpcError {
   return new GrpcError(
     StatusCode.UNAVAILABLE,
@@ -70,7 +73,7 @@ export function accessRevoked(): GrpcError {
   );
 }
 
-/** Ends a stream so that its client opens it again, and gets what it may see from now on. */
+/** The error that ends a stream whose caller has gained permissions, so that the client reopens the stream with them. */
 export function accessExtended(): GrpcError {
   return new GrpcError(
     StatusCode.UNAVAILABLE,

@@ -14,7 +14,7 @@ import { tenantsOfToken } from './token-tenants.js';
 import { TokenVerifier } from './token-verifier.js';
 import { lifetimeOf } from './verified-tokens.js';
 
-/** Checks the token of every call, and finds the tenants of its caller if there are tenants. */
+/** Returns a function that verifies the token of a call and, with multi-tenancy, looks up the caller's tenants. */
 export function identityAuthentication(
   settings: IdentitySettings,
   multiTenancyEnabled: boolean,

@@ -1,9 +1,7 @@
 /**
- * The tenants of callers, asked of an Identity service with the token of the caller (spec 01 §7.3).
- *
- * Invariants: for one token one request is under way at most; what was answered holds for `TENANTS_MAX_AGE_MS`, a failure
- * for `IDENTITY_RETRY_MS`, so that a client that retries is no flood there; at most `MAX_VERIFIED_TOKENS` answers are kept,
- * by digests of their tokens, and the oldest ones leave first.
+ * Looks up a caller's tenants at an Identity service, using the caller's token (spec 01 §7.3).
+ * Invariants: at most one request per token is in flight. A result is cached for `TENANTS_MAX_AGE_MS`, and a failure for
+ * `IDENTITY_RETRY_MS`. The cache is keyed by token digest, and evicts its oldest entries beyond `MAX_VERIFIED_TOKENS`.
  */
 import type { Runtime } from '@grevy/protocol';
 import { messageOf } from '@grevy/protocol/message-of';
@@ -35,7 +33,7 @@ export class IdentityTenants {
     this.#url = `${baseUrl.replace(/\/$/, '')}/api/tenants/for-token`;
   }
 
-  /** The tenant ids of who bears this verified token. Rejects with the reason if the service does not tell them. */
+  /** Returns the tenant ids of the bearer of a verified token. Rejects if the Identity service does not provide them. */
   ofBearer(token: string): Promise<readonly string[]> {
     const digest = digestOf(token);
     const known = this.#answers.get(digest);
@@ -67,7 +65,7 @@ export class IdentityTenants {
   }
 }
 
-/** The ids of a list of tenants, or of their ids. */
+/** Extracts the tenant ids from a response body, which lists either tenant objects or plain ids. */
 function tenantIdsOf(body: unknown): readonly string[] {
   const ids: readonly unknown[] | undefined = Array.isArray(body) ? body.map(tenantIdOf) : undefined;
   if (ids?.every((id) => typeof id === 'string') === true) return ids;

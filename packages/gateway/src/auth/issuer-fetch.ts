@@ -1,4 +1,4 @@
-/** Requests to the issuer of tokens. After a failure none is sent for a moment, so that a flood of calls is no flood there. */
+/** Sends requests to the token issuer. It pauses briefly after a failure, so that a flood of calls does not flood the issuer. */
 import type { Runtime } from '@grevy/protocol';
 import { messageOf } from '@grevy/protocol/message-of';
 import { fetchWithin } from '@grevy/runtime/outgoing';
@@ -9,7 +9,10 @@ export class IssuerFetch {
 
   constructor(private readonly runtime: Runtime) {}
 
-  /** Rejects if the issuer does not answer with 200 and JSON, with the error of the last attempt if that was just now. */
+  /**
+   * Fetches a JSON document, and rejects unless the status is 200. For `ISSUER_RETRY_MS` after a failure, it rejects with the
+   * same error without a request.
+   */
   async json(url: string): Promise<unknown> {
     if (this.#failure !== undefined && this.runtime.monotonicMs() - this.#failure.atMs < ISSUER_RETRY_MS) {
       throw this.#failure.error;

@@ -22,7 +22,7 @@ import { IssuerFetch } from './issuer-fetch.js';
 import { type IssuerNames, issuerNamesOf } from './issuer-names.js';
 import { type SigningKey, type SigningKeys, signingKeysOf } from './signing-keys.js';
 
-/** What is undefined is taken from the discovery document below `issuerBackendUrl`. */
+/** Where to find a token issuer. Undefined fields are taken from the discovery document below `issuerBackendUrl`. */
 export interface IssuerLocation {
   readonly issuerBackendUrl: string | undefined;
   readonly issuer: IssuerNames;
@@ -30,7 +30,7 @@ export interface IssuerLocation {
 }
 
 export interface Issuer {
-  /** What `iss` must be; undefined if only its keys are configured. */
+  /** The required value of the claim `iss`. Undefined if only the URL of the issuer's keys is configured. */
   readonly name: IssuerNames;
   readonly keys: SigningKeys;
 }
@@ -73,7 +73,7 @@ export class IssuerKeys {
     return this.#failedMs >= this.#fetchedMs;
   }
 
-  /** Undefined while no key is known that may be used. */
+  /** Returns the issuer with its keys, and refetches them if they are old. Returns undefined while there is no usable key. */
   async current(): Promise<Issuer | undefined> {
     const ageMs = this.#msSince(this.#fetchedMs);
     if (ageMs < (this.#usable === undefined ? ISSUER_COOLDOWN_MS : ISSUER_KEYS_REFRESH_MS))
@@ -85,7 +85,10 @@ export class IssuerKeys {
     return this.#usable;
   }
 
-  /** For a token that fits no known key, as after a rotation: fetches the keys anew, unless another such token has just done that. */
+  /**
+   * Refetches the keys because a token matches no known key, as after a rotation. Such fetches are limited to one per
+   * `ISSUER_COOLDOWN_MS`.
+   */
   async refreshed(): Promise<Issuer | undefined> {
     if (this.#msSince(this.#refreshedMs) >= ISSUER_COOLDOWN_MS) {
       this.#refreshedMs = this.runtime.monotonicMs();
@@ -96,8 +99,8 @@ export class IssuerKeys {
   }
 
   /**
-   * Calls the listener when the key has been withdrawn, or when the issuer has been down for too long to tell.
-   * @returns what cancels that
+   * Calls the listener when the issuer withdraws the key, or has been down for so long that the key is no longer trusted.
+   * @returns a function that removes the listener
    */
   onKeyEnd(key: SigningKey, listener: Watcher['listener']): () => void {
     const watcher = { key, listener };
@@ -115,7 +118,10 @@ export class IssuerKeys {
     return this.runtime.monotonicMs() - monotonicMs;
   }
 
-  /** An open call does not show its token again, so only this timer keeps the keys current for it. */
+  /**
+   * Schedules the periodic check of the keys of open calls. An open call never sends its token again, so nothing else would
+   * refresh the keys.
+   */
   #scheduleCheck(): void {
     if (this.#isCheckScheduled) return;
     this.#isCheckScheduled = true;
@@ -134,7 +140,7 @@ export class IssuerKeys {
     }
   }
 
-  /** Never rejects. */
+  /** Fetches the keys, unless a fetch is already running. A failure is logged, so the promise never rejects. */
   #fetch(): Promise<void> {
     this.#pending ??= this.#load()
       .catch((error: unknown) => {

@@ -1,12 +1,15 @@
 /**
- * What an issuer calls itself in `iss`. A tenant of Microsoft Entra ID has two names: the registration of an API decides
- * whether its access tokens are of version 1 or 2, whichever endpoint issues them.
+ * The names that an issuer may use in the claim `iss`. A tenant of Microsoft Entra ID has two, one for each token version, and
+ * either can appear, because an API's registration decides the version, not the endpoint.
  */
 const TENANT_ID = String.raw`([\da-f]{8}(?:-[\da-f]{4}){3}-[\da-f]{12})`;
 const ENTRA_VERSION_1 = new RegExp(String.raw`^https://sts\.windows\.net/${TENANT_ID}/$`);
 const ENTRA_VERSION_2 = new RegExp(String.raw`/${TENANT_ID}/v2\.0$`);
 
-/** A provider that is reached at several addresses may have a name for each. An empty list is the same as none. */
+/**
+ * The accepted values of `iss`. A provider with several addresses may have a name for each. An empty list means the same as
+ * undefined.
+ */
 export type IssuerNames = string | readonly string[] | undefined;
 
 export function issuerNamesOf(names: IssuerNames): string[] {

@@ -1,6 +1,5 @@
 /**
- * What the identity data says about callers who have proved who they are, now and while their calls stay open.
- *
+ * Resolves the rights of authenticated callers from the identity data, and watches those rights while a call stays open.
  * Invariant: a caller is resolved once for each version of the data.
  */
 import type { IdentityData, MappingRule, User } from '@grevy/identity';
@@ -11,11 +10,11 @@ import type { IdentityDirectory } from '../identity/identity-directory.js';
 import { accessExtended, accessRevoked, credentialsInvalid, identityUnavailable } from './errors.js';
 import { type Principal, resolveCaller } from './resolve-caller.js';
 
-/** A principal with what its password or its token says besides. */
+/** An authenticated principal, with the profile and lifetime that come from its stored user or its token. */
 export interface Proven extends Principal, AccessLifetime {
   readonly displayName: string | undefined;
   readonly email: string | undefined;
-  /** Of a stored user, who is no longer proven once it changes. */
+  /** The password hash of a stored user at authentication. The authentication ends when the stored hash changes. */
   readonly passwordHash?: string;
 }
 
@@ -39,12 +38,15 @@ export class KnownCallers {
     private readonly runtime: Runtime,
   ) {}
 
-  /** Waits for the identity data if there is none, as right after the start. The other methods are to be used within. */
+  /**
+   * Runs `use` once the identity data is available, which it is not right after the start. Call the other methods from within
+   * `use`.
+   */
   whenAvailable<Result>(use: () => Result | Promise<Result>): Result | Promise<Result> {
     return this.directory.data === undefined ? this.whenCurrent(use) : use();
   }
 
-  /** The same with the newest data, which takes a request to partition 1. */
+  /** Runs `use` after fetching the newest identity data from partition 1. */
   whenCurrent<Result>(use: () => Result | Promise<Result>): Promise<Result> {
     return this.directory.current().then(use);
   }

@@ -1,4 +1,4 @@
-/** Authentication method `oidc`: a token names a user or a client, and the identity data says what it has (spec 32 §2). */
+/** Authentication method `oidc`: a token names a user or a client, whose rights come from the identity data (spec 32 §2). */
 import { isDeepStrictEqual } from 'node:util';
 import type { Runtime, Sender } from '@grevy/protocol';
 import type { Identified } from '../caller.js';
@@ -17,11 +17,14 @@ import { TokenVerifier } from './token-verifier.js';
 import { claimsForRights, trustedValuesInClaim } from './unverified-email.js';
 import { lifetimeOf, type VerifiedToken } from './verified-tokens.js';
 
-/** The part of the method that a sign-in with a browser uses. Whoever signs in is a user, even if the token names its client too. */
+/**
+ * The part of OIDC authentication that the sign-in of the web pages uses. It always identifies a user, even if the token names a
+ * client too.
+ */
 export interface TokenSignIn {
   /**
-   * Rejects with a `GrpcError` unless the token is valid and a user is named.
-   * @param addedClaims what the token lacks, from the provider's other sources
+   * Identifies the user of a token. Rejects with a `GrpcError` unless the token is valid and names a user.
+   * @param addedClaims claims that the token lacks, taken from the provider's other sources
    */
   identifyUser(token: string, kind: 'access' | 'id', addedClaims: object): Promise<Identified>;
   isValid(token: string, kind: 'access' | 'id'): Promise<boolean>;
@@ -31,9 +34,14 @@ export class OidcAuthentication implements TokenSignIn {
   readonly #verifiers: Readonly<Record<'access' | 'id', TokenVerifier>>;
   readonly #rejected: RejectedTokens;
   readonly #addressWarnings: AddressWarnings;
-  /** A verified token is the same object for as long as it is remembered. */
+  /**
+   * The principals of verified tokens. The keys are token objects, which stay the same for as long as the verifier caches them.
+   */
   readonly #proven = { user: new WeakMap<object, Proven>(), client: new WeakMap<object, Proven>() };
-  /** The added claims belong to a session. The same token in a header must not get them. */
+  /**
+   * Tokens merged with the extra claims of a browser session. They are kept separately, so that the same token in a header does
+   * not get those claims.
+   */
   readonly #ofSessions = new WeakMap<
     object,
     { readonly addedClaims: object; readonly token: VerifiedToken }
@@ -94,7 +102,7 @@ export class OidcAuthentication implements TokenSignIn {
     );
   }
 
-  /** @param kinds the first one whose claim the token has is taken */
+  /** Identifies the caller of a token as the first of `kinds` (user or client) whose claim the token has. */
   #identify(token: VerifiedToken, kinds: readonly Sender['kind'][]): Identified | Promise<Identified> {
     const claimOf = { user: this.settings.usernameClaim, client: this.settings.clientIdClaim };
     for (const kind of kinds) {
@@ -117,7 +125,10 @@ export class OidcAuthentication implements TokenSignIn {
     throw tokenNamesNobody(kinds.flatMap((kind) => claimOf[kind] ?? []));
   }
 
-  /** A company's directory may assign addresses as usernames without ever verifying them. */
+  /**
+   * Whether the username claim is trusted. `trustsUnverifiedEmail` exists because a company's directory may assign e-mail
+   * addresses as usernames without verifying them.
+   */
   #isNameTrusted(claims: object, nameClaim: string): boolean {
     if (this.identityData.trustsUnverifiedEmail === true && !lastNameOf(nameClaim).endsWith('email'))
       return true;

@@ -6,7 +6,7 @@ import { isEntraIssuer, issuerNamesOf } from './issuer-names.js';
 
 const OIDC = 'camunda.security.authentication.oidc';
 
-/** A provider may give these to another person, or let people choose them (OpenID Connect Core 1.0, §5.7). */
+/** Claims whose values a provider may reassign to another person, or let people choose (OpenID Connect Core 1.0, §5.7). */
 const REASSIGNABLE_CLAIMS: ReadonlySet<string> = new Set([
   'preferred_username',
   'username',
@@ -21,15 +21,18 @@ const REASSIGNABLE_CLAIMS: ReadonlySet<string> = new Set([
   'phone_number',
 ]);
 
-/** In a person's token, these name the application with which the person has signed in (RFC 9068, §2.2). */
+/** Claims that, in a person's token, name the application with which the person signed in (RFC 9068, §2.2). */
 const APPLICATION_CLAIMS: ReadonlySet<string> = new Set(['client_id', 'azp', 'appid', 'cid', 'aud']);
 
-/** Entra ID marks every token of a person with `scp`, so its own claims for the client are safe. */
+/** Entra ID's claims for the client id. They are safe to use, because Entra ID marks every person's token with `scp`. */
 const ENTRA_CLIENT_CLAIMS: ReadonlySet<string> = new Set(['azp', 'appid']);
 
 const NEW_OWNER = 'A provider can give that value to another person, who then has the rights of the first.';
 
-/** @param mappingRules those of the initial data */
+/**
+ * Yields a warning for each risky OIDC setting.
+ * @param mappingRules the mapping rules of the configured initial identity data
+ */
 export function* warningsOfOidc(
   settings: OidcSettings,
   mappingRules: readonly MappingRule[],

@@ -1,4 +1,4 @@
-/** A call that stays open must outlive neither the credentials nor the permissions with which it was made. */
+/** Ends long-running calls when the credentials or permissions with which they were made are no longer valid. */
 import type { Runtime } from '@grevy/protocol';
 import type { AccessLifetime } from '../caller.js';
 import { bearerTokenExpired } from '../errors.js';
@@ -11,9 +11,8 @@ export function tokenTimeLeftMs({ expiresAtMs = Infinity }: AccessLifetime, runt
 }
 
 /**
- * Calls the listener once, when the caller's access changes or its token expires, or after the longest time that a timer can
- * wait for that.
- * @returns what cancels that
+ * Calls the listener once, when the caller's access changes or its token expires (after `MAX_TIMER_MS` at the latest).
+ * @returns a function that removes the listener
  */
 export function onAccessEnd(
   caller: AccessLifetime,
@@ -35,7 +34,10 @@ export function onAccessEnd(
   return cancel;
 }
 
-/** The result, unless the caller loses a right before it comes. Gaining one ends nothing: the call cannot be repeated. */
+/**
+ * Resolves with the result, or rejects if the caller loses a right first. A gained right is ignored, because the call cannot be
+ * repeated.
+ */
 export function unlessRevoked<Result>(caller: AccessLifetime, result: Promise<Result>): Promise<Result> {
   if (caller.onAccessChange === undefined) return result;
   return new Promise((resolve, reject) => {

@@ -1,9 +1,8 @@
 /**
- * Checks passwords without a hash for every call, and without letting anybody guess quickly (spec 32 §2, ADR 73).
- *
- * Invariants: an outcome is remembered under a keyed digest that includes the stored hash, so it ends with the password.
- * An unknown user takes the same steps as a wrong password. An address that has used up its attempts for a user learns
- * nothing about further passwords, not even from what is remembered. Other addresses are not affected.
+ * Checks passwords, with a cache that avoids hashing on every call and with a rate limit on guesses (spec 32 §2, ADR 73).
+ * Invariants: the cache key includes the stored hash, so a new password invalidates it. An unknown user takes the same steps as a
+ * wrong password. An address that is out of attempts for a user learns nothing about more guesses, even from the cache; other
+ * addresses are unaffected.
  */
 import { createHmac, randomBytes } from 'node:crypto';
 import type { Runtime } from '@grevy/protocol';
@@ -20,11 +19,11 @@ export interface Credentials {
 
 export class PasswordChecks {
   readonly #key = randomBytes(32);
-  /** Apart from the wrong ones, so that guesses cannot displace them. */
+  /** Digests of correct credentials. They are cached separately from wrong ones, so that guesses cannot evict them. */
   readonly #right = new BoundedMap<string, true>(MAX_REMEMBERED_LOGINS);
   readonly #wrong = new BoundedMap<string, true>(MAX_REMEMBERED_LOGINS);
   readonly #pending = new Map<string, Promise<boolean>>();
-  /** What the last call of each connection has proved. Its next calls pass even while its address is limited. */
+  /** The last correct credentials of each connection. Calls that repeat them pass even while their address is rate-limited. */
   readonly #provenOnConnection = new WeakMap<object, string>();
   readonly #guessesOfUser: AttemptLimit;
   readonly #guessesOfAddress: AttemptLimit;
@@ -38,7 +37,7 @@ export class PasswordChecks {
   }
 
   /**
-   * A promise only if a hash has to be computed.
+   * Whether the password is correct. Returns a promise only if a hash has to be computed.
    * @param passwordHash undefined if there is no such user
    * @throws GrpcError (RESOURCE_EXHAUSTED) after too many attempts
    */
@@ -49,7 +48,7 @@ export class PasswordChecks {
   ): boolean | Promise<boolean> {
     const { connection, address } = peer;
     const digest = this.#digestOf(credentials.username, credentials.password, passwordHash);
-    // A proxy may share a connection among its clients, and must not lend them a way around the limit.
+    // The address is included, because clients that share a proxy's connection could otherwise bypass the rate limit.
     const proof = `${digest} ${address}`;
     if (this.#provenOnConnection.get(connection) === proof) return true;
     this.#provenOnConnection.delete(connection);

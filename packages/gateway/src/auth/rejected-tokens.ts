@@ -6,7 +6,7 @@ import type { Logger } from '../logger.js';
 import { RefusalLog } from '../refusal-log.js';
 
 export class WrongClaimError extends Error {
-  /** @param claim comes from the server, never from the token */
+  /** @param claim the name of the claim, which must come from the server's code or settings, never from the token */
   constructor(
     readonly claim: string,
     expected: string,

@@ -1,4 +1,4 @@
-/** From who a caller is to what it has: groups, roles, tenants and permissions (spec 32 §3). */
+/** Resolves an authenticated caller's groups, roles, tenants and permissions (spec 32 §3). */
 import type { Authorization, Container, IdentityData, MappingRule, Membership } from '@grevy/identity';
 import {
   type ContainerType,
@@ -51,7 +51,7 @@ export function resolveCaller(data: IdentityData, principal: Principal): Resolve
       kind: 'granted',
       grants,
       username: sender.kind === 'user' ? sender.name : undefined,
-      // The names of groups can be edited, so they must never count here (ADR 137).
+      // Only group ids count for permissions, because the names of groups can be edited (ADR 137).
       groups: distinct(groupIds),
       ...(limited.length > 0 && { taskList: { grants: grantsOf(limited) } }),
       ...(repairedProcessIds.length > 0 && { repairedProcessIds }),
@@ -59,7 +59,10 @@ export function resolveCaller(data: IdentityData, principal: Principal): Resolve
   };
 }
 
-/** An administrator who deletes the authorization that the role `support` has made for a process also ends its repairs. */
+/**
+ * Returns the ids of the processes that the role `support` lets the caller repair. A process counts only while the caller may
+ * read its instances, so deleting that authorization also ends the right to repair.
+ */
 function repairedProcessIdsOf(assignments: Holdings['roleAssignments'], grants: Grants): readonly string[] {
   const readable = grants.PROCESS_DEFINITION?.READ_PROCESS_INSTANCE;
   if (readable === undefined) return [];
@@ -69,7 +72,9 @@ function repairedProcessIdsOf(assignments: Holdings['roleAssignments'], grants: 
   return distinct(ids.filter((id) => isInScope(readable, id)));
 }
 
-/** A caller is itself, its mapping rules, their groups, and the roles of all these. It has what any of them has. */
+/**
+ * Returns everything granted to a caller: directly, through matching mapping rules, or through the groups and roles of either.
+ */
 export function holdingsOfCaller(data: IdentityData, { sender, claims, groupIds }: Principal): Holdings {
   const owners = new Owners();
   owners.add(sender.kind === 'user' ? 'USER' : 'CLIENT', [sender.name]);
@@ -81,7 +86,10 @@ export function holdingsOfCaller(data: IdentityData, { sender, claims, groupIds 
   return holdingsOfAll(data, owners, groupIds);
 }
 
-/** @param claimedGroupIds replace the stored memberships in groups */
+/**
+ * Returns everything granted to an owner, directly or through its groups and roles.
+ * @param claimedGroupIds group ids from a token, which replace the stored group memberships
+ */
 export function holdingsOf(
   data: IdentityData,
   type: OwnerType,
