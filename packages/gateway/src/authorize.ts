@@ -8,7 +8,8 @@ import {
 import { permissionDenied } from './errors.js';
 
 /**
- * @param resourceId without one, the permission must hold for every resource of its type
+ * Checks that the caller has a permission.
+ * @param resourceId if omitted, the caller needs the permission for all resources of its type
  * @throws GrpcError (PERMISSION_DENIED)
  */
 export function authorize({ permissions }: Access, required: RequiredPermission, resourceId?: string): void {

@@ -3,18 +3,18 @@ import type { Container } from '@grevy/identity';
 import type { Access, Permissions, Sender } from '@grevy/protocol';
 import type { GrpcError } from './grpc/status.js';
 
-/** How long what authentication has found out stays true. Calls that stay open follow it (auth/open-calls.ts). */
+/** How long the result of an authentication stays valid. Long-running calls end when it no longer is (auth/open-calls.ts). */
 export interface AccessLifetime {
-  /** From when on its token is no longer accepted, in epoch milliseconds; undefined without a token. */
+  /** The time at which the caller's token stops being accepted, in epoch milliseconds; undefined without a token. */
   readonly expiresAtMs?: number | undefined;
   /**
-   * Calls the listener when the caller's password, tenants or permissions have changed, its token's key is withdrawn or its
-   * session has signed out, and returns what cancels that. Undefined if none of these can happen.
+   * Registers a listener for changes of the caller's password, tenants or permissions, the withdrawal of the token's key, or a
+   * sign-out. Returns a function that removes the listener. Undefined if none of these can happen.
    */
   readonly onAccessChange?: ((listener: (reason: GrpcError) => void) => () => void) | undefined;
 }
 
-/** The identity data about a caller, whether or not the server checks it. */
+/** A caller's name and memberships. The profile is complete even if authorizations or multi-tenancy are disabled. */
 export interface Profile {
   readonly displayName: string | undefined;
   readonly email: string | undefined;
@@ -26,19 +26,19 @@ export interface Profile {
 /** Where a call comes from. */
 export interface Peer {
   readonly address: string;
-  /** The same object for all calls over one connection. */
+  /** Identifies the connection: all calls over one connection share this object. */
   readonly connection: object;
 }
 
 /** The result of a successful authentication. */
 export interface Identified extends AccessLifetime {
-  /** Tenants of the caller; undefined if no authentication told them. */
+  /** The caller's tenant ids; undefined if authentication did not determine them. */
   readonly tenants?: readonly string[] | undefined;
   /** The caller's name, for the records of its commands; undefined if callers need not identify themselves. */
   readonly sender?: Sender | undefined;
   /** The permissions that the caller has been granted; undefined if authorizations are disabled. */
   readonly permissions?: Permissions | undefined;
-  /** With the methods `basic` and `oidc`. */
+  /** The caller's name and memberships. Only set with the methods `basic` and `oidc`. */
   readonly profile?: Profile | undefined;
 }
 
@@ -46,9 +46,9 @@ export interface Caller extends AccessLifetime {
   readonly access: Access;
   /** Whether the client has gone away, so that nobody waits for the answer. */
   readonly gone: boolean;
-  /** The header `Idempotency-Key` as it was sent. Only a start reads it. */
+  /** The unparsed header `Idempotency-Key`. It only has an effect when a process instance is created. */
   readonly idempotencyHeader?: string | undefined;
-  /** Is told how far a partition's log must be read to see the effect of a command that was accepted. */
+  /** Called for each accepted command, with the log position that a reader must reach to see the command's effect. */
   answered?(partitionId: number, position: number): void;
 }
 
@@ -64,5 +64,5 @@ export type Authenticate = (
 
 export const NOBODY: Identified = {};
 
-/** Everybody may call, nobody's name and tenants are known (authentication mode `none`). */
+/** Admits every call as anonymous (authentication mode `none`). */
 export const noAuthentication: Authenticate = () => NOBODY;

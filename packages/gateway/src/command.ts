@@ -1,6 +1,6 @@
 /**
- * A command without a transport: its validation, its record value, its routing and the rights that it needs. gRPC and REST only
- * translate into it. Each command is one file of `commands/`, imported as `@grevy/gateway/commands/<name>`.
+ * Defines a command independently of its transport: its validation, record value, routing and required rights. gRPC and REST only
+ * translate their requests into commands. Each command is a file in `commands/`, imported as `@grevy/gateway/commands/<name>`.
  */
 import type { Bus, RequiredPermission, ResourceHistory, Runtime } from '@grevy/protocol';
 import type { AuditReporter } from './audit/audit-reporter.js';
@@ -20,7 +20,7 @@ import type { SecretStore } from './secrets/secret-store.js';
 import type { GatewaySettings } from './settings.js';
 import type { Tenants } from './tenants.js';
 
-/** What commands work with. */
+/** The services that are available to every command. */
 export interface CommandServices {
   readonly bus: Bus;
   readonly partitions: Partitions;
@@ -43,23 +43,23 @@ export interface CommandServices {
 
 export interface GatewayCommand<Request, Result> extends RequiredAccess {
   /**
-   * The role that may send the command follows from it. For one that is `perResource`, `execute` calls `authorize`, or the
-   * partition compares it (`compared-permissions.ts` of the protocol).
+   * The permission that the command requires, which also determines the least token role. A `perResource` permission is checked
+   * either by `execute`, which calls `authorize`, or by the partition (see `compared-permissions.ts` in the protocol package).
    */
   readonly permission: RequiredPermission;
-  /** Throws or rejects with a `GrpcError`, which each transport turns into its own kind of error. */
+  /** Runs the command. It throws or rejects with a `GrpcError`, which each transport converts into its own kind of error. */
   readonly execute: (request: Request, caller: Caller, services: CommandServices) => Result;
 }
 
 /** A command that is answered once. */
 export type UnaryCommand<Request, Result = unknown> = GatewayCommand<Request, Promise<Result>>;
 
-/** Part of the requests that a client may give a reference of its own. Every resulting record carries it. */
+/** A request that can have a client-chosen operation reference, which is copied to every resulting record. */
 export interface Referenced {
   readonly operationReference?: bigint | undefined;
 }
 
-/** Part of the requests about a job that may have been activated with a lease (spec 36 §4). */
+/** A request about a job, with the lease token if the job was activated with a lease (spec 36 §4). */
 export interface Leased {
   readonly leaseToken?: string | undefined;
 }

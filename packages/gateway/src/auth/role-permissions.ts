@@ -1,12 +1,12 @@
-/** The three roles of a token as sets of permissions, and the role that an operation therefore needs (ADR 145). */
+/** Maps the three token roles to sets of permissions, and derives from them the least role that an operation needs (ADR 145). */
 import { isPerResource, type Permission, type RequiredPermission } from '@grevy/protocol';
 import type { Role } from './roles.js';
 
-/** What a command or an operation demands of its caller. */
+/** The permission and the role that a command or an operation requires of its caller. */
 export interface RequiredAccess {
-  /** `none` if every caller who has signed in may do it. */
+  /** The required permission, or `none` if every authenticated caller is allowed. */
   readonly permission: RequiredPermission;
-  /** Only where the role does not follow from the permission. A comment says why. */
+  /** Overrides the role that would be derived from the permission. Each use needs a comment that says why. */
   readonly leastRole?: Role | undefined;
 }
 
@@ -67,9 +67,9 @@ const OPERATOR: ReadonlySet<Permission> = new Set<Permission>([
 ]);
 
 /**
- * A role must have all the permissions that the operation names, also where one of them is enough for a user. A permission that
- * is in no set is the administrator's.
- * @param writes whether the operation is known to change something, which no viewer may
+ * Returns the least role that has all the permissions that an operation lists, even if a user needs only one of them. Only
+ * `admin` has the permissions that are in neither set above.
+ * @param writes whether the operation is known to change something, which rules out `viewer`
  */
 export function leastRoleFor({ permission, leastRole }: RequiredAccess, writes = false): Role {
   if (leastRole !== undefined) return leastRole;

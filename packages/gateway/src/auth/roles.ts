@@ -1,14 +1,14 @@
-/** What a caller may do whose token was verified, over gRPC and over `/v2`. */
+/** The roles that a verified token can give its caller. They apply to gRPC and to the REST API under `/v2`. */
 import { senderOf, textsInClaim } from './claims.js';
 
-/** Each may do what those before it may. */
+/** The roles in ascending order. Each role includes the rights of the roles before it. */
 export const ROLES = ['viewer', 'operator', 'admin'] as const;
 export type Role = (typeof ROLES)[number];
 
 export interface RoleSettings {
-  /** Claim of the token with the roles; dots reach into objects. */
+  /** The claim that lists the caller's roles. A dotted path selects a nested claim. */
   readonly claim: string;
-  /** What each role is called in that claim. */
+  /** For each role, the values in the claim that grant it. */
   readonly names: Readonly<Record<Role, readonly string[]>>;
 }
 
@@ -23,10 +23,7 @@ export function roleOf(claims: object, settings: RoleSettings | undefined): Role
   return ROLES.findLast((role) => names[role].some((name) => given.has(name)));
 }
 
-/**
- * Why a caller may not do something; undefined if they may.
- * @param needed the least role for it
- */
+/** Returns the message with which to refuse a caller whose role is below `needed`, or undefined if the role is sufficient. */
 export function refusalOfRole(
   claims: object,
   settings: RoleSettings | undefined,

@@ -32,7 +32,7 @@ const NOT_STORED =
   'A sign-out cannot be stored yet. Until it is, other gateways accept a copy of the cookie, and so does this one after a restart';
 
 export class SignOuts {
-  /** When partition 1 was last asked about a session and had no sign-out of it, in monotonic time. */
+  /** For each session, the monotonic time at which partition 1 last confirmed that it had not signed out. */
   readonly #confirmedMs = new BoundedMap<string, number>(MAX_REMEMBERED_SESSIONS);
   /** Sessions that are known to have signed out. Their cookies cost no further query or record. */
   readonly #ended = new BoundedMap<string, true>(MAX_REMEMBERED_SESSIONS);
@@ -52,8 +52,8 @@ export class SignOuts {
   }
 
   /**
-   * Never rejects.
-   * @param expiresAtMs from when on every cookie of the session is refused anyway
+   * Signs a session out. Never rejects: if partition 1 cannot store the sign-out, it is retried in the background.
+   * @param expiresAtMs the time at which all cookies of the session expire anyway
    */
   async add(sessionId: string, expiresAtMs: number): Promise<void> {
     if (this.#ended.has(sessionId)) return;
@@ -65,7 +65,7 @@ export class SignOuts {
     this.#schedulePoll();
   }
 
-  /** Rejects with a `GrpcError` (UNAVAILABLE) if partition 1 does not tell. */
+  /** Whether the session has signed out. Rejects with a `GrpcError` (UNAVAILABLE) if partition 1 does not respond in time. */
   async has(sessionId: string): Promise<boolean> {
     const { runtime } = this;
     const deadlineMs = runtime.monotonicMs() + IDENTITY_REQUEST_TIMEOUT_MS;
@@ -79,7 +79,7 @@ export class SignOuts {
     }
   }
 
-  /** Calls the listener when the session has signed out, here or elsewhere. @returns what cancels that */
+  /** Calls the listener when the session signs out at any gateway. Returns a function that removes the listener. */
   onSignOut(sessionId: string, listener: (reason: GrpcError) => void): () => void {
     const watcher = { sessionId, end: () => listener(sessionEnded()) };
     this.#watchers.add(watcher);
@@ -109,7 +109,7 @@ export class SignOuts {
     return hasEnded;
   }
 
-  /** Resolves to why the sign-out was not stored; to undefined if it was. */
+  /** Stores a sign-out on partition 1. Resolves to undefined on success, and to the reason on failure. */
   async #store(sessionId: string, expiresAtMs: number): Promise<string | undefined> {
     const outcome = await this.#send('CREATE', sessionId, expiresAtMs);
     if (outcome.kind !== 'accepted') return outcome.kind === 'failed' ? outcome.message : outcome.reason;

@@ -1,18 +1,18 @@
-/** The keys of a JSON Web Key Set (RFC 7517), one by one, so that a token can be tied to the key that has signed it. */
+/** Splits a JSON Web Key Set (RFC 7517) into single keys, so that the gateway knows which key signed a token. */
 import type { JWK, JWTVerifyGetKey } from 'jose';
 
 export interface SigningKey {
-  /** Equal for two keys only if they verify the same tokens. */
+  /** Identifies the key. Two keys with the same fingerprint verify the same tokens. */
   readonly fingerprint: string;
   readonly id: string | undefined;
   /** Gives `jose` the key, or rejects if the key does not fit the token's header. */
   readonly resolve: JWTVerifyGetKey;
 }
 
-/** By their fingerprints. */
+/** An issuer's signing keys, keyed by fingerprint. */
 export type SigningKeys = ReadonlyMap<string, SigningKey>;
 
-/** Rejects unless the document is a key set. */
+/** Parses a JSON Web Key Set. Rejects if the document is not a key set. */
 export async function signingKeysOf(document: unknown, url: string): Promise<SigningKeys> {
   const keys: unknown = typeof document === 'object' && document !== null && Reflect.get(document, 'keys');
   if (!Array.isArray(keys) || !keys.every(isJwk)) throw new Error(`${url} has no JSON Web Key Set`);

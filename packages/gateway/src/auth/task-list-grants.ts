@@ -1,11 +1,15 @@
-/** What a partition has to know about requesters and clerks, and only the identity data can tell (ADR 205). */
+/**
+ * Finds the permissions that a caller has only through the roles `requester` and `clerk`. A partition needs to know them, but
+ * only the gateway has the identity data (ADR 205).
+ */
 import { type Authorization, grantsOfReadyRole, type RoleAssignment, TASK_LIST_ROLES } from '@grevy/identity';
 
 type Owner = Pick<Authorization, 'ownerType' | 'ownerId'>;
 
 /**
- * The authorizations of one caller, reduced to the permissions that it has only as a requester or a clerk. A role's permissions
- * are merged into its owner's authorizations, so one that this owner was also granted by itself counts as the role's.
+ * Reduces a caller's authorizations to the permissions that come only from the roles `requester` and `clerk`. A role's
+ * permissions are merged into its owner's authorizations, so a permission that the same owner was also granted directly counts as
+ * the role's.
  */
 export function taskListAuthorizations(
   authorizations: readonly Authorization[],
@@ -41,7 +45,7 @@ function rightsOfRoles(assignments: readonly RoleAssignment[]): Set<string> {
 }
 
 function rightIn({ resourceType, resource }: Authorization, permission: string): string {
-  // An ID of a user task that happens to be `assignee` is not that property.
+  // The prefix `ID` distinguishes a user task whose id is `assignee` from the property `assignee`.
   if ('id' in resource && resourceType === 'USER_TASK')
     return `${resourceType} ${permission} ID ${resource.id}`;
   return `${resourceType} ${permission} ${'id' in resource ? resource.id : resource.property}`;

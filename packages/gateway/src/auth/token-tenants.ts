@@ -6,7 +6,7 @@ import { textsInClaim } from './claims.js';
 /** Claims that name a caller, in the order in which they are looked up. */
 const CALLER_CLAIMS = ['client_id', 'azp', 'sub'] as const;
 
-/** Undefined if neither the token nor the settings know any tenant of the caller. */
+/** Returns the caller's tenant ids from the token and the settings together, or undefined if there are none. */
 export function tenantsOfToken(
   claims: JWTPayload,
   { claim, ofClients }: TenantSettings,

@@ -1,4 +1,4 @@
-/** Verifies the signature, the issuer, the audience and the times of a JWT, and remembers the good ones. */
+/** Verifies the signature, issuer, audience and validity period of a JWT, and caches valid tokens. */
 import type { Runtime } from '@grevy/protocol';
 import type { JWTPayload, JWTVerifyOptions } from 'jose';
 import { bearerTokenInvalid } from '../errors.js';
@@ -13,25 +13,25 @@ import { RejectedTokens, WrongClaimError } from './rejected-tokens.js';
 import type { SigningKey } from './signing-keys.js';
 import { type VerifiedToken, VerifiedTokens } from './verified-tokens.js';
 
-/** Signatures that need the issuer's private key. `none`, and secrets that the gateway would have to share, are out. */
+/** The accepted signature algorithms, all asymmetric. `none` and algorithms with a shared secret are not accepted. */
 const ALGORITHMS = ['RS256', 'RS384', 'RS512', 'PS256', 'PS384', 'PS512', 'ES256', 'ES384', 'ES512', 'EdDSA'];
 
 const GROUPS_OVERAGE =
   'A token lacks its groups, because the caller is in too many (groups overage), so the caller has no rights from them. ' +
   'In Entra ID, emit only the groups that are assigned to the application, or use app roles';
 
-/** Loaded with the first token: servers without tokens start faster, and need less memory. */
+/** Loads `jose` when the first token arrives, so that a server without tokens starts faster and uses less memory. */
 const jose = () => import('jose');
 
 export interface TokenRules {
-  /** Tried in this order. */
+  /** The sources of signing keys, in the order in which they are tried. */
   readonly keySets: readonly IssuerKeys[];
-  /** `aud` must have one of them; without any it is not checked. */
+  /** The accepted values of the claim `aud`. If the list is empty, the claim is not checked. */
   readonly audiences: readonly string[];
   readonly clockSkewMs: number;
 }
 
-/** What one key set makes of a token. Errors that no other key could change are thrown instead. */
+/** The result of checking a token against one key set. Errors that would be the same for any key are thrown instead. */
 type Verdict =
   { readonly claims: JWTPayload; readonly key: SigningKey } | 'no keys' | 'unknown key' | 'wrong signature';
 
@@ -50,7 +50,9 @@ export class TokenVerifier {
     this.#overageLog = new RefusalLog(logger, GROUPS_OVERAGE, runtime);
   }
 
-  /** Rejects with a `GrpcError`: UNAUTHENTICATED for an invalid token, UNAVAILABLE while the keys to tell are missing. */
+  /**
+   * Verifies a token. Rejects with UNAUTHENTICATED if it is invalid, and with UNAVAILABLE if the issuer's keys cannot be fetched.
+   */
   async verify(token: string): Promise<VerifiedToken> {
     const known = await this.#verified.get(token);
     if (known !== undefined) return known;
@@ -64,7 +66,10 @@ export class TokenVerifier {
     return verified;
   }
 
-  /** Undefined if the token may have been signed with a key that cannot be fetched. Rejects if it is invalid. */
+  /**
+   * Verifies a token that is not cached, and rejects if it is invalid. Returns undefined if its key may exist but cannot be
+   * fetched.
+   */
   async #verifyAnew(token: string): Promise<VerifiedToken | undefined> {
     const { keySets, clockSkewMs } = this.rules;
     let isUndecided = false;

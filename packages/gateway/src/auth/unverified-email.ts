@@ -1,14 +1,15 @@
 /**
- * Many providers let people enter any e-mail address, so one that is marked as unverified must give no right (spec 32 §2). A missing
- * `email_verified` is no such mark, because providers with managed addresses, such as Entra ID, never send the claim.
+ * Keeps unverified e-mail addresses from granting rights, because many providers let people enter any address (spec 32 §2). An
+ * address without `email_verified` counts as verified, because providers with managed addresses, such as Entra ID, never send
+ * that claim.
  */
 import type { IdentityDataSettings } from '../identity/identity-settings.js';
 import { lastNameOf, valuesInClaim } from './claim-path.js';
 
-/** Also a nested or namespaced address, such as `$['user']['email']` or `https://example.com/email`. */
+/** Matches a claim path that ends in `email`, including `$['user']['email']` and `https://example.com/email`. */
 const EMAIL_AT_END = /email(?=(?:['"]\s*\])?$)/;
 
-/** Some providers send `email_verified` as a string. */
+/** Whether a value of `email_verified` means true. Some providers send the value as a string. */
 export function meansVerified(value: unknown): boolean {
   return value === true || (typeof value === 'string' && value.toLowerCase() === 'true');
 }
@@ -21,12 +22,18 @@ export function isSameAddress(one: unknown, other: unknown): boolean {
   return typeof one === 'string' && typeof other === 'string' && one.toLowerCase() === other.toLowerCase();
 }
 
-/** The provider vouches for `sub` even if that looks like an address. */
+/**
+ * Whether a claim's value equals the e-mail address. `sub` is exempt, because the provider guarantees it even if it looks like an
+ * address.
+ */
 export function repeatsAddress(path: string, value: unknown, address: unknown): boolean {
   return isSameAddress(value, address) && lastNameOf(path) !== 'sub';
 }
 
-/** The values of a claim without an unverified address, which a claim such as `preferred_username` may repeat. */
+/**
+ * Returns the values of a claim, except an unverified e-mail address, which can also appear in claims such as
+ * `preferred_username`.
+ */
 export function trustedValuesInClaim(claims: object, path: string): readonly unknown[] {
   if (EMAIL_AT_END.test(path) && isMarkedUnverified(claims, path.replace(EMAIL_AT_END, 'email_verified')))
     return [];
@@ -36,19 +43,27 @@ export function trustedValuesInClaim(claims: object, path: string): readonly unk
   );
 }
 
-/** The path of the claim that says whether a value of a claim is verified. Undefined unless the value is the person's address. */
+/**
+ * If a claim's value is the person's e-mail address, returns the path of the matching `email_verified` claim; otherwise
+ * undefined.
+ */
 export function markOfAddressIn(claims: object, path: string, value: unknown): string | undefined {
   if (EMAIL_AT_END.test(path)) return path.replace(EMAIL_AT_END, 'email_verified');
   const isAddress = valuesInClaim(claims, 'email').some((address) => repeatsAddress(path, value, address));
   return isAddress ? 'email_verified' : undefined;
 }
 
-/** The claims that decide rights. With `ignoresEmailVerified` they have no negative mark, not even a nested or namespaced one. */
+/**
+ * Returns the claims from which rights are derived. With `ignoresEmailVerified`, all `email_verified` claims that are not true
+ * are removed.
+ */
 export function claimsForRights(claims: object, settings: IdentityDataSettings | undefined): object {
   return settings?.ignoresEmailVerified === true ? withoutNegativeMarks(claims) : claims;
 }
 
-/** A positive mark stays, because a mapping rule may ask for it. */
+/**
+ * Recursively removes the `email_verified` claims that are not true. True ones are kept, because a mapping rule may require them.
+ */
 function withoutNegativeMarks(claims: object): object {
   return Object.fromEntries(
     Object.entries(claims).flatMap(([name, value]: [string, unknown]): [string, unknown][] => {

@@ -1,8 +1,7 @@
 /**
- * Tokens that were verified lately, so that a signature is not checked with every call.
- *
- * Invariants: at most `MAX_VERIFIED_TOKENS`, the least recently verified ones leave first; tokens are kept as digests; an
- * entry outlives neither its token nor the key that has signed it.
+ * A cache of recently verified tokens, so that a signature is not checked on every call.
+ * Invariants: the cache is keyed by token digest, and evicts its oldest entries beyond `MAX_VERIFIED_TOKENS`. An entry is valid
+ * only as long as its token and its signing key are.
  */
 import { createHash } from 'node:crypto';
 import type { Runtime } from '@grevy/protocol';
@@ -15,7 +14,7 @@ import type { SigningKey } from './signing-keys.js';
 
 export interface VerifiedToken {
   readonly claims: JWTPayload;
-  /** From when on it is no longer accepted, in epoch milliseconds. */
+  /** The time at which the token stops being accepted, in epoch milliseconds. */
   readonly expiresAtMs: number;
   readonly key: SigningKey;
   readonly issuerKeys: IssuerKeys;
@@ -41,12 +40,12 @@ export class VerifiedTokens {
   }
 }
 
-/** A call that stays open ends when its token expires, or when the token's key is withdrawn. */
+/** Returns the lifetime of a token's access, which ends when the token expires or its signing key is withdrawn. */
 export function lifetimeOf({ expiresAtMs, key, issuerKeys }: VerifiedToken): AccessLifetime {
   return { expiresAtMs, onAccessChange: (listener) => issuerKeys.onKeyEnd(key, listener) };
 }
 
-/** What a token is remembered by. */
+/** Returns the digest under which a token is cached. */
 export function digestOf(token: string): string {
   return createHash('sha256').update(token).digest('base64');
 }

@@ -44,7 +44,10 @@ export const activateAdHocElements: UnaryCommand<ActivateAdHocElements> = {
   },
 };
 
-/** @throws GrpcError (INVALID_ARGUMENT) without an id, or if the variables are no JSON object */
+/**
+ * Validates the request to activate one element, and parses its variables.
+ * @throws GrpcError (INVALID_ARGUMENT) if the element id is blank, or the variables are not a JSON object
+ */
 export function parseActivation(
   { elementId, variables = '' }: GivenActivation,
   access: Access,

@@ -13,7 +13,7 @@ import type { TenantSelection } from '../tenants.js';
 export interface ActivateJobs extends TenantSelection {
   readonly jobType: string;
   readonly worker: string;
-  /** Undefined for a client in the same process. */
+  /** The worker's address and connection; undefined for a client in the same process. */
   readonly peer?: Peer | undefined;
   /** How long the jobs are locked. */
   readonly timeoutMs: number;
@@ -23,13 +23,13 @@ export interface ActivateJobs extends TenantSelection {
   readonly fetchesBusinessIds?: boolean;
   /** Whether each job gets a lease token (spec 36 §4). */
   readonly withLease?: boolean | undefined;
-  /** How long to wait for jobs: 0 stands for the default, a negative time for not at all. */
+  /** How long to wait for jobs. 0 selects the default, and a negative value disables waiting. */
   readonly requestTimeoutMs: number;
   /** Receives the jobs, and the end of the request. */
   readonly client: PollClient;
 }
 
-/** The result is to be called when the client goes away. */
+/** Starts a job activation. It returns a function that the transport must call when the client disconnects. */
 export const activateJobs: GatewayCommand<ActivateJobs, () => void> = {
   permission: perResource('PROCESS_DEFINITION.UPDATE_PROCESS_INSTANCE'),
   execute: (request, caller, { bus, longPolling, tenants, settings, runtime }) => {
@@ -55,7 +55,7 @@ export const activateJobs: GatewayCommand<ActivateJobs, () => void> = {
   },
 };
 
-/** Undefined for a caller who may get the jobs of all processes. */
+/** Returns the processes whose jobs the caller may activate, or undefined if the caller is not restricted. */
 export function jobRestrictionOf(access: Access): JobRestriction | undefined {
   const processIds = permittedIds(access.permissions, 'PROCESS_DEFINITION.UPDATE_PROCESS_INSTANCE');
   return processIds && { processIds, sender: senderOfCommand(access, 'JOB_BATCH', 'ACTIVATE') };

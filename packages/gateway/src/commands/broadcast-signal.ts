@@ -1,4 +1,4 @@
-/** Sends a signal to everything that waits for it, on all partitions. */
+/** Broadcasts a signal to its subscriptions on all partitions. */
 import {
   type AnyPermission,
   isPermittedAnywhere,
@@ -33,7 +33,7 @@ export const broadcastSignal: UnaryCommand<
     warnOfIgnoredKey(caller, services);
     const variables = parseNewVariables(request.variables, caller.access, settings);
     const tenantId = tenants.ofRequest('BroadcastSignal', request.tenantId, caller.access);
-    // The partition that answers may not be the one on which an instance waits.
+    // Check here too, because the partition that responds may not be the one on which an instance waits for the signal.
     if (!RECEIVING.some((each) => isPermittedAnywhere(caller.access.permissions, each)))
       authorize(caller.access, RECEIVING);
     const value = VALUE_TYPES.SIGNAL.value.create({ signalName: request.signalName, variables, tenantId });

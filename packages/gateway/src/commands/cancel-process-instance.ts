@@ -17,7 +17,7 @@ export const cancelProcessInstance: UnaryCommand<CancelProcessInstance> = {
         intent: 'CANCEL',
         keyOfRecord: 'entity',
         operationReference,
-        // Without the key, so that the cancellation of a banned instance is answered too (spec 10 §1.5.4).
+        // The value omits the instance's key, so that the engine also responds for a banned instance (spec 10 §1.5.4).
         valueFor: () => VALUE_TYPES.PROCESS_INSTANCE.value.create({ skipsListeners: skipListeners }),
         unknownKey: (key) => ({
           rejectionType: 'NOT_FOUND',

@@ -30,15 +30,15 @@ type Metadata = ReadonlyMap<string, string | number>;
 interface Content {
   readonly intent: 'CREATE' | 'UPDATE';
   readonly value: string;
-  /** Only for CREATE. */
+  /** The kind of the variable. Only CREATE uses it. */
   readonly kind?: ValueOf<'CLUSTER_VARIABLE'>['kind'] | undefined;
-  /** An update without them keeps those that are stored. */
+  /** The variable's metadata. An update that omits this field keeps the stored metadata. */
   readonly metadata?: Metadata | undefined;
 }
 
 export type ChangeClusterVariable = {
   readonly name: string;
-  /** Undefined for a global variable. */
+  /** The tenant of the variable; undefined for a global variable. */
   readonly tenantId: string | undefined;
 } & (Content | { readonly intent: 'DELETE' });
 
@@ -54,12 +54,12 @@ export const changeClusterVariable: UnaryCommand<ChangeClusterVariable, ValueOf<
         `Expected the name of a cluster variable to have 1 to ${MAX_CLUSTER_VARIABLE_NAME_LENGTH} characters and to match '${LEGAL_NAME.source}'`,
       );
     }
-    // The tenant of another caller must look like one that does not exist.
+    // A tenant that the caller cannot access must be indistinguishable from a tenant that does not exist.
     if (tenantId !== undefined && !(await isTenantOf(caller.access, tenantId, identity))) {
       const reason = `Expected to change the cluster variable '${name}' of a tenant, but no such tenant was found`;
       throw new ForeignTenantError(intent, reason);
     }
-    // Every tenant reads a global variable, so being the administrator of one of them is not enough.
+    // Every tenant can read a global variable, so being the administrator of a single tenant is not enough to change it.
     if (tenantId === undefined && !hasAccessToTenant(caller.access, DEFAULT_TENANT_ID)) {
       throw permissionDenied(
         `Expected to change the global cluster variable '${name}', but that needs access to the tenant '${DEFAULT_TENANT_ID}'`,
@@ -77,14 +77,17 @@ export const changeClusterVariable: UnaryCommand<ChangeClusterVariable, ValueOf<
   },
 };
 
-/** Where tenants are not checked, every stored one is the caller's. */
+/** Whether the caller may access a tenant. If the caller's tenants are not restricted, the tenant only has to exist. */
 async function isTenantOf(access: Access, tenantId: string, identity: IdentityDirectory): Promise<boolean> {
   if (access.tenants.kind === 'listed' || tenantId === DEFAULT_TENANT_ID)
     return hasAccessToTenant(access, tenantId);
   return (await identity.current()).tenants.some(({ id }) => id === tenantId);
 }
 
-/** The partition takes a command only for the tenants that it lists. */
+/**
+ * Returns the caller with access to this one tenant, because a partition accepts a command only for the tenants that the command
+ * lists.
+ */
 function narrowedCaller(caller: Caller, tenantId: string): Caller {
   return {
     access: narrowedToTenant(caller.access, tenantId),
@@ -108,7 +111,10 @@ function contentOf({ intent, value: text, metadata, kind = 'JSON' }: Content, ac
   };
 }
 
-/** Whoever writes a reference can have the secret sent anywhere. A caller who may deploy models can do that already. */
+/**
+ * Returns the first secret that the value refers to and the caller may not reveal. A reference can send a secret anywhere, so it
+ * needs that permission, unless the caller may deploy models and so could leak the secret anyway.
+ */
 function forbiddenSecretIn(value: JsonText, { permissions }: Access): string | undefined {
   if (missingPermission(permissions, 'RESOURCE.CREATE') === undefined) return undefined;
   return secretNamesIn(value).find(

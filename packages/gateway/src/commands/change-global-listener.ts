@@ -16,7 +16,7 @@ import { authorize } from '../authorize.js';
 export interface ChangeGlobalListener {
   readonly intent: 'CREATE' | 'UPDATE' | 'DELETE';
   readonly id: string;
-  /** A deletion has none of the following. */
+  /** The listener's job type. A deletion omits this field and the following ones. */
   readonly type?: string | undefined;
   readonly eventTypes?: readonly string[] | undefined;
   readonly retries?: number | undefined;
@@ -36,7 +36,7 @@ export const changeGlobalListener: UnaryCommand<ChangeGlobalListener, GlobalList
   execute: async (request, caller, { commands }) => {
     const { intent, id, eventTypes = [] } = request;
     authorize(caller.access, `GLOBAL_LISTENER.${intent}_TASK_LISTENER`);
-    // It holds up the tasks of every tenant, so being the administrator of one of them is not enough.
+    // A global listener blocks the user tasks of every tenant, so being the administrator of a single tenant is not enough.
     if (!hasAccessToTenant(caller.access, DEFAULT_TENANT_ID)) {
       throw permissionDenied(
         `Expected to change the global listener '${id}', but that needs access to the tenant '${DEFAULT_TENANT_ID}'`,

@@ -42,14 +42,14 @@ import { userEntity } from '../identity/initial-data.js';
 import { requireStoredUsers } from '../identity/management-rules.js';
 import type { RecordCommand } from '../routing/command-sender.js';
 
-/** A deletion has only the id. */
+/** A request to create, update or delete an entity. Only the id is required, because a deletion has no other fields. */
 type Change<Entity, Id extends keyof Entity> = { readonly intent: IdentityChange } & Pick<Entity, Id> & {
     readonly [Name in Exclude<keyof Entity, Id>]?: Entity[Name] | undefined;
   };
 
 type Intent = RecordCommand<IdentityValueType>['intent'];
 
-/** An update keeps the password, the name and the email that it leaves blank. */
+/** Creates, updates or deletes a user. An update keeps the stored password, name or email if the request leaves it blank. */
 export const changeUser: UnaryCommand<
   Change<InitialUser & { readonly usernameUse: UsernameUse }, 'username'>,
   Omit<User, 'passwordHash'>
@@ -69,10 +69,13 @@ export const changeUser: UnaryCommand<
   },
 };
 
-/** Needs no credentials, so it works only until the role `admin` has had a member, and only from this machine by default. */
+/**
+ * Creates the first administrator. It needs no credentials, so it works only until the role `admin` has had a member, and by
+ * default only from the server's own machine.
+ */
 export const createInitialAdmin: UnaryCommand<InitialUser & { readonly isFromThisMachine: boolean }, void> = {
   permission: 'none',
-  // Where tokens have roles, only an administrator may try to create another.
+  // If tokens have roles, only an administrator may send this command.
   leastRole: 'admin',
   execute: async ({ isFromThisMachine, password, ...user }, caller, services) => {
     const { authentication, identityData } = services.settings;
@@ -82,7 +85,7 @@ export const createInitialAdmin: UnaryCommand<InitialUser & { readonly isFromThi
         'The first administrator can be created only from the machine of the server, without a proxy. Name one in camunda.security.initialization, or set grevy.security.allowRemoteSetup.',
       );
     }
-    // This waits for the initial data, which may name an administrator, and spares the hash where there is one.
+    // Wait for the initial identity data, which may already define an administrator. In that case no password needs to be hashed.
     const { memberships } = await services.identity.refresh();
     if (
       memberships.some(

@@ -14,13 +14,19 @@ import { authorize } from '../authorize.js';
 import type { UnaryCommand } from '../command.js';
 import { invalidArgument, UpgradeNotFinishedError } from '../errors.js';
 
-/** Only SET reads more than the scope. */
+/**
+ * A request to change a job policy. Only SET uses the whole definition; the other intents use only the fields that identify the
+ * policy.
+ */
 export interface ChangeJobPolicy extends JobPolicyDefinition {
   readonly intent: Exclude<CommandIntentOf<'JOB_POLICY'>, 'CONFIGURE'>;
   readonly tenantId: string;
 }
 
-/** A policy holds work back, as a suspension does. Workers have UPDATE_PROCESS_INSTANCE, and must not lift their own limits. */
+/**
+ * A job policy delays work, so it needs the same permission as a suspension. UPDATE_PROCESS_INSTANCE would let workers lift their
+ * own limits.
+ */
 const PERMISSION = 'PROCESS_DEFINITION.SUSPEND_PROCESS_INSTANCE';
 
 export const changeJobPolicy: UnaryCommand<ChangeJobPolicy, JobPolicyValue> = {

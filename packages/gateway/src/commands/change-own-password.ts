@@ -14,7 +14,9 @@ import type { GatewaySettings } from '../settings.js';
 export interface ChangeOwnPassword {
   readonly currentPassword: string;
   readonly newPassword: string;
-  /** The check of a sign-in, whose limit on guessing then applies here too. Undefined unless callers have passwords. */
+  /**
+   * Checks the current password as a sign-in does, with the same rate limit on guesses. Undefined unless callers have passwords.
+   */
   readonly signIn: PasswordSignIn | undefined;
   readonly peer: Peer;
 }
@@ -41,7 +43,7 @@ export const changeOwnPassword: UnaryCommand<ChangeOwnPassword, ChangedPassword>
     try {
       before = await signIn.check({ username, password: currentPassword }, peer);
     } catch (error) {
-      // The caller is still signed in, and must not be asked to sign in again.
+      // Do not report UNAUTHENTICATED: the caller is still signed in, and must not be asked to sign in again.
       const isWrong = error instanceof GrpcError && error.code === StatusCode.UNAUTHENTICATED;
       throw isWrong ? permissionDenied('The current password is wrong.') : error;
     }

@@ -1,4 +1,7 @@
-/** Grants a ready role to an owner, or revokes it (spec 32 §5). Partition 1 compares the permissions for each single change. */
+/**
+ * Grants a ready role (a predefined set of permissions) to an owner, or revokes it (spec 32 §5). Partition 1 checks the caller's
+ * permissions for each resulting change.
+ */
 import { type RoleScope, scopesOf } from '@grevy/identity';
 import { NO_KEY, type Permission, VALUE_TYPES } from '@grevy/protocol';
 import type { UnaryCommand } from '../command.js';
@@ -10,7 +13,7 @@ import { violationsOfReadyRole } from '../identity/ready-role-values.js';
 export const grantReadyRole = readyRoleCommand('GRANT', 'AUTHORIZATION.CREATE');
 export const revokeReadyRole = readyRoleCommand('REVOKE', 'AUTHORIZATION.DELETE');
 
-/** The command resolves to the scopes for which it has changed anything. */
+/** Builds the grant or revoke command, which resolves to the scopes in which it changed something. */
 function readyRoleCommand(
   intent: 'GRANT' | 'REVOKE',
   permission: Permission,

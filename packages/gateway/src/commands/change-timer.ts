@@ -6,7 +6,10 @@ import type { GivenKey } from '../given-key.js';
 
 export type NamedTimer =
   | { readonly timerKey: GivenKey }
-  /** The element is the timer event or what waits for it; empty if the instance has only one timer. */
+  /**
+   * Selects a timer by element: the timer event, or the element that waits for it. `elementId` may be empty if the instance has
+   * only one timer.
+   */
   | { readonly processInstanceKey: GivenKey; readonly elementId: string };
 
 export interface TimerRecord {
@@ -19,7 +22,7 @@ export const fireTimer: UnaryCommand<NamedTimer, TimerRecord> = {
   execute: (timer, caller, services) => send('FIRE', timer, -1, caller, services),
 };
 
-/** The result has the new key of the timer. */
+/** Gives a timer another due date. The result has the timer's new key. */
 export const rescheduleTimer: UnaryCommand<NamedTimer & { readonly dueDateMs: number }, TimerRecord> = {
   permission: perResource('PROCESS_DEFINITION.UPDATE_PROCESS_INSTANCE'),
   execute: (timer, caller, services) => send('RESCHEDULE', timer, timer.dueDateMs, caller, services),

@@ -1,4 +1,6 @@
-/** Asks which tenant owns a webhook ID for the caller's connectors, and proposes one in case that none does yet (ADR 160). */
+/**
+ * Looks up which tenant owns a webhook ID for the caller's connectors, and proposes an owner in case there is none yet (ADR 160).
+ */
 import { createHash } from 'node:crypto';
 import {
   isPermittedAnywhere,
@@ -17,7 +19,7 @@ export interface ClaimWebhook {
   readonly isMove: boolean;
 }
 
-/** A claim binds only its caller, so the permission of a job worker suffices. */
+/** The permission to claim a webhook. A claim affects only the caller who makes it, so a job worker's permission is enough. */
 const WORKS_ON_JOBS = 'PROCESS_DEFINITION.UPDATE_PROCESS_INSTANCE';
 
 export const claimWebhook: UnaryCommand<ClaimWebhook, { readonly tenantId: string | null }> = {

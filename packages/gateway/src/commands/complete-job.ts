@@ -1,4 +1,4 @@
-/** A worker has done a job. */
+/** Completes a job. */
 import {
   type Access,
   EMPTY_DOCUMENT,
@@ -26,7 +26,7 @@ export interface CompleteJob extends JobReport {
   /** If this type is given, a job of another type counts as not found. */
   readonly jobType?: string;
   readonly result?: GivenJobResult | undefined;
-  /** To be assigned to the job's process instance. If that fails, the job is not completed. */
+  /** A business id to assign to the job's process instance. If the assignment fails, the job is not completed. */
   readonly businessId?: string | undefined;
 }
 
@@ -79,7 +79,8 @@ export const completeJob: UnaryCommand<CompleteJob> = {
     if (access.permissions.kind === 'all' || !isPermitted(access.permissions, UPDATE)) return send(caller);
     return send(caller).catch((error: unknown) => {
       if (!(error instanceof UpgradeNotFinishedError)) throw error;
-      // A partition that cannot compare permissions yet has no native user tasks, and this caller may complete every job.
+      // During an upgrade, an older partition cannot check permissions. Skipping the check is safe, because such a partition has
+      // no native user tasks, and this caller may complete every job.
       return send({
         access: withAllPermissions(access),
         gone: caller.gone,
@@ -89,7 +90,10 @@ export const completeJob: UnaryCommand<CompleteJob> = {
   },
 };
 
-/** Without a type, its fields say which kind it is: a worker that forgets the type would otherwise wait forever. */
+/**
+ * Parses a job result. A missing type is inferred from the fields, because otherwise a worker that forgets the type would wait
+ * forever.
+ */
 function parseResult(
   given: GivenJobResult | undefined,
   access: Access,

@@ -1,4 +1,7 @@
-/** Suspends, resumes or cancels a batch operation. The first partition accepts that, and passes it on to the others (ADR 124). */
+/**
+ * Suspends, resumes or cancels a batch operation. Partition 1 accepts the command and distributes it to the other partitions (ADR
+ * 124).
+ */
 import { partitionOfKey, VALUE_TYPES } from '@grevy/protocol';
 import type { UnaryCommand } from '../command.js';
 import { rejected } from '../errors.js';

@@ -27,7 +27,10 @@ import {
 export interface CorrectVariables extends Referenced {
   readonly incidentKey: GivenKey;
   readonly otherIncidentKeys: readonly GivenKey[];
-  /** The ID of the element or process whose `variables` are meant. If it is empty, the engine finds their scopes. */
+  /**
+   * The ID of the element or process in whose scope `variables` are set. If it is empty, the engine finds the scope of each
+   * variable.
+   */
   readonly scopeId: string;
   readonly refresh: readonly string[];
   readonly variables: string;
@@ -38,7 +41,10 @@ export type CorrectWithReport = CorrectVariables & ExactChange;
 
 const permission = perResource('PROCESS_DEFINITION.UPDATE_PROCESS_INSTANCE');
 
-/** Until all brokers have feature level 10, the changes are unknown, and a rejection is no `CorrectionError`. */
+/**
+ * Corrects variables, and resolves to the changes. Below feature level 10, it resolves to undefined, and its rejections are not
+ * `CorrectionError`s.
+ */
 export const correctVariables: UnaryCommand<CorrectVariables, readonly VariableChange[] | undefined> = {
   permission,
   execute: async (request, caller, services) => {
@@ -47,7 +53,7 @@ export const correctVariables: UnaryCommand<CorrectVariables, readonly VariableC
       try {
         return (await send('CORRECT', request, { reportsOutcome: true }, caller, services)).changes;
       } catch (error) {
-        // A partition raises its level a moment after the cluster.
+        // A partition raises its feature level shortly after the cluster does, so fall back to the older form of the command.
         if (!(error instanceof UpgradeNotFinishedError)) throw error;
       }
     }
@@ -56,7 +62,7 @@ export const correctVariables: UnaryCommand<CorrectVariables, readonly VariableC
   },
 };
 
-/** The form of a correction that serves all requests which need feature level 11. */
+/** Corrects variables with the options of feature level 11 (edits by path, force, dry run), and resolves to a report. */
 export const correctWithReport: UnaryCommand<CorrectWithReport, CorrectionReport> = {
   permission,
   execute: async (request, caller, services) => {

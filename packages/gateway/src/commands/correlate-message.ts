@@ -1,4 +1,4 @@
-/** Publishes a message that is not buffered, and waits until a process instance has got it (spec 30 §11). */
+/** Publishes an unbuffered message, and waits until it is correlated to a process instance (spec 30 §11). */
 import {
   type InboundEventValue,
   type Key,
@@ -26,7 +26,9 @@ export interface CorrelateMessage {
   readonly tool?: { readonly toolName: string; readonly processDefinitionKey: Key };
 }
 
-/** NOT_FOUND always means that no instance has got the message, so that it can be sent again. */
+/**
+ * Correlates a message. The error NOT_FOUND guarantees that no instance received the message, so the client can safely resend it.
+ */
 export const correlateMessage: UnaryCommand<CorrelateMessage, MessageCorrelationValue> = {
   permission: perResource(
     'PROCESS_DEFINITION.UPDATE_PROCESS_INSTANCE',

@@ -1,6 +1,6 @@
 /**
- * Logs a batch operation with its selection, and starts it (ADR 124). Nothing is executed before the last chunk is on the
- * log, so a gateway that fails or dies on the way leaves an operation that ends as FAILED and has changed nothing.
+ * Writes a batch operation and its items to the log in chunks, and starts it (ADR 124). Execution begins only after the last
+ * chunk, so if the gateway fails midway, the operation ends as FAILED without having changed anything.
  */
 import {
   type AnyPermission,
@@ -43,7 +43,10 @@ type Pages = Iterable<readonly BatchOperationItem[]> | AsyncIterable<readonly Ba
 
 export interface CreateBatchOperation extends Referenced {
   readonly plan: BatchOperationPlan;
-  /** Each item once, and only those that the caller may change. What this throws is thrown by the command. */
+  /**
+   * The selected items, without duplicates, and only those that the caller may change. An error from the iterator fails the
+   * command.
+   */
   readonly items: Pages;
 }
 
@@ -68,14 +71,14 @@ export function permissionToCreate(
   return [`BATCH.CREATE_BATCH_OPERATION_${permitted}`, 'BATCH.CREATE'];
 }
 
-/** For a caller whose permission has been checked. */
+/** Writes a batch operation to the log and starts it. The caller's permission must already have been checked. */
 export async function logBatchOperation(
   { plan, items, operationReference }: CreateBatchOperation,
   caller: Caller,
   commands: CommandSender,
 ): Promise<CreatedBatchOperation> {
   const chunks = chunksOf(items);
-  // A filter that cannot be searched for leaves no operation behind.
+  // Read the first chunk before creating the operation, so that a failing search leaves no operation behind.
   let next = await chunks.next();
   const value = VALUE_TYPES.BATCH_OPERATION_CREATION.value.create(plan);
   const { key } = await commands.sendTo(
@@ -108,7 +111,7 @@ async function* chunksOf(pages: Pages): AsyncGenerator<readonly BatchOperationIt
 
 const LIFECYCLE = 'BATCH_OPERATION_LIFECYCLE_MANAGEMENT';
 
-/** The command may be on the log, or not. */
+/** The errors after which it is unknown whether the command was written to the log. */
 const UNKNOWN_OUTCOMES: readonly StatusCode[] = [StatusCode.ABORTED, StatusCode.DEADLINE_EXCEEDED];
 
 class LoggedSelection {
@@ -131,7 +134,7 @@ class LoggedSelection {
     this.itemCount += items.length;
   }
 
-  /** If a repetition finds the operation running or ended, its state tells the caller what has become of it. */
+  /** Starts the operation. A retry that finds the operation already running or ended counts as a success. */
   start(): Promise<void> {
     return this.#sendOnce(this.#lifecycleCommand('START'), [
       StatusCode.FAILED_PRECONDITION,
@@ -139,7 +142,7 @@ class LoggedSelection {
     ]);
   }
 
-  /** Tells the reason at once. If that fails too, the partition ends the operation after its timeout. */
+  /** Fails the operation with the reason. If this command fails too, the partition ends the operation after a timeout. */
   abandon(error: unknown): void {
     const reason = messageOf(error);
     const command = this.#lifecycleCommand(
@@ -155,8 +158,8 @@ class LoggedSelection {
   }
 
   /**
-   * Finds out an unknown outcome by sending the command again, which the engine never applies twice.
-   * @param repeated how the engine rejects a command that has taken effect before
+   * Sends a command, and retries while its outcome is unknown. That is safe because the engine never applies it twice.
+   * @param repeated the status codes with which the engine rejects a command that it has already applied
    */
   async #sendOnce<V extends ValueType>(
     command: RecordCommand<V>,
@@ -164,7 +167,7 @@ class LoggedSelection {
   ): Promise<void> {
     const { commands, caller, operationReference } = this;
     for (let attempt = 1; ; attempt += 1) {
-      // Nobody would learn the key of the operation.
+      // Stop if the client has disconnected, because nobody would learn the operation's key.
       if (caller.gone) throw new GrpcError(StatusCode.CANCELLED, 'The client has gone away.');
       try {
         await commands.sendTo(FIRST_PARTITION, { ...command, operationReference }, caller);

@@ -1,6 +1,6 @@
 /**
- * Starts a process instance on the next partition (spec 01 §3.3), or on that of its business id or its idempotency key (spec 30 §7.2,
- * §7.5), and waits for its result if the client wants it (spec 01 §5).
+ * Starts a process instance, and optionally waits for its result (spec 01 §5). The partition is chosen round-robin (spec 01
+ * §3.3), unless a business id or an idempotency key determines it (spec 30 §7.2, §7.5).
  */
 import {
   type CommandIntentOf,
@@ -25,7 +25,7 @@ import type { RecordCommand } from '../routing/command-sender.js';
 import { type GivenVariables, parseNewVariables } from '../variables.js';
 
 export interface CreateProcessInstance extends Referenced {
-  /** Empty if the key names the definition. */
+  /** The process id; empty if `processDefinitionKey` selects the definition. */
   readonly bpmnProcessId: string;
   readonly version: number;
   /** Selects the newest version that has this tag, instead of `version`. */
@@ -37,14 +37,14 @@ export interface CreateProcessInstance extends Referenced {
   readonly runtimeInstructions: readonly { readonly afterElementId: string }[];
   readonly tenantId: string;
   readonly tags: readonly string[];
-  /** Empty for none. */
+  /** The business id of the new instance; empty for none. */
   readonly businessId: string;
 }
 
 export interface CreateProcessInstanceWithResult extends CreateProcessInstance {
-  /** The variables of the result; all if there are none. */
+  /** The names of the variables to return. An empty list returns all variables. */
   readonly fetchVariables: readonly string[];
-  /** The gateway's own timeout applies unless it is positive. */
+  /** How long to wait for the result. If the value is not positive, the gateway's request timeout applies. */
   readonly requestTimeoutMs: number;
 }
 
@@ -70,12 +70,14 @@ export const createProcessInstance: UnaryCommand<
     const created = commands.create('PROCESS_INSTANCE_CREATION', creation, caller);
     if (scopedKey === undefined) return (await created).value;
     const { key, value } = await created.catch(nameKeyDuringUpgrade);
-    // A repetition writes no event, so its response has the key of the instance instead of an event's key.
+    // A repeated request writes no event, so its response carries the instance's key instead of an event key.
     return key === value.processInstanceKey ? markRepetition({ ...value }) : value;
   },
 };
 
-/** When the instance does not complete in time the client gets DEADLINE_EXCEEDED, and the instance goes on. */
+/**
+ * Starts an instance and waits for its result. On a timeout the client gets DEADLINE_EXCEEDED, but the instance keeps running.
+ */
 export const createProcessInstanceWithResult: UnaryCommand<
   CreateProcessInstanceWithResult,
   ValueOf<'PROCESS_INSTANCE_RESULT'>
@@ -94,8 +96,8 @@ export const createProcessInstanceWithResult: UnaryCommand<
       tenantId,
       scopedKey,
     );
-    // The call gets the ordinary timeout even if its token is about to expire, because without a key the client cannot safely send it
-    // again.
+    // Allow at least the normal timeout even if the token is about to expire, because without an idempotency key the client
+    // cannot safely retry.
     const allowedMs = Math.max(tokenTimeLeftMs(caller, runtime), settings.requestTimeoutMs);
     const timeoutMs =
       requestedMs > 0 ? Math.min(requestedMs, allowedMs, MAX_TIMER_MS) : settings.requestTimeoutMs;
@@ -104,7 +106,7 @@ export const createProcessInstanceWithResult: UnaryCommand<
       caller,
       scopedKey === undefined ? result : result.catch(nameKeyDuringUpgrade),
     );
-    // A requester learns that the instance has ended, but gets none of its data (ADR 205).
+    // A caller with only the role `requester` learns that the instance has ended, but gets none of its data (ADR 205).
     const unlimited = unlimitedPermissions(caller.access.permissions);
     return isPermitted(unlimited, 'PROCESS_DEFINITION.CREATE_PROCESS_INSTANCE', value.bpmnProcessId)
       ? value
@@ -117,7 +119,10 @@ function nameKeyDuringUpgrade(error: unknown): never {
   throw new UpgradeNotFinishedError(upgradeNotFinishedMessage('An Idempotency-Key'));
 }
 
-/** @throws GrpcError (NOT_FOUND) for a definition key that no definition can have. */
+/**
+ * Builds the command that creates a process instance.
+ * @throws GrpcError (NOT_FOUND) if the definition key is outside the range of valid keys
+ */
 function creationOf(
   intent: CommandIntentOf<'PROCESS_INSTANCE_CREATION'>,
   request: CreateProcessInstance,

@@ -1,6 +1,6 @@
 /**
- * Deletes the history of an ended process instance or of a decision evaluation (ADR 125). The engine no longer knows
- * either, so the tenant and the definitions are those that the read model has shown.
+ * Deletes the history of an ended process instance or of a decision evaluation (ADR 125). The engine has no state for either, so
+ * the request supplies the tenant and the definition ids from the read model.
  */
 import { type HistoryDeletionValue, type Permission, perResource, VALUE_TYPES } from '@grevy/protocol';
 import type { Referenced, UnaryCommand } from '../command.js';
@@ -19,7 +19,7 @@ export const deleteProcessInstanceHistory = deletionOf(
   'PROCESS_DEFINITION.DELETE_PROCESS_INSTANCE',
 );
 
-/** With all decisions of the evaluation. */
+/** Deletes the history of a decision evaluation, including all decisions that it evaluated. */
 export const deleteDecisionEvaluationHistory = deletionOf(
   'DECISION_INSTANCE',
   'DECISION_DEFINITION.DELETE_DECISION_INSTANCE',

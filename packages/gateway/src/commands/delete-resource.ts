@@ -28,13 +28,19 @@ import { authorize } from '../authorize.js';
 export interface DeleteResource extends Referenced {
   readonly resourceKey: GivenKey;
   readonly deleteHistory?: boolean | undefined;
-  /** Whether a process definition with running instances drains instead of being rejected; by default, as the settings say for gRPC. */
+  /**
+   * Whether a process definition with running instances is drained instead of the deletion being rejected. Defaults to the
+   * setting `drainsOverGrpc`.
+   */
   readonly mayDrain?: boolean;
 }
 
 export interface DeletedResource {
   readonly resourceKey: string;
-  /** The operation that deletes the history. A definition that drains has none that would delete all of it. */
+  /**
+   * The batch operation that deletes the history. Undefined for a draining definition, whose history no single operation can
+   * delete.
+   */
   readonly batchOperation: HistoryDeletion | undefined;
 }
 
@@ -42,7 +48,10 @@ interface HistoryDeletion extends CreatedBatchOperation {
   readonly batchOperationType: 'DELETE_DECISION_INSTANCE' | 'DELETE_PROCESS_INSTANCE';
 }
 
-/** The permission to delete a resource, and those with which the read model finds the resource by the same ID. */
+/**
+ * For each kind of resource, the permission to delete it, and the read permissions that the read model checks against the same
+ * ID.
+ */
 const PERMISSIONS_ON_RESOURCE = {
   process: [
     'RESOURCE.DELETE_PROCESS',
@@ -95,7 +104,7 @@ async function deleteWithHistory(
     (await resourceHistory
       .hasRunningInstances(resourceKey, withAllPermissions(caller.access))
       .catch(historyUnavailable));
-  // Only now, so that an instance that has ended a moment before the deletion is among them.
+  // Select the items after the deletion, so that they include an instance that ended just before it.
   const items = await resourceHistory.itemsOf(resourceKey, caller.access).catch(historyUnavailable);
   if (isDraining && items.length === 0) return undefined;
   const batchOperationType = kind === 'decisions' ? 'DELETE_DECISION_INSTANCE' : 'DELETE_PROCESS_INSTANCE';
@@ -104,17 +113,17 @@ async function deleteWithHistory(
     caller,
     services.commands,
   );
-  // The partitions delete the history of the other instances as they end, and then that of the definition (ADR 119).
+  // The partitions delete the history of each running instance when it ends, and finally the definition's history (ADR 119).
   if (isDraining) return undefined;
   if (kind !== 'unknown') await forgetDefinition(request, caller, services);
-  // The operation runs whether it is shown in time or not, so the caller gets its key in any case.
+  // Wait for the read model to show the operation. The operation runs even if this times out, so the caller always gets its key.
   await resourceHistory.showsDeletion(keyToText(created.batchOperationKey), created.itemCount);
   return { ...created, batchOperationType };
 }
 
 /**
- * The engine no longer knows the ID of a deleted resource, so it cannot compare the permission. The read model is asked instead,
- * for a reader who sees exactly the resources that the caller may delete.
+ * Checks the permission to delete a resource that is already deleted. The engine no longer knows its ID, so this queries the read
+ * model as a reader who can see exactly the resources that the caller may delete.
  */
 async function authorizeForDeleted(
   resourceKey: string,
@@ -152,7 +161,7 @@ async function forgetDefinition(
       caller,
     );
   } catch (error) {
-    // During a rolling upgrade the request does what the older release does: the definition stays listed as deleted.
+    // During a rolling upgrade, behave as the older release does, and leave the definition listed as deleted.
     if (!(error instanceof UpgradeNotFinishedError)) throw error;
   }
 }
@@ -166,7 +175,7 @@ async function sendDeletion(
   try {
     await sendCommand(request, { mayDrain, deletesHistory: mayDrain && deleteHistory }, caller, commands);
   } catch (error) {
-    // During a rolling upgrade no definition drains, as in the older release.
+    // Draining is not available during a rolling upgrade, so retry without it.
     if (!(mayDrain && error instanceof UpgradeNotFinishedError)) throw error;
     await sendCommand(request, { mayDrain: false, deletesHistory: false }, caller, commands);
   }

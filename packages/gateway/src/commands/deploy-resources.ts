@@ -46,13 +46,14 @@ export const deployResources: UnaryCommand<DeployResources, Deployed> = {
       .catch(async (error: unknown) => {
         if (!(error instanceof RejectionError) || error.rejectionType !== 'INVALID_ARGUMENT') throw error;
         const { reason } = error;
-        // The places are a convenience, so a busy reader must not hide the rejection.
+        // The error locations are optional, so keep the plain reason if the reader thread cannot add them.
         const withPlaces = await reader.run('placeErrors', { reason, files }, caller).catch(() => reason);
         throw new RejectionError('CREATE', error.rejectionType, withPlaces);
       });
     const { warnings } = screening;
     for (const { resourceName, message } of warnings) {
-      // Most clients do not show trailers. In quotes, because a line break in a name would look like a line of the log.
+      // Log the warning too, because most clients do not show gRPC trailers. It is quoted so that a line break in a name cannot
+      // forge a log line.
       logger.warn({ resourceName }, `Deployed with a warning: ${JSON.stringify(message)}`);
     }
     return { key, deployment, ...(warnings.length > 0 && { warnings }) };

@@ -1,4 +1,7 @@
-/** Edits the variables of a scope by path, and reports what keeps an old value. Corrections share the edits and the dry run. */
+/**
+ * Edits the variables of a scope by path, and reports the places that keep an old value. `correct-variables.ts` reuses its
+ * helpers.
+ */
 import {
   type Access,
   FEATURE_LEVELS,
@@ -24,12 +27,15 @@ import { hasMaskedValues, masksForEngine, parseVariables } from '../variables.js
 
 export interface GivenEdit {
   readonly path: string;
-  /** JSON text. Undefined removes the value. */
+  /** The new value as JSON text. Undefined removes the value at the path. */
   readonly value: string | undefined;
-  /** The engine compares this JSON text with the unmasked value, so the caller must be allowed to see that. */
+  /**
+   * The expected current value as JSON text. The engine compares it with the unmasked value, so the caller must be allowed to see
+   * that value.
+   */
   readonly expected: string | undefined;
   readonly scopeKey: GivenKey | undefined;
-  /** Whether `value` only repeats the expected one, and is not to be written. */
+  /** Whether the edit only checks `expected` and writes nothing. In that case `value` equals `expected`. */
   readonly comparesOnly: boolean;
 }
 
@@ -106,7 +112,7 @@ export function editsOf(
   services: CommandServices,
 ): readonly VariableEdit[] {
   const { settings } = services;
-  // Until all brokers run 1.7, an expectation writes the value that it has just found.
+  // Brokers before 1.7 cannot only compare, so until all are upgraded, such an edit writes the expected value back.
   const mayCompare = hasLevel(services, FEATURE_LEVELS.GREVY_1_7);
   return edits.map(({ path, value, expected, scopeKey, comparesOnly }) => {
     const text = canonical(value, path);
@@ -134,7 +140,10 @@ function canonical(json: string | undefined, path: string): JsonText {
   return result.text;
 }
 
-/** The engine needs the masks to tell whether a request overwrites a value that its sender cannot see. */
+/**
+ * Returns the caller's variable masks, which the engine needs to detect that a request overwrites a value that the caller cannot
+ * see.
+ */
 export function masksOfSender(
   documents: readonly JsonDocument[],
   access: Access,
@@ -148,7 +157,10 @@ function hasLevel({ bus }: CommandServices, level: number): boolean {
   return (bus.topology()?.lowerFeatureLevel ?? Infinity) >= level;
 }
 
-/** A dry run does not pass the check of the log, and a leader of 1.5 could not read it. */
+/**
+ * Throws unless all brokers run 1.6 or later. The gateway must check this itself, because a dry run bypasses the log's feature
+ * check, and a 1.5 leader could not decode it.
+ */
 export function checkUpgraded(services: CommandServices): void {
   if (!hasLevel(services, FEATURE_LEVELS.GREVY_1_6))
     throw new UpgradeNotFinishedError(

@@ -7,7 +7,7 @@ import { warnOfIgnoredKey } from '../idempotency-keys.js';
 import { parseNewVariables } from '../variables.js';
 
 export interface EvaluateConditional {
-  /** Undefined: the latest version of every process. */
+  /** The process definition to evaluate. If undefined, the latest version of every process is evaluated. */
   readonly processDefinitionKey: GivenKey | undefined;
   readonly variables: string;
   readonly tenantId: string;

@@ -14,7 +14,7 @@ import { FIRST_PARTITION } from '../routing/round-robin.js';
 import { parseNewVariables } from '../variables.js';
 
 export interface EvaluateDecision {
-  /** Empty if the key names the decision. */
+  /** The decision id; empty if `decisionKey` selects the decision. */
   readonly decisionId: string;
   readonly decisionKey: GivenKey;
   readonly variables: string;
@@ -23,7 +23,7 @@ export interface EvaluateDecision {
 
 export interface Evaluated {
   readonly key: Key;
-  /** An evaluation has either an output or a failure, and the fields of the other are empty. */
+  /** The result, which has either an output or a failure. The fields that do not apply are empty. */
   readonly evaluation: Omit<DecisionEvaluationValue, 'decisionOutput'> & { readonly decisionOutput: string };
 }
 
@@ -52,7 +52,8 @@ export const evaluateDecision: UnaryCommand<EvaluateDecision, Evaluated> = {
     const { key, intent, value } = await commands
       .sendTo(partitionId, command, caller)
       .catch((error: unknown) => {
-        // The decision may just have been deployed: the first partition has it at once, the others a little later.
+        // A decision that was just deployed may not have reached this partition yet, so retry on partition 1, which gets it
+        // first.
         const isUnknown = error instanceof RejectionError && error.rejectionType === 'INVALID_ARGUMENT';
         if (!isUnknown || partitionId === FIRST_PARTITION) throw error;
         return commands.sendTo(FIRST_PARTITION, command, caller);

@@ -1,4 +1,4 @@
-/** A worker could not do a job. Without retries left it becomes an incident. */
+/** Fails a job. If the job has no retries left, the engine raises an incident. */
 import { EMPTY_DOCUMENT, perResource, VALUE_TYPES } from '@grevy/protocol';
 import type { UnaryCommand } from '../command.js';
 import { saturatedDurationMs } from '../durations.js';

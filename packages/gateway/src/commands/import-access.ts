@@ -1,6 +1,6 @@
 /**
- * Who may import and export (ADR 213). An import writes state past every permission, and an export reads every variable, so both
- * need the permission with which a caller could grant itself any other.
+ * Access checks for imports and exports (ADR 213). An import bypasses all permissions, and an export reads every variable, so
+ * both require `AUTHORIZATION.CREATE`, with which a caller could grant itself any permission anyway.
  */
 import { hasAccessToTenant, type ImportEntry } from '@grevy/protocol';
 import type { Caller } from '../caller.js';
@@ -24,13 +24,13 @@ export function administratorCommand<Request, Result>(
 export function requireTenantsOf({ access }: Caller, entries: readonly ImportEntry[]): void {
   if (access.tenants.kind === 'all') return;
   for (const { value } of entries) {
-    // An entry without a tenant belongs to an element instance, whose entry has one.
+    // An entry without a tenant belongs to an element instance, and the tenant is checked on that instance's entry.
     const owned = 'value' in value ? value.value : value;
     if ('tenantId' in owned && !hasAccessToTenant(access, owned.tenantId)) throw lacksTenant();
   }
 }
 
-/** @throws GrpcError (PERMISSION_DENIED) */
+/** @throws GrpcError (PERMISSION_DENIED) unless the caller belongs to all these tenants */
 export function requireTenants({ access }: Caller, tenantIds: readonly string[]): void {
   if (!tenantIds.every((tenantId) => hasAccessToTenant(access, tenantId))) throw lacksTenant();
 }

@@ -46,7 +46,7 @@ export interface HierarchyPart {
 export const importResources = administratorCommand(
   ({ bundleId, entries }: Entries<ResourceEntry>, caller, services) => {
     requireTenantsOf(caller, entries);
-    // Reading a model may take a while, so the resources go one after the other.
+    // Use a single queue to send the resources one at a time, because parsing a model can be slow.
     return sendInQueues(
       entries,
       () => 0,
@@ -99,7 +99,7 @@ export const importMessages = administratorCommand(
   },
 );
 
-/** The items of one queue are sent in their order, and several queues at a time. The first failure ends them all. */
+/** Sends the items of each queue in order, and several queues concurrently. The first failure stops all queues. */
 async function sendInQueues<Item>(
   items: readonly Item[],
   queueOf: (item: Item, index: number) => number,
@@ -153,7 +153,7 @@ async function send(
     );
     return { outcome: OUTCOMES[response.intent] ?? 'REJECTED', findings: response.value.findings };
   } catch (error) {
-    // A partition takes no command that is larger than a batch.
+    // A partition refuses a command that exceeds the maximum size of a record batch.
     const isTooLarge =
       error instanceof GrpcError &&
       !(error instanceof RejectionError) &&

@@ -1,4 +1,4 @@
-/** Sends the past of another installation to the partitions, one command for each (spec 37 §8). A request may be repeated. */
+/** Imports the history of another installation, with one command per partition (spec 37 §8). A request can safely be repeated. */
 import {
   asItems,
   FEATURE_LEVELS,
@@ -46,7 +46,7 @@ export const importHistory = administratorCommand(
   },
 );
 
-/** These times need feature level 6. They stay unknown until the history is imported again after the upgrade. */
+/** Removes the timestamps that need feature level 6. They stay unknown until the history is imported again after the upgrade. */
 function withoutNewTimes(entry: HistoryEntry): readonly HistoryEntry[] {
   if (entry.type === 'START') return [];
   return [entry.type === 'INCIDENT' ? { ...entry, value: { ...entry.value, resolvedMs: 0 } } : entry];

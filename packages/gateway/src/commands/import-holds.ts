@@ -1,4 +1,7 @@
-/** Begins and ends the holds of imports and exports, and reads their status (spec 37 §4). Each resolves when all partitions have followed. */
+/**
+ * Begins, ends and queries the hold, which pauses the engine for an import or an export (spec 37 §4). A command resolves when all
+ * partitions have applied it.
+ */
 import {
   counterOfKey,
   IMPORT_PARTITION_ID,
@@ -19,14 +22,17 @@ import { GrpcError, StatusCode } from '../grpc/status.js';
 import { HOLD_POLL_MS, HOLD_TIMEOUT_MS, MAX_BUNDLE_ID_LENGTH } from '../limits.js';
 import { administratorCommand, requireTenants } from './import-access.js';
 
-/** In the order of the partitions. */
+/** The import status of every partition, in partition order. */
 export type ImportStatuses = readonly (PartitionImportStatus & { readonly partitionId: number })[];
 
 export const importStatus = administratorCommand((_request: undefined, caller, services) =>
   statusesOf(caller, services),
 );
 
-/** Every caller may know why commands are rejected. The first partition begins each hold. */
+/**
+ * Returns the hold of partition 1, where every hold begins. It needs no permission, so that any caller can see why commands are
+ * rejected.
+ */
 export const currentHold: UnaryCommand<undefined, Pick<PartitionImportStatus, 'hold' | 'sinceMs'>> = {
   permission: 'none',
   async execute(_request, caller, services) {
@@ -39,7 +45,7 @@ export const currentHold: UnaryCommand<undefined, Pick<PartitionImportStatus, 'h
 
 export interface BeginImport {
   readonly bundleId: string;
-  /** One for each partition of the source. */
+  /** The highest key of each partition of the source cluster. */
   readonly highestKeys: readonly Key[];
 }
 
@@ -56,7 +62,8 @@ export const beginImport = administratorCommand(
         'BEGIN',
         `Expected at least the ${sourcePartitions} partitions of the source, but the server has ${statuses.length}`,
       );
-    // The first partition decides for itself, also about a repeated request. The others follow it unconditionally.
+    // Partition 1 checks its own state and handles repeated requests. The other partitions follow it without a check, so they are
+    // checked here.
     const filled = statuses.find(
       ({ partitionId, hold, isEmpty }) => partitionId !== IMPORT_PARTITION_ID && hold === 'NONE' && !isEmpty,
     );
@@ -70,7 +77,7 @@ export const beginImport = administratorCommand(
   },
 );
 
-/** The request is the id of the bundle, or empty for whichever is being imported. */
+/** Finishes an import and ends its hold. The request is the bundle id, or empty for whichever bundle is being imported. */
 export const releaseImport = administratorCommand(async (bundleId: string, caller, services) => {
   const incomplete = (await statusesOf(caller, services)).find((status) => status.incompleteHierarchies > 0);
   if (incomplete !== undefined)
@@ -89,7 +96,10 @@ export const liftHold = administratorCommand((_request: undefined, caller, servi
   takeStep('LIFT', {}, 'NONE', caller, services),
 );
 
-/** One round may see each partition at rest while a command passes between them, so two rounds must see the same positions. */
+/**
+ * Begins the hold for an export, and waits until all partitions are idle. Two consecutive polls must see the same positions,
+ * because a single poll could miss a command in transit between partitions.
+ */
 export const holdForExport = administratorCommand(async (_request: undefined, caller, services) => {
   let before = await takeStep('HOLD', {}, 'EXPORT', caller, services);
   return pollUntil('at rest', caller, services, (statuses) => {
@@ -118,7 +128,10 @@ export async function queryPartition(
   ).value;
 }
 
-/** A hold stops every tenant, so this also checks that the caller belongs to all of them. */
+/**
+ * Returns the import status of every partition. A hold affects all tenants, so this also checks that the caller belongs to all of
+ * them.
+ */
 async function statusesOf(caller: Caller, services: CommandServices): Promise<ImportStatuses> {
   const statusOf = async (partitionId: number) => ({
     ...(await queryPartition(partitionId, {}, caller, services)).status,

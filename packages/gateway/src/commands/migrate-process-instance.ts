@@ -1,4 +1,4 @@
-/** Moves a running process instance to another process definition, or finds out whether the engine would. */
+/** Migrates a running process instance to another process definition, or checks a migration in a dry run. */
 import { type MigrationReport, NO_KEY, perResource, VALUE_TYPES } from '@grevy/protocol';
 import type { Referenced, UnaryCommand } from '../command.js';
 import { UpgradeNotFinishedError } from '../errors.js';
@@ -12,24 +12,32 @@ export interface MigrateProcessInstance extends Referenced {
     readonly sourceElementId: string;
     readonly targetElementId: string;
   }[];
-  /** Whether the engine maps the elements without an instruction to those with the same id. */
+  /** Whether the engine maps each element that has no instruction to the target element with the same id. */
   readonly mapsEqualIds?: boolean;
-  /** Catch events of the target that are to wait for what the target says, although they are mapped. */
+  /** The ids of mapped catch events whose subscriptions are recreated from the target definition instead of being kept. */
   readonly resubscribedIds?: readonly string[];
-  /** Elements of the target whose jobs are created anew if anything about them differs. */
+  /** The ids of target elements whose jobs are recreated if they differ in any way from the target's job definition. */
   readonly recreatedJobIds?: readonly string[];
-  /** User tasks of the target whose open tasks get the target's form. */
+  /** The ids of target user tasks whose open tasks switch to the form of the target definition. */
   readonly replacedFormIds?: readonly string[];
-  /** Native user tasks of the target whose open tasks get the properties that the target has changed. */
+  /** The ids of native user tasks whose open tasks take over the properties that changed in the target definition. */
   readonly updatedTaskIds?: readonly string[];
-  /** From a dry run. The engine rejects the migration if the instance has moved on since then. */
+  /**
+   * The fingerprint that a dry run returned. The engine rejects the migration if the instance has advanced since that dry run.
+   */
   readonly fingerprint?: string;
 }
 
-/** Where the engine maps equal ids, the result has the properties that are kept from the old model (ADR 135). */
+/**
+ * A migration or its dry run. With `mapsEqualIds`, the result reports the properties that keep their values from the source model
+ * (ADR 135).
+ */
 type MigrationCommand = UnaryCommand<MigrateProcessInstance, MigrationReport>;
 
-/** The newest first. Until every broker is upgraded, an instance is migrated without the reports that some cannot read. */
+/**
+ * The optional reports of a migration, newest first. During a rolling upgrade, they are dropped in this order until the partition
+ * accepts the command.
+ */
 const REPORTS = [
   'reportsImmediateEvents',
   'reportsTokenConflicts',

@@ -14,7 +14,7 @@ export interface ModifyProcessInstance extends Referenced {
 
 export interface ActivateInstruction {
   readonly elementId: string;
-  /** Zero and negative keys leave the choice of the ancestor to the engine. */
+  /** The ancestor scope of the new element instance. If the key is zero or negative, the engine chooses the scope. */
   readonly ancestorElementInstanceKey: GivenKey;
   readonly variableInstructions: readonly VariableInstruction[];
 }
@@ -25,7 +25,10 @@ export interface TerminateInstruction {
   readonly elementId: string;
 }
 
-/** An instruction has one of the two sources, and at most one of the last three fields. */
+/**
+ * Moves tokens. It names its source by either key or id, and uses at most one of the last three fields to select the ancestor
+ * scope.
+ */
 export interface MoveInstruction {
   readonly sourceElementInstanceKey: GivenKey;
   readonly sourceElementId: string;
@@ -41,7 +44,10 @@ interface VariableInstruction {
   readonly scopeId: string;
 }
 
-/** In the result, the moves and the terminations by element id are resolved into activations and terminations by key. */
+/**
+ * Modifies a process instance. In the result, moves and terminations by element id are resolved into activations and terminations
+ * by key.
+ */
 export const modifyProcessInstance: UnaryCommand<
   ModifyProcessInstance,
   ValueOf<'PROCESS_INSTANCE_MODIFICATION'>
@@ -94,7 +100,7 @@ function activationOf(instruction: ActivateInstruction, keys: PlaceholderKeys, p
 }
 
 function terminationOf({ elementInstanceKey: key, elementId }: TerminateInstruction, keys: PlaceholderKeys) {
-  // Without an id, the rejection names the key as it was given, even zero.
+  // Without an element id, pass the key unchanged, even zero, so that the rejection quotes the key that the client sent.
   return { elementInstanceKey: elementId === '' ? keys.keyOf(key) : optionalKey(key, keys), elementId };
 }
 

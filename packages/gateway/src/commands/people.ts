@@ -1,4 +1,7 @@
-/** What administrators change in the directory of people (ADR 302). */
+/**
+ * The commands with which administrators delete a person from the directory, or mark a person as having left or returned (ADR
+ * 302).
+ */
 import { IDENTITY_PARTITION_ID } from '@grevy/identity';
 import { type InputOf, NO_KEY, perResource, VALUE_TYPES } from '@grevy/protocol';
 import { authorize } from '../authorize.js';
@@ -16,7 +19,7 @@ export const markAsLeft = personCommand(
   'USER.UPDATE',
   async (username, { people, settings, runtime }) => {
     const expected = `Expected to mark the person '${username}' as having left`;
-    // The mark would leave the user's password valid.
+    // Marking a stored user as having left would not invalidate the user's password, so refuse it.
     if (areUsersStored(settings.authentication))
       throw invalidArgument(`${expected}, but this server stores its users itself. Delete the user instead.`);
     const directory = await people.current();

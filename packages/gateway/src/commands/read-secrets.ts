@@ -1,4 +1,7 @@
-/** Reveals and lists secrets, for inbound connectors, which have no job that could bring them (spec 36 §7). */
+/**
+ * Reveals and lists secrets for inbound connectors, which cannot receive secrets with a job because they have no jobs (spec 36
+ * §7).
+ */
 import {
   type Access,
   DEFAULT_TENANT_ID,
@@ -17,7 +20,7 @@ import { MAX_RESOLVED_SECRETS } from '../limits.js';
 import type { SecretOutcome } from '../secrets/secret-source.js';
 
 interface OfTenant {
-  /** The default tenant if it is absent. */
+  /** The tenant of the secrets. Defaults to the default tenant. */
   readonly tenantId?: string | undefined;
 }
 
@@ -41,7 +44,7 @@ const INVALID: Resolution = {
   reason: "a reference is 'camunda.secrets.' and a name of letters, digits, '_' and '-'",
 };
 
-/** Each reference succeeds or fails by itself. */
+/** Resolves secret references to their values. Each reference succeeds or fails independently. */
 export const resolveSecrets: UnaryCommand<ResolveSecrets, ResolvedSecrets> = {
   permission: perResource('SECRET.REVEAL'),
   execute: async (request, caller, services) => {
@@ -74,7 +77,7 @@ export const resolveSecrets: UnaryCommand<ResolveSecrets, ResolvedSecrets> = {
   },
 };
 
-/** The references that the caller may read, without their values. */
+/** Lists the secret references that the caller may read, without their values. */
 export const listSecrets: UnaryCommand<OfTenant, readonly string[]> = {
   permission: perResource('SECRET.READ'),
   execute: async (request, caller, services) => {
@@ -104,7 +107,9 @@ function tenantOf(
   return tenants.ofRequest(operation, tenantId || DEFAULT_TENANT_ID, access);
 }
 
-/** An authorization may name the reference, as in Camunda, or only the name. */
+/**
+ * Whether the caller has a permission on a secret. An authorization may use the full reference, as in Camunda, or just the name.
+ */
 function isPermittedOn({ permissions }: Access, permission: Permission, name: string): boolean {
   return (
     isPermitted(permissions, permission, secretReferenceOf(name)) ||

@@ -27,7 +27,7 @@ export const readState = administratorCommand(
         'Expected to read the state during an import or the hold of an export, but the server is not on hold';
       throw rejected({ intent: 'QUERY', rejectionType: 'INVALID_STATE', reason });
     }
-    // Leaving out what the caller may not see would give an export that looks complete.
+    // Refuse instead of filtering by tenant, because a filtered export would look complete.
     requireTenantsOf(caller, [...entriesOfItems(page.resources), ...entriesOfItems(page.messages)]);
     requireTenants(
       caller,

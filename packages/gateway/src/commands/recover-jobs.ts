@@ -1,4 +1,7 @@
-/** Ends the backoffs of jobs, or releases the jobs of a dead worker (spec 38 §5). Each command returns the number of these jobs. */
+/**
+ * Ends the retry backoff of jobs, or releases the jobs of a dead worker (spec 38 §5). Each command returns the number of affected
+ * jobs.
+ */
 import {
   FIRST_JOB_RECOVERY_PARTITION_ID,
   isPermittedAnywhere,
@@ -14,7 +17,7 @@ import type { CommandServices, UnaryCommand } from '../command.js';
 import { invalidArgument } from '../errors.js';
 import type { GivenKey } from '../given-key.js';
 
-/** A field that is left out stands for all jobs that the caller may update. */
+/** Selects among the jobs that the caller may update. An omitted field matches every job. */
 export interface JobFilter {
   readonly jobType?: string | undefined;
   readonly processDefinitionId?: string | undefined;
@@ -65,7 +68,10 @@ export const releaseJobs: UnaryCommand<JobFilter & { readonly worker: string }, 
   execute: (request, caller, services) => onAllPartitions('RELEASE', request, caller, services),
 };
 
-/** The command is not distributed: a partition that got a release late would take the jobs of the restarted worker. */
+/**
+ * Sends the command to each partition directly and sums the counts. Command distribution is avoided, because a release that
+ * arrived late would take jobs away from the restarted worker.
+ */
 async function onAllPartitions(
   intent: 'RETRY' | 'RELEASE',
   request: JobFilter & { readonly worker?: string },
@@ -73,7 +79,7 @@ async function onAllPartitions(
   { commands, partitions, tenants }: CommandServices,
 ): Promise<number> {
   for (const name of ['jobType', 'processDefinitionId', 'tenantId'] as const) {
-    // An empty variable in a script must not widen the selection.
+    // Reject a blank filter, so that an unset variable in a script does not select all jobs.
     if (request[name]?.trim() === '') throw invalidArgument(`Expected ${name} not to be blank`);
   }
   const { jobType = '', processDefinitionId: bpmnProcessId = '', tenantId = '', worker = '' } = request;

@@ -1,4 +1,4 @@
-/** Retries what an incident stopped. */
+/** Resolves an incident, which retries the step that failed. */
 import { perResource, VALUE_TYPES } from '@grevy/protocol';
 import type { Referenced, UnaryCommand } from '../command.js';
 import type { GivenKey } from '../given-key.js';

@@ -1,4 +1,7 @@
-/** Sends the planned restart of an ended process instance as one creation, or has the engine check it (spec 30 §7.6). */
+/**
+ * Restarts an ended process instance by sending its restart plan as one creation command, or checks the plan in a dry run (spec
+ * 30 §7.6).
+ */
 import type { RestartSource } from '@grevy/api';
 import {
   type Key,
@@ -26,13 +29,15 @@ export interface RestartProcessInstance {
 }
 
 export interface Restarted {
-  /** NO_KEY after a dry run that would start an instance. With a conflict, this is the instance that stands in the way. */
+  /** The key of the new instance, or of the conflicting instance if there is a conflict. NO_KEY after a successful dry run. */
   readonly processInstanceKey: Key;
   readonly isRepeated: boolean;
   readonly conflict: RestartInstruction['conflict'];
 }
 
-/** The caller has checked that the sender may read the source. */
+/**
+ * Restarts a process instance. It does not check that the sender may read the source instance, so the calling code must do that.
+ */
 export const restartProcessInstance: UnaryCommand<RestartProcessInstance, Restarted> = {
   permission: perResource('PROCESS_DEFINITION.CREATE_PROCESS_INSTANCE'),
   execute: async (
@@ -59,7 +64,8 @@ export const restartProcessInstance: UnaryCommand<RestartProcessInstance, Restar
         repeatedValues,
         ...(isUpgraded && { notice, reportsConflict: true }),
       }),
-      // These are stored, and the same for every caller. The hash of a client's key has no space, so it cannot take this one.
+      // These two values are stored, and are the same for every caller. A client's hashed key contains no space, so it cannot
+      // collide with this one.
       idempotencyHash: `restart ${keyToText(sourceKey)}`,
       requestHash: from,
     });
@@ -67,7 +73,7 @@ export const restartProcessInstance: UnaryCommand<RestartProcessInstance, Restar
     const command = { valueType: 'PROCESS_INSTANCE_CREATION', intent, key: NO_KEY, value } as const;
     const response = await commands.create('PROCESS_INSTANCE_CREATION', command, caller);
     const { processInstanceKey, restart } = response.value;
-    // A repetition writes no event, so its response has the key of the instance instead of an event's key.
+    // A repeated request writes no event, so its response carries the instance's key instead of an event key.
     const isRepeated = response.key !== NO_KEY && response.key === processInstanceKey;
     return { processInstanceKey, isRepeated, conflict: restart.conflict };
   },

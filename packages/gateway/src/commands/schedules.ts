@@ -21,11 +21,11 @@ export interface ChangeSchedule {
   readonly intent: 'PAUSE' | 'RESUME';
   readonly tenantId: string;
   readonly processDefinitionId: string;
-  /** Without it, all timer start events of the process are meant. */
+  /** The timer start event to change. If omitted, all timer start events of the process are changed. */
   readonly elementId?: string | undefined;
 }
 
-/** A pause holds work back, as a suspension does. */
+/** Pausing a schedule delays work, so it needs the same permission as a suspension. */
 const TO_CHANGE = 'PROCESS_DEFINITION.SUSPEND_PROCESS_INSTANCE';
 const TO_LIST = 'PROCESS_DEFINITION.READ_PROCESS_DEFINITION';
 
@@ -70,7 +70,10 @@ export async function listSchedules(
   );
 }
 
-/** Does not check the caller's access. @throws UpgradeNotFinishedError while the partition of schedules is below feature level 9 */
+/**
+ * Reads the timers and paused start events of a process, without checking the caller's access.
+ * @throws UpgradeNotFinishedError while the partition that holds the schedules is below feature level 9
+ */
 export async function readScheduleState(
   process: Pick<ScheduleValue, 'tenantId' | 'bpmnProcessId'>,
   caller: Caller,

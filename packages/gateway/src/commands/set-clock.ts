@@ -12,7 +12,7 @@ import type { CommandServices, UnaryCommand } from '../command.js';
 import { invalidArgument, permissionDenied, RejectionError } from '../errors.js';
 
 export interface SetClock {
-  /** In epoch milliseconds; undefined resets the clock. */
+  /** The time to pin the clock to, in epoch milliseconds. Undefined resets the clock. */
   readonly timestamp: bigint | undefined;
 }
 
@@ -28,7 +28,10 @@ export const setClock: UnaryCommand<SetClock> = {
   },
 };
 
-/** The partition does the addition, so concurrent requests all count. The result is the new time in epoch milliseconds. */
+/**
+ * Adds an offset to the clock, and returns the new time in epoch milliseconds. The partition does the addition, so no concurrent
+ * request is lost.
+ */
 export const addToClock: UnaryCommand<{ readonly offset: string }, number> = {
   permission: 'SYSTEM.UPDATE',
   execute: async ({ offset }, caller, services) => {
@@ -37,7 +40,7 @@ export const addToClock: UnaryCommand<{ readonly offset: string }, number> = {
   },
 };
 
-/** The result is in epoch milliseconds. */
+/** Returns the engine's current time in epoch milliseconds. */
 export const readClock: UnaryCommand<undefined, number> = {
   permission: 'SYSTEM.READ',
   execute: async (_request, ...call) => (await send('QUERY', {}, ...call)).value.time,
@@ -59,7 +62,7 @@ function send(
     });
 }
 
-/** Java writes a negative duration with a sign in each part, such as `PT-1H-30M`. */
+/** Matches an ISO 8601 duration. Each part may have a sign, because Java writes negative durations as `PT-1H-30M`. */
 const OFFSET =
   /^([+-]?)P(?=.)(?:([+-]?\d+)D)?(?:T(?=.)(?:([+-]?\d+)H)?(?:([+-]?\d+)M)?(?:([+-]?\d+(?:\.\d+)?)S)?)?$/i;
 

@@ -1,4 +1,4 @@
-/** Writes variables into the scope of an element instance, or up from there. */
+/** Sets variables in the scope of an element instance, or propagates them to its parent scopes. */
 import { type Key, perResource, VALUE_TYPES } from '@grevy/protocol';
 import type { Referenced, UnaryCommand } from '../command.js';
 import type { GivenKey } from '../given-key.js';

@@ -25,7 +25,7 @@ function changeSuspension(intent: 'SUSPEND' | 'RESUME'): UnaryCommand<ChangeSusp
           intent,
           keyOfRecord: 'entity',
           operationReference,
-          // Without the key of the instance, so that a banned one is answered too (spec 10 §1.5.4).
+          // The value omits the instance's key, so that the engine also responds for a banned instance (spec 10 §1.5.4).
           valueFor: () =>
             VALUE_TYPES.PROCESS_INSTANCE_SUSPENSION.value.create({
               includesCalledInstances: includeCalledInstances,

@@ -1,4 +1,4 @@
-/** Gives a worker more, or less, time for a job that it works on. */
+/** Extends or shortens the timeout of an activated job. */
 import { perResource, VALUE_TYPES } from '@grevy/protocol';
 import type { Leased, Referenced, UnaryCommand } from '../command.js';
 import { saturatedDurationMs } from '../durations.js';

@@ -8,7 +8,7 @@ import type { GivenKey } from '../given-key.js';
 import { updateJobRetries } from './update-job-retries.js';
 import { updateJobTimeout } from './update-job-timeout.js';
 
-/** An attribute that is undefined stays as it is. */
+/** The job attributes to change. An undefined attribute keeps its value. */
 export interface JobChangeset {
   readonly retries?: number | undefined;
   readonly timeoutMs?: number | undefined;
@@ -19,7 +19,10 @@ export interface UpdateJob extends JobChangeset, Referenced, Leased {
   readonly jobKey: GivenKey;
 }
 
-/** @throws GrpcError (INVALID_ARGUMENT) if nothing is to change */
+/**
+ * Converts a changeset into the fields of a job update.
+ * @throws GrpcError (INVALID_ARGUMENT) if the changeset is empty
+ */
 export function jobChangesOf({
   retries,
   timeoutMs,
@@ -55,11 +58,13 @@ export const updateJob: UnaryCommand<UpdateJob> = {
           }),
         },
         jobKey,
-        // A shorter timeout could have the job done twice, so only new retries are a repair.
+        // Only a change of retries counts as a repair, which needs fewer rights, because a shorter timeout could make the job run
+        // twice.
         changes.changedAttributes.every((name) => name === 'retries') ? repairing(caller) : caller,
       );
     } catch (error) {
-      // Older brokers have a command for each attribute. Two of them would not be "all or nothing".
+      // Older brokers have one command per attribute. Fall back only for a single attribute, because two commands would not be
+      // atomic.
       if (error instanceof UpgradeNotFinishedError && changes.changedAttributes.length === 1) {
         if (retries !== undefined) return updateJobRetries.execute({ ...request, retries }, caller, services);
         if (timeoutMs !== undefined)
