@@ -1,31 +1,39 @@
-/** How many connections the gateway takes, and what it expects of them (`network.*`, spec 01 §8.2 and §8.4). */
+/** Settings that limit the gateway's connections and requests (`network.*`, spec 01 §8.2 and §8.4). */
 import { TrustedProxies } from './connections/trusted-proxies.js';
 import { MAX_TIMER_MS } from './limits.js';
 
 export interface ConnectionSettings {
-  /** Who speaks HTTP/2 with the clients: the platform (`node:http2`), or the gateway itself (`@grevy/http2`, ADR 29). */
+  /** The HTTP/2 implementation: `platform` is `node:http2`, and `own` is `@grevy/http2` (ADR 29). */
   readonly http2: 'platform' | 'own';
-  /** Clients that ping more often, in ms, are sent away. */
+  /** The shortest allowed interval between a client's pings, in ms. Clients that ping more often are disconnected. */
   readonly minKeepAliveIntervalMs: number;
-  /** Connections at the same time; further ones are closed at once. */
+  /** The maximum number of open connections. Further connections are closed immediately. */
   readonly maxConnections: number;
-  /** The gateway pings each connection that often, in ms. */
+  /** The interval at which the gateway pings each connection, in ms. */
   readonly serverPingIntervalMs: number;
-  /** A connection that does not answer a ping of the gateway for so long, in ms, is dropped. */
+  /** How long the gateway waits for the response to its ping before it drops the connection, in ms. */
   readonly serverPingTimeoutMs: number;
   /** Time for a new connection to finish the handshakes of TLS and of HTTP/2, in ms. */
   readonly handshakeTimeoutMs: number;
-  /** Time from the headers of a request to its last byte, in ms; a slower one is reset. */
+  /** The maximum time from a request's headers to its last byte, in ms. The stream of a slower request is reset. */
   readonly requestReceiveTimeoutMs: number;
-  /** Bytes of all requests that are being received or served; while there are more, further ones are refused. */
+  /** The maximum total size of all requests that are being received or served. Requests beyond it are refused. */
   readonly maxRequestBytes: number;
-  /** Bytes of all responses that clients have not read; when there are more, the slowest connection is cut. */
+  /**
+   * The maximum total size of the responses that clients have not read yet. Beyond it, the connection with the most unread bytes
+   * is closed.
+   */
   readonly maxUnreadResponseBytes: number;
-  /** Addresses and ranges of the reverse proxies whose `X-Forwarded-*` headers are believed, on the REST port too. */
+  /**
+   * The addresses and ranges of reverse proxies whose `X-Forwarded-*` headers are trusted. This also applies to the REST port.
+   */
   readonly trustedProxies?: readonly string[];
 }
 
-/** @throws RangeError for settings that cannot work, with the name of the setting */
+/**
+ * Validates the connection settings.
+ * @throws RangeError that names the invalid setting
+ */
 export function checkConnections(settings: ConnectionSettings): void {
   if (!(settings.minKeepAliveIntervalMs > 0))
     throw new RangeError('Minimum keep alive interval must be positive.');

@@ -1,4 +1,4 @@
-/** Assigns, updates and completes user tasks (spec 31 §4). Each command is answered once the listeners of the task are done. */
+/** Assigns, updates and completes user tasks (spec 31 §4). A command responds only after the task's listeners have completed. */
 import { USER_TASK_JOB_TYPE } from '@grevy/bpmn';
 import {
   ALL_PERMISSIONS,
@@ -22,13 +22,16 @@ import { completeJob } from './complete-job.js';
 
 interface UserTaskRequest {
   readonly userTaskKey: GivenKey;
-  /** Any word for what the caller does; the engine has a default for each command. */
+  /** A free-form name for the caller's action. The engine has a default for each command. */
   readonly action?: string | undefined;
 }
 
 export interface AssignUserTask extends UserTaskRequest {
   readonly assignee: string;
-  /** If not, it is a claim, which is rejected if somebody else has the task. */
+  /**
+   * Whether an existing assignee may be replaced. If false, the command is a claim, which is rejected if somebody else has the
+   * task.
+   */
   readonly allowOverride: boolean;
 }
 
@@ -43,7 +46,7 @@ export interface AssignUserTaskToGroup {
 
 export interface CompleteUserTask extends UserTaskRequest {
   readonly variables: string;
-  /** A JSON object with the masked values that a form keeps (ADR 139). */
+  /** A JSON object with the masked values that the submitted form has left unchanged (ADR 139). */
   readonly keptValues?: string | undefined;
 }
 
@@ -52,7 +55,10 @@ const assign = userTaskCommand(({ assignee, allowOverride }: AssignUserTask) => 
   return { intent: allowOverride ? 'ASSIGN' : 'CLAIM', value: { assignee } };
 });
 
-/** A clerk hands a task over only to its candidates. The partition knows those, but not the groups and tenants of the assignee. */
+/**
+ * Assigns a user task. A clerk may assign a task only to its candidates, so for a clerk this adds the assignee's groups and
+ * tenants, which the partition does not know.
+ */
 export const assignUserTask: UnaryCommand<AssignUserTask> = {
   permission: assign.permission,
   execute: async (request, caller, services) => {
@@ -82,7 +88,10 @@ export const assignUserTask: UnaryCommand<AssignUserTask> = {
   },
 };
 
-/** Assignments go on while partition 1 is down, and a caller learns nothing about the people of other tenants. */
+/**
+ * Rejects an assignment to a person who has left. It skips the check while partition 1 is down, so that assignments still work,
+ * and for people whom the caller cannot see, so that nothing leaks about other tenants.
+ */
 async function rejectIfLeft(
   assignee: string,
   { access }: Caller,
@@ -106,7 +115,7 @@ export const updateUserTask = userTaskCommand(({ changeset, action }: UpdateUser
   return { intent: 'UPDATE', value: { ...attributes, changedAttributes: names } };
 });
 
-/** The group becomes the only candidate and the assignee is removed, both or neither. */
+/** Assigns a user task to a group: in one atomic update, the group becomes the only candidate and the assignee is removed. */
 export const assignUserTaskToGroup = userTaskCommand(({ groupId }: AssignUserTaskToGroup) => {
   if (groupId.trim() === '') throw invalidArgument('No groupId provided.');
   const { attributes, names } = givenAttributes({
@@ -137,11 +146,12 @@ export const completeUserTask: UnaryCommand<CompleteUserTask> = {
     } catch (error) {
       if (!(error instanceof UpgradeNotFinishedError)) throw error;
       if (request.keptValues !== undefined) {
-        // An older broker would store the placeholders. Without any, it only cannot validate the masked values.
+        // An older broker would store the placeholders of masked values. If there are none, retrying without `keptValues` only
+        // skips their validation.
         if (hasPlaceholder(parseVariables(request.variables))) throw error;
         return completeUserTask.execute({ ...request, keptValues: undefined }, caller, services);
       }
-      // As long as older brokers run, every task is a job.
+      // While older brokers are running, every user task is a job, so complete it as a job.
       const job = { jobKey: request.userTaskKey, variables: request.variables, jobType: USER_TASK_JOB_TYPE };
       return completeJob.execute(job, caller, services);
     }

@@ -1,6 +1,6 @@
 /**
- * What the gateway expects of every connection, below gRPC: a handshake in time, no flood of pings or settings, not too
- * many connections. Who does not keep to it is sent away with a reason (GOAWAY, RFC 9113 §6.8); nobody else notices.
+ * Enforces the limits of connections at the HTTP/2 level: a timely handshake, no floods of pings or settings, and a maximum
+ * number of connections. A client that violates a limit is disconnected with a reason (GOAWAY, RFC 9113 §6.8).
  */
 import { ErrorCode } from '@grevy/http2';
 import type { Server as NetServer } from 'node:net';
@@ -13,13 +13,13 @@ import { RefusalLog } from '../refusal-log.js';
 import { PingStrikes } from './ping-strikes.js';
 import { TrustedProxies } from './trusted-proxies.js';
 
-/** Is told what a connection does. */
+/** Receives the HTTP/2 events of one connection. */
 export interface ConnectionMonitor {
   /** The client has acknowledged the settings of the gateway. */
   agreed(): void;
   pinged(): void;
   settingsCame(): void;
-  /** The client has cancelled a call that was open. The platform counts them itself. */
+  /** Reports that the client has cancelled an open call. Unused with `node:http2`, which counts cancellations itself. */
   callCancelled(): void;
   closed(): void;
 }
@@ -39,20 +39,21 @@ export class ConnectionGuard {
     this.#tooMany = new RefusalLog(logger, 'A connection was refused: there are too many', runtime);
   }
 
-  /** Bounds the connections of a server. */
+  /** Limits the number of connections of a server. */
   watch(server: NetServer): void {
     const { maxConnections } = this.settings;
     server.maxConnections = maxConnections;
     server.on('drop', (peer) => this.#tooMany.refused({ maxConnections, peer: peer?.remoteAddress }));
   }
 
-  /** Watches one connection: what it does is told to what this returns. */
+  /** Starts guarding one connection, and returns the monitor to which the transport must report the connection's events. */
   watchOne(connection: CallConnection, bytesSent: () => number): ConnectionMonitor {
     const { settings, runtime } = this;
     const handshake = runtime.after(settings.handshakeTimeoutMs, () => {
       this.#sendAway(connection, ErrorCode.SETTINGS_TIMEOUT, 'settings_timeout');
     });
-    // A proxy carries the calls of many clients over one connection. To end it would punish all of them for what some do.
+    // A proxy carries the calls of many clients over one connection, so closing it would punish all of them for the behaviour of
+    // a few.
     const isShared = this.#proxies.has(connection.peer);
     const pings = new PingStrikes(settings.minKeepAliveIntervalMs);
     let settingsFrames = 0;

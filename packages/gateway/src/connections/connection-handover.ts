@@ -1,10 +1,7 @@
 /**
- * Hands the connections of clients that reset every stream over to new ones, before the platform cuts them.
- *
- * grpc-js before 1.10, on which zeebe-node is built, resets a stream when it has read its trailers. The platform takes
- * more than 1,000 resets at once, or 33 a second, for an attack (nghttp2's answer to CVE-2023-44487): it ends the
- * connection with an error, and with it all calls that are open. So the client is asked in time to go on over a new
- * connection (RFC 9113 §6.8). The platform does not count the resets of a connection that is being left.
+ * Moves clients that reset every stream to a new connection (RFC 9113 §6.8) before `node:http2` closes the old one.
+ * grpc-js before 1.10, which zeebe-node uses, resets each stream after reading its trailers. `node:http2` treats a burst of over
+ * 1,000 resets, or over 33 a second, as an attack (CVE-2023-44487) and fails all open calls, but counts no resets after a GOAWAY.
  */
 import { type Http2Session, type IncomingHttpHeaders, type ServerHttp2Stream, constants } from 'node:http2';
 import type { Runtime } from '@grevy/protocol';
@@ -13,11 +10,15 @@ import { MAX_CALLS_PER_CONNECTION, MAX_STREAM_RESETS, STREAM_RESETS_PER_SECOND }
 
 const RESETS_EVERY_STREAM = /\bgrpc-node-js\/1\.\d\./;
 
-/** The highest id of a stream: calls that the client has made before it heard of the handover are still served. */
+/**
+ * The highest possible stream id. Sent in the GOAWAY, it keeps serving calls that the client made before it received the GOAWAY.
+ */
 const ANY_STREAM = 2 ** 31 - 1;
 
 export class ConnectionHandover {
-  /** All calls of a connection are of one client, so the first tells. */
+  /**
+   * The client of each connection. All calls on a connection come from one client, so the first call's user agent identifies it.
+   */
   readonly #clients = new WeakMap<Http2Session, ResettingClient | 'resets nothing'>();
 
   constructor(
@@ -26,8 +27,8 @@ export class ConnectionHandover {
   ) {}
 
   /**
-   * To be told of every stream. A stream may have to wait: the platform does not read from a connection that is being
-   * left once it has no open stream, and so would not see the calls that are still on their way.
+   * Must be called for every new stream. If it returns a promise, serve the stream only afterwards: after a GOAWAY, `node:http2`
+   * stops reading once no stream is open, and would miss the calls that are still in transit.
    */
   begun(stream: ServerHttp2Stream, headers: IncomingHttpHeaders): Promise<void> | undefined {
     const { session } = stream;
@@ -43,13 +44,13 @@ export class ConnectionHandover {
 }
 
 class ResettingClient {
-  /** Resets that the client may still send; each open stream may become one at any time. */
+  /** How many more resets the client may send. Every open stream can cause a reset at any time. */
   #left = MAX_STREAM_RESETS;
   #countedAtMs: number;
   #open = 0;
-  /** Calls since the client was asked to leave. */
+  /** The number of calls that have arrived since the GOAWAY was sent. */
   #late = 0;
-  /** Takes no further calls; undefined until the client is asked to leave. */
+  /** Closes the session to further calls. Undefined until the GOAWAY is sent. */
   #leave: (() => void) | undefined;
 
   constructor(
@@ -63,7 +64,7 @@ class ResettingClient {
   begun(stream: ServerHttp2Stream): Promise<void> | undefined {
     if (this.#leave !== undefined) {
       this.#late += 1;
-      // A client in good faith has no more calls on their way than a connection may have.
+      // A well-behaved client never has more calls in transit than the limit of concurrent calls per connection.
       if (this.#late > MAX_CALLS_PER_CONNECTION) this.#leave();
       return undefined;
     }
@@ -84,7 +85,7 @@ class ResettingClient {
     this.#countedAtMs = nowMs;
   }
 
-  /** Resolves when no new calls are on their way any more. */
+  /** Sends a GOAWAY and a ping, and resolves when no more new calls are in transit. */
   #askToLeave(): Promise<void> {
     const { session, settings, runtime } = this;
     return new Promise((resolve) => {

@@ -1,6 +1,6 @@
 /**
- * Listens for several gateways: each new connection goes to the one that has the fewest. A connection stays where it is, and
- * may last for days, so chance would load them unevenly.
+ * Accepts connections for several gateways, and passes each to the gateway with the fewest. Connections never move and may last
+ * for days, so a random choice would load the gateways unevenly.
  */
 import { createServer, type Socket } from 'node:net';
 import type { Runtime } from '@grevy/protocol';
@@ -10,23 +10,23 @@ import { RefusalLog } from '../refusal-log.js';
 
 /** A gateway that takes connections. */
 export interface ConnectionTaker {
-  /** How many it has. */
+  /** The number of connections that the gateway has. */
   readonly connections: number;
-  /** Nothing has been read from the connection yet. */
+  /** Passes a new connection to the gateway. Nothing has been read from it yet. */
   take(connection: Socket): void;
 }
 
 export interface ConnectionSpreader {
-  /** With the real port. */
+  /** The address that the spreader listens on, with the port that was actually bound. */
   readonly address: ListenAddress;
-  /** Frees the port; the connections stay. */
+  /** Stops listening. Existing connections stay open. */
   close(): void;
 }
 
 export interface ConnectionSpreaderOptions extends ListenAddress {
-  /** Of all gateways together; further ones are closed at once. */
+  /** The maximum number of connections of all gateways together. Further connections are closed immediately. */
   readonly maxConnections: number;
-  /** Those that serve now. */
+  /** Returns the gateways that currently accept connections. */
   takers(): readonly ConnectionTaker[];
   readonly logger: Logger;
   readonly runtime: Runtime;
@@ -37,14 +37,14 @@ export async function spreadConnections(options: ConnectionSpreaderOptions): Pro
   const { host, maxConnections, logger, runtime } = options;
   const tooMany = new RefusalLog(logger, 'A connection was refused: there are too many', runtime);
   const server = createServer({ pauseOnConnect: true }, (connection) => {
-    connection.on('error', () => undefined); // it closes, which the client knows
+    connection.on('error', () => undefined); // an error also closes the socket, which the client notices
     const takers = options.takers();
     if (takers.reduce((sum, { connections }) => sum + connections, 0) >= maxConnections) {
       tooMany.refused({ maxConnections, peer: connection.remoteAddress });
       connection.destroy();
       return;
     }
-    // Without any gateway the client hears at once that it must try again.
+    // If no gateway is running, close the connection, so that the client knows at once that it must retry.
     const taker = withFewest(takers);
     if (taker === undefined) connection.destroy();
     else taker.take(connection);

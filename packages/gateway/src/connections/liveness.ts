@@ -1,11 +1,11 @@
-/** Pings connections now and then; one that does not answer in time is dropped, with its calls (spec 01 §8.4). */
+/** Pings each connection periodically, and drops a connection and its calls if it does not respond in time (spec 01 §8.4). */
 import type { Runtime, Timer } from '@grevy/protocol';
 import type { ConnectionSettings } from '../connection-settings.js';
 import type { CallConnection } from '../grpc/call-stream.js';
 
 const NO_ERROR = 0;
 
-/** @returns what to call when the connection has ended */
+/** Starts pinging a connection. Returns a function that stops the pings, to be called when the connection ends. */
 export function watchLiveness(
   connection: CallConnection,
   { serverPingIntervalMs, serverPingTimeoutMs }: ConnectionSettings,

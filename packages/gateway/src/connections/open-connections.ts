@@ -1,4 +1,4 @@
-/** The connections of a server, for its end. */
+/** Tracks the connections of a server, so that it can close them gracefully at shutdown. */
 import type { Server as NetServer, Socket } from 'node:net';
 import { stoppedMeanwhile } from '../errors.js';
 import type { CallContext } from '../grpc/http2-call.js';
@@ -6,14 +6,14 @@ import { LAST_ANSWERS_MS } from '../limits.js';
 
 /** A connection that speaks HTTP/2. */
 export interface OpenConnection {
-  /** Takes no new calls, and ends with the last one. */
+  /** Stops accepting new calls, and closes the connection after its last call. */
   close(): void;
-  /** Ends at once. */
+  /** Closes the connection immediately. */
   destroy(): void;
 }
 
 export class OpenConnections {
-  /** Also those whose handshake is not over. */
+  /** All open sockets, including those that have not finished their handshake. */
   readonly #sockets = new Set<Socket>();
   readonly #connections = new Set<OpenConnection>();
   #onEmpty: (() => void) | undefined;
@@ -40,8 +40,9 @@ export class OpenConnections {
   }
 
   /**
-   * Takes no new calls and waits for the open ones. After the grace the rest is told that nobody knows their outcome:
-   * a connection that is cut instead would have clients make the call again. Who does not read that is cut.
+   * Stops accepting calls, and waits for the open ones. After `graceMs`, the remaining calls fail with an unknown outcome,
+   * because clients would retry them if the connection just broke. Connections still open after `LAST_ANSWERS_MS` more are
+   * destroyed.
    */
   close(graceMs: number): Promise<void> {
     const { open, runtime } = this.calls;
@@ -57,7 +58,7 @@ export class OpenConnections {
         timer.cancel();
         resolve();
       };
-      // The server only waits for connections that it has accepted itself.
+      // `server.close` waits only for connections that the server accepted itself, so wait for the handed-over sockets too.
       this.server.close(() => {
         if (this.#sockets.size === 0) ended();
         else this.#onEmpty = ended;

@@ -1,9 +1,7 @@
 /**
- * Whether a client pings too often (spec 01 §8.4; gRPC's server-side connection management, proposal A8).
- *
- * A ping that comes too early is a strike. Whatever the gateway sends clears them, because many clients measure the
- * connection with a ping whenever data arrives. Pings without open calls count like the others: no client in use sends
- * them more often than every 30 s.
+ * Detects clients that ping too often (spec 01 §8.4; gRPC proposal A8). Each ping that comes too early is a strike. Sending data
+ * clears the strikes, because many clients ping whenever data arrives, to measure the connection. Pings without open calls get no
+ * special rule, because no known client sends them more often than every 30 s.
  */
 import { MAX_PING_STRIKES } from '../limits.js';
 
@@ -19,8 +17,8 @@ export class PingStrikes {
   constructor(private readonly minIntervalMs: number) {}
 
   /**
-   * Counts a ping. True if the client has gone too far.
-   * @param bytesSent what the gateway has sent over this connection until now
+   * Counts a ping, and returns whether the client has exceeded the allowed number of strikes.
+   * @param bytesSent the total number of bytes that the gateway has sent over this connection
    */
   ping(nowMs: number, bytesSent: number): boolean {
     if (bytesSent - this.#bytesSentBefore > PING_ANSWER_BYTES * this.#pingsSinceData) {

@@ -1,34 +1,33 @@
 /**
- * Whether a client has what was sent to it. Its side of the connection answers a ping only when it has read all that was
- * sent before (RFC 9113 §6.7), so one follows what must not get lost.
- *
- * Invariants:
- *  1. One ping at a time for each connection; what is sent meanwhile shares the next one.
- *  2. A client that cancels a call before it answers the ping in flight has thrown away what was on its way: it had not read
- *     as far as that ping. One that cancels later may have read it, and is taken to have.
+ * Confirms that a client has received a message by sending a ping after it. The client acknowledges a ping only after it has read
+ * everything before it (RFC 9113 §6.7).
+ * Invariants: each connection has at most one ping in flight, and messages sent meanwhile share the next ping. A message counts
+ * as lost if the client cancelled its call before acknowledging the first ping that was answered after the message was sent.
  */
 import type { CallConnection } from '../grpc/call-stream.js';
 
-/** Hears whether everything that was sent until now has arrived; false when the call or the connection ended before. */
+/**
+ * Called with true when the client has received everything sent so far, or with false if the call or the connection ended first.
+ */
 type Receipt = (isReceived: boolean) => void;
 
-/** The call that something was sent on. */
+/** A call on which a message was sent. */
 export interface ReceivingCall {
-  /** Whether the client has cancelled it. */
+  /** Whether the client has cancelled the call. */
   readonly isLeft: boolean;
 }
 
 interface Awaited {
   readonly call: ReceivingCall;
   readonly receipt: Receipt;
-  /** Known with the first answer to a ping after it was sent. */
+  /** Whether the client discarded the message by cancelling the call. Undefined until the next ping acknowledgement arrives. */
   isThrownAway: boolean | undefined;
 }
 
 export class Receipts {
   readonly #connections = new WeakMap<CallConnection, ConnectionReceipts>();
 
-  /** To be called when the bytes have left. */
+  /** Requests a receipt for everything sent so far. Call it after the bytes have been written to the connection. */
   ask(connection: CallConnection, call: ReceivingCall, receipt: Receipt): void {
     if (connection.isOver) {
       receipt(false);

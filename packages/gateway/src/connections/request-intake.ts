@@ -1,7 +1,6 @@
 /**
- * The requests that are being received: bounds the time one may take to come in, and the memory that all of them hold
- * until their streams close. A request beyond a bound is reset (ENHANCE_YOUR_CALM, which gRPC clients know as
- * RESOURCE_EXHAUSTED).
+ * Limits how long a request may take to arrive, and how much memory all requests hold until their streams close. A request that
+ * exceeds a limit is reset with ENHANCE_YOUR_CALM, which gRPC clients report as RESOURCE_EXHAUSTED.
  */
 import { ErrorCode } from '@grevy/http2';
 import type { Runtime, Timer } from '@grevy/protocol';
@@ -25,7 +24,7 @@ export class RequestIntake {
   readonly #tooMany: RefusalLog;
   readonly #tooSlow: RefusalLog;
   readonly #tooMuch: RefusalLog;
-  /** Set while a request is incomplete. */
+  /** The timer that resets requests that take too long to arrive. It runs only while a request is incomplete. */
   #sweeper: Timer | undefined;
 
   constructor(
@@ -73,7 +72,10 @@ export class RequestIntake {
     return request;
   }
 
-  /** Whether the bytes may be kept; they count until `requestBytes.free`. If not, the request is reset. */
+  /**
+   * Counts received bytes against the budget until `requestBytes.free` is called. If they do not fit, resets the stream and
+   * returns false.
+   */
   received(stream: CallStream, bytes: number): boolean {
     if (this.requestBytes.hold(bytes)) return true;
     if (!stream.isWritable) return false;
@@ -82,7 +84,7 @@ export class RequestIntake {
     return false;
   }
 
-  /** It is complete, or is not waited for any longer. */
+  /** Stops the receive timeout of a request, because it is complete or no longer awaited. */
   ended(request: IncompleteRequest): void {
     this.#incomplete.leave(request.place, request);
   }

@@ -1,9 +1,9 @@
 /**
- * Things that come and go by the thousand, such as calls, in no particular order. A `Set` would keep them from the garbage
- * collector long after they have gone (see `PassingValues`).
+ * An unordered collection for many short-lived objects, such as calls. A `Set` would keep removed members from being
+ * garbage-collected for a long time (see `PassingValues`).
  */
 
-/** The place of what is not on a roster. */
+/** The index that stands for "not in the roster". */
 export const NOWHERE = -1;
 
 export class Roster<Member> implements Iterable<Member> {
@@ -14,21 +14,21 @@ export class Roster<Member> implements Iterable<Member> {
     return this.#places.length - this.#free.length;
   }
 
-  /** @returns its place, which it has until `leave` */
+  /** Adds a member, and returns its index, which stays valid until `leave`. */
   enter(member: Member): number {
     const place = this.#free.pop() ?? this.#places.length;
     this.#places[place] = member;
     return place;
   }
 
-  /** Does nothing if the member has left already, even when another one has its place by now. */
+  /** Removes a member. Does nothing if it was already removed, even if its index has been reused since. */
   leave(place: number, member: Member): void {
     if (place === NOWHERE || this.#places[place] !== member) return;
     this.#places[place] = undefined;
     this.#free.push(place);
   }
 
-  /** Members may leave meanwhile. */
+  /** Iterates over the members. Members may be removed during the iteration. */
   *[Symbol.iterator](): Generator<Member, void, undefined> {
     for (const member of this.#places) if (member !== undefined) yield member;
   }

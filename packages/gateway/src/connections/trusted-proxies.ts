@@ -1,8 +1,8 @@
-/** Which reverse proxies are believed when they say who their client is (ADR 156). */
+/** Decides which reverse proxies are trusted to report their client's address (ADR 156). */
 import { BlockList, isIP } from 'node:net';
 
 const RANGE = /^([^/]+)(?:\/(\d{1,3}))?$/;
-/** Some load balancers add the port of the client: `192.0.2.1:5000`, `[2001:db8::1]:5000`. */
+/** Matches an address with the client's port, as some load balancers send it: `192.0.2.1:5000`, `[2001:db8::1]:5000`. */
 const WITH_PORT = /^\[(.+)\](?::\d+)?$|^([\d.]+):\d+$/;
 
 const PROXY_HEADERS = [

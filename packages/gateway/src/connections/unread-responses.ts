@@ -1,8 +1,7 @@
 /**
- * Responses that clients have not read yet, which the gateway must keep. When all of them together are too many bytes,
- * the connection with most of them is cut.
- *
- * Invariant: `bytes` is the sum over the calls in `unread`; a call is in there while it has any.
+ * Limits the memory of responses that clients have not read yet. When the total exceeds the limit, the connection with the most
+ * unread bytes is closed.
+ * Invariant: `#bytes` is the sum over the calls in `#unread`, which holds exactly the calls with unread bytes.
  */
 import { ErrorCode } from '@grevy/http2';
 import type { Runtime } from '@grevy/protocol';
@@ -11,12 +10,12 @@ import type { Logger } from '../logger.js';
 import { RefusalLog } from '../refusal-log.js';
 import { NOWHERE, Roster } from './roster.js';
 
-/** What one call has sent and its connection has not taken. */
+/** Counts the bytes that one call has sent and that its connection has not accepted yet. */
 export interface UnreadOfCall {
   readonly bytes: number;
   sent(bytes: number): void;
   taken(bytes: number): void;
-  /** The call is over: whatever it sent is taken or lost. */
+  /** Stops counting the call's bytes, because the call has ended. */
   end(): void;
 }
 
@@ -58,14 +57,14 @@ export class UnreadResponses {
     const [connection, unreadBytes] = slowest;
     this.#cut.refused({ peer: connection.peer, unreadBytes });
     for (const call of this.#unread) if (call.connection === connection) call.end();
-    // Not at once: this is called while a response is being written.
+    // Close the connection later, because this runs in the middle of writing a response.
     this.runtime.defer(() => connection.leave(ErrorCode.ENHANCE_YOUR_CALM));
   }
 }
 
 class CallMeter implements UnreadOfCall {
   bytes = 0;
-  /** Among those that have unread bytes. */
+  /** The call's index in the roster of calls with unread bytes. */
   place = NOWHERE;
   #ended = false;
 
