@@ -1,4 +1,7 @@
-/** The defaults of the gateway's settings (spec 01 §8.2). The table of settings reads them here, so this file imports little. */
+/**
+ * The defaults of the gateway's settings (spec 01 §8.2). The table of all settings imports this file, so keep its own imports
+ * small.
+ */
 import { type IdentitySettings, NO_AUTHENTICATION } from './auth/authentication-settings.js';
 import type { ConnectionSettings } from './connection-settings.js';
 import type { GatewaySettings } from './settings.js';
@@ -9,7 +12,7 @@ export const DEFAULT_CONNECTION_SETTINGS: ConnectionSettings = {
   http2: 'own',
   minKeepAliveIntervalMs: 30_000,
   maxConnections: 10_000,
-  // A client may pause for long, at a breakpoint or on a laptop that sleeps (spec 01 §8.4).
+  // The interval is long because a client may be paused for a long time, at a breakpoint or on a sleeping laptop (spec 01 §8.4).
   serverPingIntervalMs: 7_200_000,
   serverPingTimeoutMs: 20_000,
   handshakeTimeoutMs: 10_000,
@@ -30,7 +33,7 @@ export const DEFAULT_SETTINGS: GatewaySettings = {
   connections: DEFAULT_CONNECTION_SETTINGS,
 };
 
-/** Of the mode `identity`. There is no default issuer. */
+/** The defaults of the authentication mode `identity`. There is no default issuer. */
 export const DEFAULT_IDENTITY: Omit<IdentitySettings, 'issuerBackendUrl'> = {
   issuer: undefined,
   jwksUrl: undefined,

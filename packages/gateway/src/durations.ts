@@ -1,7 +1,10 @@
-/** The durations of requests. */
+/** Limits the durations that clients send in requests. */
 import { MAX_DURATION_MS } from './limits.js';
 
-/** Clients send the largest 64-bit integer for "forever". Saturated, a duration stays exact when it is added to a time. */
+/**
+ * Clamps a duration to `MAX_DURATION_MS`, so that adding it to a time stays exact. Clients send the largest 64-bit integer to
+ * mean "forever".
+ */
 export function saturatedDurationMs(durationMs: number): number {
   return Math.max(-MAX_DURATION_MS, Math.min(MAX_DURATION_MS, durationMs));
 }

@@ -22,14 +22,14 @@ export class RejectionError extends GrpcError {
   }
 }
 
-/** The caller lacks a tenant, and is told that the tenant does not exist. */
+/** The error for a tenant that the caller cannot access. It tells the caller that the tenant does not exist. */
 export class ForeignTenantError extends RejectionError {
   constructor(intent: string, reason: string) {
     super(intent, 'NOT_FOUND', reason);
   }
 }
 
-/** Whether the caller lacks a permission, a role or a tenant. */
+/** Whether an error means that the caller lacks a permission, a role or a tenant. */
 export function isRefusal(error: unknown): error is GrpcError {
   return (
     error instanceof ForeignTenantError ||
@@ -37,7 +37,7 @@ export function isRefusal(error: unknown): error is GrpcError {
   );
 }
 
-/** No log holds the command, because some broker could not read it. */
+/** The error for a command that was not written to the log, because a broker that is not upgraded yet could not read it. */
 export class UpgradeNotFinishedError extends GrpcError {
   constructor(message: string) {
     super(StatusCode.FAILED_PRECONDITION, message);
@@ -68,7 +68,7 @@ function codeOfRejection(rejectionType: Rejected['rejectionType']): StatusCode {
   }
 }
 
-/** The command got no answer of the engine. */
+/** Converts the failure of a command that got no response from the engine into a gRPC error. */
 export function failed({ code, message }: Omit<Failed, 'kind'>): GrpcError {
   switch (code) {
     case 'RESOURCE_EXHAUSTED':
@@ -80,7 +80,7 @@ export function failed({ code, message }: Omit<Failed, 'kind'>): GrpcError {
     case 'PARTITION_LEADER_MISMATCH':
     case 'NOT_SENT':
       return new GrpcError(StatusCode.UNAVAILABLE, message);
-    // Not UNAVAILABLE or DEADLINE_EXCEEDED: clients repeat those by themselves, and would do the same thing twice.
+    // Use ABORTED, because clients retry UNAVAILABLE and DEADLINE_EXCEEDED automatically, which could execute the command twice.
     case 'OUTCOME_UNKNOWN':
       return new GrpcError(StatusCode.ABORTED, `Time out between gateway and broker: ${message}`);
     case 'TIMEOUT':
@@ -93,12 +93,15 @@ export function failed({ code, message }: Omit<Failed, 'kind'>): GrpcError {
   }
 }
 
-/** Neither a leader nor an answer turned up within the request timeout. */
+/** The error for a command that found no leader, or got no response, within the request timeout. */
 export function noAnswerWithin(timeoutMs: number): GrpcError {
   return failed({ code: 'TIMEOUT', message: `Request timed out after ${isoDuration(timeoutMs)}` });
 }
 
-/** No retry can help. gRPC reports UNAVAILABLE all the same, as Zeebe does, while REST reports `overRest` (spec 20 §2). */
+/**
+ * An error that no retry can fix. gRPC still reports it as UNAVAILABLE, as Zeebe does, while REST reports `overRest` (spec 20
+ * §2).
+ */
 export class PermanentError extends GrpcError {
   constructor(
     message: string,
@@ -119,14 +122,19 @@ export function partitionNotFound(partitionId: number, mayExist: boolean): GrpcE
   );
 }
 
-/** Clients of Camunda recognize this mode by the words "secondary storage". */
+/**
+ * The error for a request that needs the disabled read model. Camunda's clients recognize it by the words "secondary storage".
+ */
 export function noReadModel(): GrpcError {
   const message =
     'This request needs secondary storage, but this server has no read model, so it accepts only single commands (setting grevy.readModel.enabled).';
   return new PermanentError(message, permissionDenied(message));
 }
 
-/** It names no secret, because the partition has not checked the caller's permission yet. */
+/**
+ * The error for a job report whose secrets cannot be masked. It names no secret, because the caller's permission has not been
+ * checked yet.
+ */
 export function secretOfJobUnreadable(): GrpcError {
   return new GrpcError(
     StatusCode.UNAVAILABLE,
@@ -148,7 +156,7 @@ export function noTopologyForMessage(correlationKey: string): GrpcError {
   );
 }
 
-/** Every partition was tried; each attempt's error is a detail. */
+/** The error for a command that failed on every partition. The status details hold the error of each attempt. */
 export function allPartitionsFailed(attempts: readonly StatusDetail[]): GrpcError {
   return new GrpcError(
     StatusCode.RESOURCE_EXHAUSTED,
@@ -165,7 +173,7 @@ export function notFound(message: string): GrpcError {
   return new GrpcError(StatusCode.NOT_FOUND, message);
 }
 
-/** The request is no protobuf message of its type. */
+/** The error for a request that is not a valid protobuf message of the expected type. */
 export function malformedRequest(rpc: string, cause: string): GrpcError {
   return invalidArgument(
     `Expected to read a ${rpc} request, but it is not a valid protobuf message: ${cause}`,
@@ -215,12 +223,12 @@ function tenantFrame(rpc: string, tenantId: string, detail: string): string {
   return `Expected to handle gRPC request ${rpc} with tenant identifier '${tenantId}', but ${detail}`;
 }
 
-/** Nobody offers a call of this path, `/service/method` (spec 01 §1). */
+/** The error for a call to an unknown path `/service/method` (spec 01 §1). */
 export function methodNotFound(path: string): GrpcError {
   return new GrpcError(StatusCode.UNIMPLEMENTED, `Method not found: ${path.slice(1)}`, [], 'plain');
 }
 
-/** A request that is larger than one may be (spec 01 §8.4). */
+/** The error for a request that exceeds the maximum message size (spec 01 §8.4). */
 export function messageTooLarge(bytes: number, maxMessageSizeBytes: number): GrpcError {
   const message = `gRPC message exceeds maximum size ${maxMessageSizeBytes}: ${bytes}`;
   return new GrpcError(StatusCode.RESOURCE_EXHAUSTED, message, [], 'plain');
@@ -231,7 +239,7 @@ export function deadlineExceeded(): GrpcError {
   return new GrpcError(StatusCode.DEADLINE_EXCEEDED, 'Deadline exceeded', [], 'plain');
 }
 
-/** A compressed request that unpacks to more than a request may have. */
+/** The error for a compressed request that exceeds the maximum message size after decompression. */
 export function inflatedMessageTooLarge(maxMessageSizeBytes: number): GrpcError {
   return new GrpcError(
     StatusCode.RESOURCE_EXHAUSTED,
@@ -245,7 +253,7 @@ export function compressedMessageInvalid(): GrpcError {
   return new GrpcError(StatusCode.INTERNAL, 'Failed to decompress message', [], 'plain');
 }
 
-/** The requests that are served already hold as many bytes as they may. */
+/** The error for a request that does not fit into the memory budget that all open requests share. */
 export function tooManyRequestBytes(maxBytes: number): GrpcError {
   return new GrpcError(
     StatusCode.RESOURCE_EXHAUSTED,
@@ -260,12 +268,15 @@ export function bearerTokenMissing(): GrpcError {
   return unauthenticated('Expected bearer token at header with key [authorization], but found nothing');
 }
 
-/** The token is malformed, expired, not from the issuer or not for this audience. Which one is told to the log only. */
+/** The error for a token that is malformed, expired, or has the wrong issuer or audience. Only the log gets the exact reason. */
 export function bearerTokenInvalid(): GrpcError {
   return unauthenticated('Failed to parse bearer token, see cause for details');
 }
 
-/** Ends a stream whose token has expired. Clients open it again with a new one, and long polls recognize this text (runtime/src/long-poll.ts). */
+/**
+ * The error that ends a stream whose token has expired, so that the client reopens it with a new token.
+ * `runtime/src/long-poll.ts` matches on this text.
+ */
 export function bearerTokenExpired(): GrpcError {
   return unauthenticated('The bearer token of this stream has expired');
 }
@@ -278,7 +289,10 @@ export function unauthenticated(message: string): GrpcError {
   return new GrpcError(StatusCode.UNAUTHENTICATED, message, [], 'plain');
 }
 
-/** Partitions without a leader, or without capacity, have more commands to wait for than the gateway keeps. */
+/**
+ * The error for a command that cannot be queued, because too many commands already wait for a partition to have a leader or
+ * capacity.
+ */
 export function tooManyWaitingCommands(): GrpcError {
   return new GrpcError(
     StatusCode.RESOURCE_EXHAUSTED,
@@ -286,7 +300,7 @@ export function tooManyWaitingCommands(): GrpcError {
   );
 }
 
-/** No job was found, and a broker was too busy to be polled. */
+/** The error for an activation that found no job while at least one broker was too busy to be polled. */
 export function activationExhausted(jobType: string): GrpcError {
   return new GrpcError(
     StatusCode.RESOURCE_EXHAUSTED,
@@ -308,7 +322,10 @@ export function tooManyJobStreams(): GrpcError {
   );
 }
 
-/** Text of an activation whose client went away; also the reason with which its jobs are yielded. */
+/**
+ * The error message of an activation whose client has disconnected. It is also the reason with which the activated jobs are
+ * yielded.
+ */
 export const CLIENT_GONE = UNDELIVERED_JOB_MESSAGES.clientGone;
 
 export function clientGone(): GrpcError {
@@ -345,7 +362,10 @@ export function readerQueueFull(): GrpcError {
   );
 }
 
-/** Not RESOURCE_EXHAUSTED, because clients would send the same request again. */
+/**
+ * The error for models or expressions that exceed the reader's limits. It is not RESOURCE_EXHAUSTED, because clients would retry
+ * that.
+ */
 export function readerTaskTooExpensive(limit: string): GrpcError {
   return invalidArgument(
     `Expected to read the models or evaluate the expression within ${limit}, but that was not enough. Send smaller files or simpler expressions, or try again if the server is overloaded.`,
@@ -361,12 +381,12 @@ export function shuttingDown(): GrpcError {
   );
 }
 
-/** The gateway ends while the call waits for a broker. */
+/** The error for a call that was still waiting for a broker when the gateway stopped. */
 export function stoppedMeanwhile(): GrpcError {
   return failed({ code: 'OUTCOME_UNKNOWN', message: 'the gateway has stopped while it had the request' });
 }
 
-/** Anything that nobody foresaw. */
+/** Wraps the message of an unexpected error as INTERNAL. */
 export function unexpected(message: string): GrpcError {
   return new GrpcError(
     StatusCode.INTERNAL,
@@ -374,7 +394,7 @@ export function unexpected(message: string): GrpcError {
   );
 }
 
-/** The request has fields that would have no effect. */
+/** The error for a request with fields that the gateway would have to drop or cannot accept. */
 export function unsupportedFields(rpc: string, sentences: readonly string[]): GrpcError {
   return new GrpcError(StatusCode.INVALID_ARGUMENT, `${rpc} was not executed. ${sentences.join(' ')}`);
 }

@@ -1,4 +1,4 @@
-/** A gateway without connections: what every call works with, whatever carries it. */
+/** The core of a gateway: the services that all calls use, independent of any transport. */
 import type { Bus, GatewayCalls, ResourceHistory, Runtime } from '@grevy/protocol';
 import { SYSTEM_RUNTIME } from '@grevy/runtime';
 import { AuditReporter } from './audit/audit-reporter.js';
@@ -34,49 +34,54 @@ import { Tenants } from './tenants.js';
 import type { RestCallSources } from './rest-calls.js';
 
 export interface GatewayCoreOptions extends RestCallSources {
-  /** The way to the brokers. */
+  /** The bus over which the gateway reaches the brokers. */
   readonly bus: Bus;
-  /** What differs from `DEFAULT_SETTINGS`. */
+  /** The settings that override `DEFAULT_SETTINGS`. */
   readonly settings?: Partial<GatewaySettings>;
-  /** Checks every call of the gateway service, instead of what `settings.authentication` says. */
+  /** Authenticates every call of the gateway service, replacing the method that `settings.authentication` selects. */
   readonly authenticate?: Authenticate;
-  /** For deleting a resource with its history; undefined without a read model. */
+  /**
+   * Finds a resource's history in the read model, so that it can be deleted with the resource. Undefined without a read model.
+   */
   readonly resourceHistory?: ResourceHistory | undefined;
-  /** Undefined without a read model. */
+  /** Waits until the read model shows a process instance at a step. Undefined without a read model. */
   readonly awaitStep?: AwaitStep | undefined;
-  /** Instead of the files and variables that `settings.secrets` names. */
+  /** A source of secrets that replaces the files and environment variables named in `settings.secrets`. */
   readonly secretSource?: SecretSource | undefined;
   readonly logger?: Logger;
-  /** Is told about calls and commands, for metrics. */
+  /** Receives events about calls and commands, for metrics. */
   readonly observer?: GatewayObserver;
-  /** Time, timers and randomness; the platform's by default. */
+  /** The source of time, timers and randomness. Defaults to the real ones of Node.js. */
   readonly runtime?: Runtime;
-  /** scrypt by default. */
+  /** The password hashing algorithm. Defaults to scrypt. */
   readonly passwords?: PasswordHashing;
-  /** From `@grevy/gateway/reader-thread`. Without it, models and expressions are read on the event loop (ADR 185). */
+  /**
+   * Starts the worker thread that parses models and evaluates expressions (`@grevy/gateway/reader-thread`). Without it, that work
+   * runs on the event loop (ADR 185).
+   */
   readonly createReaderThread?: CreateReaderThread;
 }
 
 export interface GatewayLoad {
   readonly openPolls: number;
-  /** Clients that stream jobs. */
+  /** The number of job streams that clients have open. */
   readonly openJobStreams: number;
-  /** Streams of the bus: clients that want exactly the same share one. */
+  /** The number of job streams to the brokers. Clients with identical stream requests share one. */
   readonly sharedJobStreams: number;
   /** ActivateJobs requests that wait for jobs, by job type. */
   waitingPollsByType(): ReadonlyMap<string, number>;
 }
 
 export interface GatewayCore {
-  /** What calls work with, for other protocols in front of the same brokers. */
+  /** The services that calls use, exposed so that other protocols such as REST can use the same brokers. */
   readonly services: GatewayServices;
-  /** For clients in the same process. */
+  /** The gateway's API for clients in the same process. */
   readonly calls: GatewayCalls;
-  /** What is open now. */
+  /** The current numbers of open polls and job streams. */
   readonly load: GatewayLoad;
   /**
-   * Takes no more calls (UNAVAILABLE), ends waiting polls and streams, and waits up to `graceMs` for the other calls.
-   * @param connectionsClosed ends the connections, which have calls as well
+   * Refuses new calls (UNAVAILABLE), ends waiting polls and streams, and waits up to `graceMs` for the other calls.
+   * @param connectionsClosed closes the network connections, and resolves when their calls have ended
    */
   close(graceMs: number, connectionsClosed?: () => Promise<void>): Promise<void>;
 }
@@ -89,7 +94,10 @@ const WITHOUT_HISTORY: ResourceHistory = {
   showsDeletion: withoutReadModel,
 };
 
-/** @throws RangeError for settings that cannot work */
+/**
+ * Creates a gateway without a network listener.
+ * @throws RangeError if the settings are invalid
+ */
 export function openGateway(options: GatewayCoreOptions): GatewayCore {
   const { observer, runtime = SYSTEM_RUNTIME, passwords = SCRYPT } = options;
   const bus = observer === undefined ? options.bus : observedBus(options.bus, observer, runtime);
@@ -120,7 +128,7 @@ export function openGateway(options: GatewayCoreOptions): GatewayCore {
   const commands = new CommandSender(bus, partitions, tenants, settings.requestTimeoutMs, runtime, observer);
   const audit = new AuditReporter({ commands, partitions, runtime, logger, observer });
   const identity = new IdentityFollower({
-    // Its polls are no commands of clients, so the metrics do not count them.
+    // Use the unobserved bus, so that the metrics do not count the identity polls as commands of clients.
     bus: options.bus,
     initialData: settings.identityData?.initialData,
     passwords,

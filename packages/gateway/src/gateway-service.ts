@@ -1,6 +1,6 @@
 /**
- * The service `gateway_protocol.Gateway`: every call as a method of the transport. What all calls share happens here:
- * authentication, roles, decoding, the answer while the gateway closes, and errors that nobody foresaw.
+ * Exposes each RPC of the service `gateway_protocol.Gateway` as a method of the transport. It does the work that all calls share:
+ * authentication, role checks, decoding, refusing calls during shutdown, and mapping unexpected errors.
  */
 import { type Access, PHYSICAL_TENANT_HEADER, unknownPhysicalTenant, warningTrailers } from '@grevy/protocol';
 import { GREVY_VERSION, GREVY_VERSION_TRAILER } from '@grevy/protocol/grevy-version';
@@ -63,7 +63,7 @@ import type { StepWaits } from './step-waits.js';
 export interface GatewayServices extends CommandServices, Authentication {
   readonly signOuts: Pick<SignOuts, 'add' | 'has' | 'onSignOut'>;
   readonly stepWaits: Pick<StepWaits, 'serve'>;
-  /** Is told about the calls of callers that are known. */
+  /** Receives events about the calls of admitted callers, for metrics. */
   readonly observer: GatewayObserver | undefined;
   /** Whether the gateway takes no more calls. */
   readonly closing: boolean;
@@ -71,7 +71,7 @@ export interface GatewayServices extends CommandServices, Authentication {
 
 type GuardedRpc = RequiredAccess & { readonly name: keyof Calls };
 
-/** All calls. */
+/** Returns the transport methods for all RPCs of the gateway service. */
 export function gatewayMethods(services: GatewayServices): readonly GuardedMethod[] {
   const unary = <N extends keyof UnaryCalls>(name: N): GuardedMethod =>
     unaryMethod<N>(UNARY_RPCS[name], services);
@@ -90,7 +90,7 @@ function unaryMethod<N extends keyof UnaryCalls>(rpc: UnaryRpc<N>, services: Gat
   const calls = new ObservedCalls({ kind: 'unary', path }, services.observer, services.runtime);
   const handle = async (request: UnaryCalls[N]['request'], caller: Caller): Promise<UnaryAnswer<N>> =>
     handleUnary(rpc, request, caller, services);
-  // Only this function sees the bytes, so a call that waits for its response does not keep them.
+  // Only this function references the request's bytes, so that they can be freed while the call waits for its response.
   const start = async (bytes: Uint8Array, caller: Caller): Promise<UnaryAnswer<N>> => {
     if (services.closing) throw shuttingDown();
     const request = decoded(rpc.name, bytes, codec, onUnknownField);
@@ -194,8 +194,8 @@ function guardedMethod(
 }
 
 /**
- * Comes before everything else: the metrics do not count calls that are denied here (spec 01 §7.5). A promise only where
- * there is something to wait for.
+ * Authenticates and authorizes the caller of an RPC. It runs first, so the metrics do not count the calls that it denies (spec 01
+ * §7.5). It returns a promise only if it has to wait.
  */
 export function callerOf(
   rpc: GuardedRpc,
@@ -205,7 +205,10 @@ export function callerOf(
   return admit(rpc, () => changeOfRpc(rpc.name, undefined), call, services);
 }
 
-/** @param change what the audit log names if the caller is refused */
+/**
+ * Authenticates the caller of a call, and checks the required role and permission.
+ * @param change describes the call for the audit log if the caller is refused
+ */
 export function admit(
   required: RequiredAccess,
   change: () => AuditedChange | undefined,
@@ -213,7 +216,7 @@ export function admit(
   services: GatewayServices,
 ): Caller | Promise<Caller> {
   if (services.closing) throw shuttingDown();
-  // This check comes first, because the credentials for another physical tenant would be unknown here too.
+  // Check this before authentication, which would reject another physical tenant's credentials with a misleading error.
   const unknownTenant = unknownPhysicalTenant(call.header(PHYSICAL_TENANT_HEADER));
   if (unknownTenant !== undefined) throw notFound(unknownTenant);
   const authorization = call.header('authorization');
@@ -230,11 +233,11 @@ export function admit(
     return new CallerOf(call, access, identified.expiresAtMs, identified.onAccessChange);
   };
   const identified = services.authenticate(authorization, call.peer);
-  // Callers know a promise by its class, which one of another context does not have.
+  // Convert to a native promise, because callers use `instanceof Promise`, which fails for a promise from another realm.
   return 'then' in identified ? Promise.resolve(identified).then(check) : check(identified);
 }
 
-/** @param authorization was verified */
+/** Throws if the token's role is too low for the call. The token in `authorization` must already be verified. */
 function checkRole(
   required: RequiredAccess,
   authorization: string | undefined,
@@ -283,7 +286,10 @@ function decoded<N extends keyof Calls>(
   return request;
 }
 
-/** Counts a decoded request until the returned function is called. Undefined for a request that is too small to count. */
+/**
+ * Reserves memory for a decoded request, and returns the function that releases it. Returns undefined for a request too small to
+ * count.
+ */
 function holdMemory(request: object, bytes: Uint8Array, { access }: Caller): (() => void) | undefined {
   if (bytes.length < MIN_COUNTED_REQUEST_BYTES) return undefined;
   const { grow, release } = reserveRequestMemory(access);

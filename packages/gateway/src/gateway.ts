@@ -12,24 +12,24 @@ import { followTlsFiles } from './tls-reload.js';
 
 export interface GatewayOptions extends GatewayCoreOptions {
   readonly host: string;
-  /** 0 for any free port. */
+  /** The port to listen on, or 0 for any free port. */
   readonly port: number;
-  /** Connections that somebody else accepts at this address. Without it, the gateway listens there itself. */
+  /** A source of connections that another component accepts at this address. If undefined, the gateway listens itself. */
   readonly accepted?: AcceptedConnections | undefined;
-  /** Encrypted connections only, with these keys. */
+  /** The TLS keys. If they are given, the gateway accepts only encrypted connections. */
   readonly tls?: TlsKeys;
-  /** The files that `tls` was read from: they are followed, so that renewed certificates need no restart. */
+  /** The files from which `tls` was read. The gateway watches them, so that renewed certificates need no restart. */
   readonly tlsFiles?: TlsSettings;
   /** Whether the health service answers NOT_SERVING until `reportServing`, because the server has more ports to open. */
   readonly isPartOfServer?: boolean;
 }
 
 export interface GatewayHandle extends Pick<GatewayCore, 'services' | 'calls' | 'load'> {
-  /** Where it listens, with the real port. */
+  /** The address that the gateway listens on, with the port that was actually bound. */
   readonly address: { readonly host: string; readonly port: number };
-  /** The whole server has started: the health service answers SERVING from now until `close`. */
+  /** Reports that the whole server has started. The health service answers SERVING from then until `close`. */
   reportServing(): void;
-  /** New connections get these keys, for certificates that are about to expire. The open ones keep theirs. */
+  /** Replaces the TLS keys for new connections, for example before a certificate expires. Open connections keep the old keys. */
   replaceTlsKeys(keys: TlsKeys): void;
   /** The keys that new connections get; undefined without TLS. */
   tlsKeys(): TlsKeys | undefined;
@@ -42,8 +42,8 @@ export interface GatewayHandle extends Pick<GatewayCore, 'services' | 'calls' | 
 }
 
 /**
- * Starts a gateway. It serves as soon as the promise resolves, whether brokers are known or not.
- * @throws RangeError for settings that cannot work, Error if the address cannot be bound.
+ * Starts a gateway. It serves calls as soon as the promise resolves, even if it knows no broker yet.
+ * @throws RangeError if the settings are invalid, or Error if the address cannot be bound
  */
 export async function startGateway(options: GatewayOptions): Promise<GatewayHandle> {
   const { host, port, accepted, tls, observer } = options;

@@ -1,12 +1,12 @@
-/** Keys as clients give them: any integer, which need not be one that an entity can have. */
+/** Keys as clients send them. A client may send any integer, including one outside the range of valid keys. */
 import { type Key, keyFromInt64, keyToText, NO_KEY, partitionOfKey } from '@grevy/protocol';
 
-/** A `bigint` if no entity can have it. It is kept so that the rejection can repeat it. */
+/** A key from a request. An integer outside the range of valid keys stays a `bigint`, so that the rejection can quote it. */
 export type GivenKey = Key | bigint;
 
 const COUNTER_BITS = 51n;
 
-/** @param integer or its decimal text */
+/** Converts an integer, or its decimal string, to a `GivenKey`. */
 export function givenKey(integer: bigint | string): GivenKey {
   const value = BigInt(integer);
   return keyFromInt64(value) ?? value;
@@ -21,8 +21,8 @@ export function partitionOfGivenKey(key: GivenKey): number {
 }
 
 /**
- * The key of a definition that a request names by id or by key. The key counts only without an id, and a negative one means
- * "none given", which the engine rejects. Undefined if no definition can have it.
+ * Returns the definition key for a request that selects a definition by id or by key. An out-of-range key becomes NO_KEY if it is
+ * negative or the request has an id, and undefined otherwise.
  */
 export function definitionKeyOf(key: GivenKey, id: string): Key | undefined {
   if (typeof key !== 'bigint') return key;

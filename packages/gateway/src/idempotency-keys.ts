@@ -1,4 +1,7 @@
-/** Derives the hashes of a start from its idempotency key (spec 30 §7.5). They are stored, so their derivation must never change. */
+/**
+ * Derives the hashes that deduplicate the creation of a process instance from its idempotency key (spec 30 §7.5). The hashes are
+ * stored, so their derivation must never change.
+ */
 import { createHash } from 'node:crypto';
 import { type ClusterTopology, FEATURE_LEVELS, type ValueOf, withSortedProperties } from '@grevy/protocol';
 import { IDEMPOTENCY_KEY_RULE, idempotencyKeyIn } from '@grevy/protocol/idempotency-header';
@@ -6,14 +9,17 @@ import type { Caller } from './caller.js';
 import type { CommandServices } from './command.js';
 import { invalidArgument } from './errors.js';
 
-/** A key with its tenant and its caller. The partition adds the process, because a request may name that by a definition's key. */
+/**
+ * An idempotency key, with a hash that scopes it to its tenant and caller. The partition also scopes it to the process, because
+ * the gateway may know only the definition's key.
+ */
 export interface ScopedKey {
   readonly key: string;
   readonly idempotencyHash: string;
 }
 
 /**
- * Undefined for a start without a key.
+ * Reads the caller's idempotency key and scopes it. Returns undefined if the request has no key.
  * @throws GrpcError if the header is empty, malformed or repeated
  */
 export function scopedKeyOf({ idempotencyHeader, access }: Caller, tenantId: string): ScopedKey | undefined {
@@ -28,8 +34,8 @@ export function scopedKeyOf({ idempotencyHeader, access }: Caller, tenantId: str
 }
 
 /**
- * Covers what decides about the instance, and not whether or how the caller waits for it. The key is part of the hash, so that the
- * stored hash cannot be used to guess the variables of an erased instance.
+ * Hashes the request fields that define the new instance, ignoring whether the caller waits for its result. The idempotency key
+ * is included, so that the stored hash cannot be used to guess the variables of an erased instance.
  */
 export function requestHashOf({ key }: ScopedKey, start: ValueOf<'PROCESS_INSTANCE_CREATION'>): string {
   const { bpmnProcessId, version, versionTag, processDefinitionKey } = start;
@@ -46,7 +52,10 @@ export function requestHashOf({ key }: ScopedKey, start: ValueOf<'PROCESS_INSTAN
 
 const warnedGateways = new WeakSet<object>();
 
-/** Programs send the header with every request, so a message or a signal accepts it. A gateway says once that it has no effect. */
+/**
+ * Warns once per gateway that `Idempotency-Key` has no effect on messages, signals and conditional starts. The header is not
+ * rejected, because some clients send it with every request.
+ */
 export function warnOfIgnoredKey({ idempotencyHeader }: Caller, { commands, logger }: CommandServices): void {
   if (idempotencyHeader === undefined || warnedGateways.has(commands)) return;
   warnedGateways.add(commands);
@@ -57,10 +66,13 @@ export function warnOfIgnoredKey({ idempotencyHeader }: Caller, { commands, logg
   );
 }
 
-/** False while a broker is known to be older, because the gateway in that broker would ignore a key. */
+/**
+ * Whether the cluster honours idempotency keys. It does not while a broker is older than 1.6, because that broker's gateway would
+ * ignore them.
+ */
 export function areKeysAccepted(cluster: ClusterTopology | undefined): boolean {
   const level = cluster?.lowerFeatureLevel ?? Infinity;
-  // The level is the initial one until every broker has been heard.
+  // The level stays INITIAL until every broker has reported its own, so INITIAL does not indicate an old broker.
   return level === FEATURE_LEVELS.INITIAL || level >= FEATURE_LEVELS.GREVY_1_6;
 }
 

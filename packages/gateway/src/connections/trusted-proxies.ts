@@ -14,13 +14,15 @@ const PROXY_HEADERS = [
   'x-real-ip',
 ];
 
-/** Whether a request says that it has passed a proxy. Anybody can say so, so this must never grant anything. */
+/**
+ * Whether a request has a header that proxies add. Any client can forge such a header, so the result must never grant anything.
+ */
 export function hasProxyHeader(header: (name: string) => unknown): boolean {
   return PROXY_HEADERS.some((name) => header(name) !== undefined);
 }
 
 export class TrustedProxies {
-  /** Undefined if nobody is trusted. */
+  /** The address ranges of the trusted proxies; undefined if no proxy is trusted. */
   readonly #ranges: BlockList | undefined;
 
   /** @throws RangeError for an entry that is neither an address nor a range such as `10.0.0.0/8` */
@@ -53,8 +55,8 @@ export class TrustedProxies {
   }
 
   /**
-   * Each proxy appends the address of its own client to `X-Forwarded-For`, so the list is read from its end. Whatever stands
-   * before the first address that is not trusted may have been made up by the client.
+   * Returns the client's address: the last one in `X-Forwarded-For` that is not a trusted proxy. Each proxy appends its own
+   * client's address, so the entries before that one may be forged.
    */
   clientAddress(peerAddress: string, forwardedFor: string | undefined): string {
     if (forwardedFor === undefined || this.isEmpty) return peerAddress;

@@ -1,4 +1,4 @@
-/** What a server of HTTP/2 is given, whoever speaks it, and where its connections come from. */
+/** The options that both HTTP/2 transports share, and the code that starts accepting their connections. */
 import type { Server as NetServer, Socket } from 'node:net';
 import type { Runtime } from '@grevy/protocol';
 import { listen } from '@grevy/runtime';
@@ -6,14 +6,14 @@ import type { ConnectionSettings } from '../connection-settings.js';
 import type { Logger } from '../logger.js';
 import type { TlsKeys } from '../tls.js';
 
-/** Brings connections, from which nothing has been read yet. */
+/** A source of accepted connections. It calls `take` with each new socket, before anything has been read from it. */
 export type AcceptedConnections = (take: (connection: Socket) => void) => void;
 
 export interface Http2TransportOptions {
   readonly host: string;
-  /** 0 for any free port. */
+  /** The port to listen on, or 0 for any free port. */
   readonly port: number;
-  /** Connections that somebody else accepts at this address. Without it, the server listens there itself. */
+  /** A source of connections that another component accepts at this address. If undefined, the server listens itself. */
   readonly accepted?: AcceptedConnections | undefined;
   /** Largest request, in bytes after decompression. */
   readonly maxMessageSizeBytes: number;
@@ -23,7 +23,7 @@ export interface Http2TransportOptions {
   readonly runtime: Runtime;
 }
 
-/** @returns the port that connections come from */
+/** Starts accepting connections, by listening or from `options.accepted`, and returns the port. */
 export function begin(server: NetServer, options: Http2TransportOptions): Promise<number> {
   const { accepted, port } = options;
   if (accepted === undefined) return listen(server, options);

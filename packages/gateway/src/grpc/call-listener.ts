@@ -1,4 +1,4 @@
-/** Gives each stream of HTTP/2 to the method that it calls, or refuses it. */
+/** Dispatches each HTTP/2 stream to the gRPC method that it calls, or refuses the stream. */
 import type { IncomingHttpHeaders } from 'node:http2';
 import { ByteBudget } from '@grevy/runtime/memory';
 import { Receipts } from '../connections/receipts.js';
@@ -14,7 +14,7 @@ import { MessageInflation } from './message-inflation.js';
 import { encodingError, refusalOf } from './request-headers.js';
 import type { ServedMethod } from './transport.js';
 
-/** What all calls of a server share. */
+/** Creates the state that all calls of a server share. */
 export function callContext(options: Http2TransportOptions): CallContext {
   const { connections, maxMessageSizeBytes, logger, runtime } = options;
   const requestBytes = new ByteBudget(connections.maxRequestBytes);

@@ -1,6 +1,6 @@
-/** The seam between gRPC and HTTP/2: what a call needs of its stream and its connection, whoever speaks HTTP/2. */
+/** The interfaces that a gRPC call needs from its HTTP/2 stream and connection, independent of the HTTP/2 implementation. */
 
-/** Values by names in lower case. */
+/** Header or trailer fields, keyed by lower-case name. */
 export type Fields = Readonly<Record<string, string>>;
 
 /** A peer that announces this window for its streams has turned flow control off (RFC 9113, section 5.2.2). */
@@ -11,13 +11,13 @@ export interface CallConnection {
   /** Address of the client. */
   readonly peer: string | undefined;
   readonly hasFlowControl: boolean;
-  /** @param onAnswer is told false when the connection ends before the answer */
+  /** Sends a ping. `onAnswer` gets true when the client acknowledges it, or false if the connection ends first. */
   ping(onAnswer: (isAnswered: boolean) => void): void;
   /** Ends the connection at once, and tells the client why (RFC 9113, section 6.8). */
   leave(code: number, reason?: string): void;
 }
 
-/** Is told of a request: `data` and `requestEnded` in this order, and `closed` once, always and last. */
+/** Receives the events of a request: `data`, then `requestEnded`. `closed` is always called exactly once, and last. */
 export interface CallListener {
   data(chunk: Buffer): void;
   requestEnded(): void;
@@ -26,24 +26,24 @@ export interface CallListener {
 
 export interface CallStream {
   readonly connection: CallConnection;
-  /** Whether an answer can be sent, or the rest of one. */
+  /** Whether the response, or the rest of it, can still be sent. */
   readonly isWritable: boolean;
   readonly headersSent: boolean;
-  /** An estimate of what the stream, its headers and its call take, without the request message. */
+  /** The estimated memory of the stream, its headers and its call, excluding the request message. */
   readonly memoryBytes: number;
   listen(listener: CallListener): void;
   /**
-   * The listener gets no data until `resume`, and the client may send no more than its flow-control window.
-   * @param onGrowth is told by how many bytes the memory for data that waits grows
+   * Stops delivering data to the listener until `resume`. The client can send at most its flow-control window meanwhile.
+   * @param onGrowth called with the number of additional bytes whenever the buffered data grows
    */
   pause(onGrowth: (bytes: number) => void): void;
   resume(): void;
   respond(headers: Fields): void;
-  /** @param left is told when the connection has taken the bytes, or that it never will */
+  /** Sends response data. `left` gets true when the connection has accepted the bytes, or false if it never will. */
   write(bytes: Buffer, left: (isTaken: boolean) => void): void;
-  /** Ends the answer. */
+  /** Ends the response with these trailers. */
   end(trailers: Fields): void;
-  /** The whole answer is a status. What is still to come of the request is not read any more. */
+  /** Sends a response that consists only of headers with a status. The rest of the request is not read. */
   endAtOnce(headers: Fields): void;
   reset(code: number): void;
 }

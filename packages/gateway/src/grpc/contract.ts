@@ -18,11 +18,14 @@ export type Calls = UnaryCalls & ServerStreamingCalls;
 export interface CallCodec<N extends keyof Calls> {
   /** HTTP/2 path: `/gateway_protocol.Gateway/<call>`. */
   readonly path: string;
-  /** @throws Error if the bytes are no such message. */
+  /**
+   * Decodes a request.
+   * @throws Error if the bytes are not a valid request of this call
+   */
   decodeRequest(bytes: Uint8Array): Calls[N]['request'];
-  /** One sentence for each known field with a value that `decodeRequest` has dropped. */
+  /** Returns an error message for each known field whose value `decodeRequest` has dropped. */
   droppedFields(bytes: Uint8Array, onUnknown: UnknownFieldListener): readonly string[];
-  /** A sentence about a string or a list that exceeds its maximum, if there is one. */
+  /** Returns an error message for the first string or list that exceeds its maximum size, or undefined. */
   oversizedField(bytes: Uint8Array): string | undefined;
   encodeResponse(response: Calls[N]['response']): Uint8Array;
 }
@@ -40,7 +43,10 @@ function loadContract(): protobuf.Root {
   return contract;
 }
 
-/** The library takes an empty list for the default of absent bytes, and null or zero for that of an optional field. */
+/**
+ * Corrects protobufjs's defaults for absent fields: `bytes` become an empty `Uint8Array` instead of an array, and optional fields
+ * become undefined instead of null or zero.
+ */
 function correctDefaults(namespace: protobuf.NamespaceBase): void {
   for (const nested of namespace.nestedArray) {
     if (nested instanceof protobuf.Type) {
@@ -56,13 +62,13 @@ function correctDefaults(namespace: protobuf.NamespaceBase): void {
   }
 }
 
-/** The codec of a call. */
 export function callCodec<N extends keyof Calls>(name: N): CallCodec<N> {
   const method = service.methods[name];
   if (method === undefined) throw new Error(`gateway.proto has no call ${name}`);
   const request = service.lookupType(method.requestType);
   const response = service.lookupType(method.responseType);
-  // Decoded bytes are slices of the request, and would keep the buffer that it came in alive while a command waits.
+  // Decoded `bytes` fields are slices of the receive buffer. Copy the request first, so that a waiting command does not retain
+  // that buffer.
   const keepsSlices = hasBytes(request);
   return {
     path: `/${GATEWAY_SERVICE}/${name}`,
@@ -80,7 +86,7 @@ function hasBytes({ fieldsArray }: protobuf.Type): boolean {
   );
 }
 
-/** Bytes of a job as a message of its own (without the tag and length around it). */
+/** Returns the encoded size of a job in bytes, excluding the tag and length that precede it in a response. */
 export function activatedJobSize(job: ActivatedJob): number {
   return activatedJob.encode(job).pos;
 }

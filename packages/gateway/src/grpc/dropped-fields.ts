@@ -6,13 +6,13 @@ import protobuf from 'protobufjs';
 import { MAX_REPORTED_FIELDS } from '../limits.js';
 
 const WireType = { VARINT: 0, LENGTH_DELIMITED: 2 } as const;
-/** Of the scalar types. */
+/** The wire type of each scalar protobuf type. */
 const WIRE_TYPES: Readonly<Partial<Record<string, number>>> = protobuf.types.basic;
 
 export type UnknownFieldListener = (messageType: string, fieldNumber: number) => void;
 
 /**
- * One sentence for each known field that has the wrong wire type. Fields with an unknown number go to the listener.
+ * Returns an error message for each known field that has the wrong wire type. Unknown fields are reported to `onUnknown`.
  * @param bytes a message of this type that was decoded without an error
  */
 export function droppedFields(
@@ -59,7 +59,7 @@ function collect(
   }
 }
 
-/** Requests have no lists of numbers, which could be packed. */
+/** Returns the wire type that a field must have. Packed encoding is ignored, because no request has a list of numbers. */
 function wireTypeOf({ type, resolvedType }: protobuf.Field): number {
   if (resolvedType instanceof protobuf.Enum) return WireType.VARINT;
   return WIRE_TYPES[type] ?? WireType.LENGTH_DELIMITED;

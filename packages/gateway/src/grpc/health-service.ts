@@ -25,11 +25,11 @@ const responseType = root.lookupType('grpc.health.v1.HealthCheckResponse');
 export class HealthService {
   #status: ServingStatus = ServingStatus.NOT_SERVING;
   #final = false;
-  /** Who watches a known service. */
+  /** The Watch streams for known services. */
   readonly #watchers = new Set<ResponseStream>();
-  /** Who watches a service that nobody knows. */
+  /** The Watch streams for unknown services. */
   readonly #strangers = new Set<ResponseStream>();
-  /** Names that can be asked for; the empty one is the server as a whole. */
+  /** The known service names. The empty name stands for the server as a whole. */
   readonly #known: ReadonlySet<string>;
   readonly methods: readonly MethodHandler[] = [
     {
@@ -50,14 +50,14 @@ export class HealthService {
     this.#known = new Set(['', service]);
   }
 
-  /** The gateway serves now. */
+  /** Sets the status to SERVING, unless the service is closed. */
   serve(): void {
     if (this.#final) return;
     this.#status = ServingStatus.SERVING;
     this.#tellWatchers();
   }
 
-  /** The gateway does not serve any more, and never will again. */
+  /** Sets the status to NOT_SERVING for good, and ends all Watch streams. */
   close(): void {
     this.#final = true;
     this.#status = ServingStatus.NOT_SERVING;

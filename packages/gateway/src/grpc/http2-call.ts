@@ -1,12 +1,8 @@
 /**
- * One call of gRPC on a stream of HTTP/2: admits the caller, takes the request in, calls the handler, sends the answer
- * (gRPC over HTTP/2).
- *
- * Invariants:
- *  1. The handler is called at most once, with the whole request, and not after the call is over.
- *  2. A call gets one status at most: what comes after it is ignored.
- *  3. When the stream closes, all that the call has held is free, and who waits for a cancellation knows of it.
- *  4. The request of a guarded method is not read before its caller is admitted.
+ * One gRPC call on an HTTP/2 stream: it admits the caller, reads the request, runs the handler and sends the response.
+ * Invariants: the handler runs at most once, with the whole request, and never after the call has ended. Only the first status is
+ * sent. When the stream closes, the call's memory is released and its cancellation listeners have been called. A guarded method's
+ * request is not read before the caller is admitted.
  */
 import type { IncomingHttpHeaders } from 'node:http2';
 import type { Runtime, Timer } from '@grevy/protocol';
@@ -32,7 +28,7 @@ import { GrpcError, StatusCode } from './status.js';
 import { type StatusTrailers, statusTrailers } from './status-details.js';
 import type { MethodHandler, ResponseStream, ServedMethod, UnaryCall } from './transport.js';
 
-/** What all calls of a server share. */
+/** The state that all calls of a server share. */
 export interface CallContext {
   readonly runtime: Runtime;
   /** The calls that have no answer yet. */
@@ -46,37 +42,42 @@ export interface CallContext {
   readonly proxies: TrustedProxies;
 }
 
-/** Each further field costs both ends a microsecond or two a call. */
+/**
+ * The headers of every response. Keep them few, because each field costs the client and the server a microsecond or two per call.
+ */
 const RESPONSE_HEADERS: Fields = {
   ':status': '200',
   'content-type': 'application/grpc',
   'grpc-accept-encoding': 'gzip',
 };
 
-/** Under overload, thousands of calls a second get the same error. HPACK encodes the same object of headers only once. */
+/**
+ * Caches the response headers of each error. Under overload, thousands of calls a second get the same error, and the HPACK
+ * encoder encodes the same header object only once.
+ */
 const ERROR_RESPONSES = {
   direct: new WeakMap<GrpcError, Fields>(),
   proxied: new WeakMap<GrpcError, Fields>(),
 };
 const OK_TRAILERS: Fields = { 'grpc-status': String(StatusCode.OK) };
 
-/** `open` until a status is decided; the rest of an answer may still be on its way after that. */
+/** A call is `open` until its status is decided. Part of the response may still be in transit after that. */
 type CallState = 'open' | 'answered' | 'cancelled';
 
 export class Http2Call implements ResponseStream, UnaryCall, CallListener, ReceivingCall {
   #state: CallState = 'open';
   #isLeft = false;
   #isClosed = false;
-  /** Undefined until the caller is admitted. */
+  /** The handler of the call; undefined until the caller is admitted. */
   #handler: MethodHandler | undefined;
   readonly #reader: RequestReader;
   readonly #maxMessageSizeBytes: number;
   readonly #unread: UnreadOfCall;
   readonly #request: IncompleteRequest;
   readonly #place: number;
-  /** What this call has taken of `context.requestBytes`. */
+  /** The number of bytes that this call holds in the budget `context.requestBytes`. */
   #heldBytes = 0;
-  /** Whether authentication is under way. It keeps the call in memory, even if the stream closes. */
+  /** Whether authentication is still running. Until it ends, the call stays in memory even if its stream closes. */
   #isAdmitting = false;
   #okTrailers = OK_TRAILERS;
   #deadline: Timer | undefined;
@@ -134,7 +135,7 @@ export class Http2Call implements ResponseStream, UnaryCall, CallListener, Recei
 
   get isProxied(): boolean {
     const { peer, hasFlowControl } = this.stream.connection;
-    // Unless it is told to, nginx adds no header. It is known by turning flow control off.
+    // By default nginx adds no proxy header, but it can be recognized because it turns flow control off.
     return !hasFlowControl || this.context.proxies.has(peer) || hasProxyHeader((name) => this.header(name));
   }
 
@@ -179,7 +180,7 @@ export class Http2Call implements ResponseStream, UnaryCall, CallListener, Recei
     this.#sendStatus(error);
   }
 
-  /** @param left is called when the bytes have left, or never will */
+  /** Sends a message. `left` gets true when the connection has accepted the bytes, or false if it never will. */
   #write(message: Uint8Array, left: (isTaken: boolean) => void): void {
     this.#unread.sent(message.length);
     if (!this.stream.headersSent) this.stream.respond(RESPONSE_HEADERS);
@@ -218,7 +219,7 @@ export class Http2Call implements ResponseStream, UnaryCall, CallListener, Recei
     this.#isAdmitting = false;
     if (this.#isClosed) this.slot.release();
     else this.slot.expose();
-    // The data that has waited is counted again when it is read.
+    // Release the count of the buffered data, because that data is counted again when it is read.
     this.#freeHeldBytes();
     this.stream.resume();
   }
@@ -272,7 +273,8 @@ export class Http2Call implements ResponseStream, UnaryCall, CallListener, Recei
   }
 
   #handle(handler: MethodHandler, request: Uint8Array): void {
-    // A client repeats a call that was reset, so none is evicted once it may have had an effect. Health checks have none.
+    // Protect the call from eviction once it may have an effect, because a client retries a call that was reset. Health checks
+    // have no effect.
     if (this.method.kind === 'guarded') this.slot.protect();
     if (handler.kind === 'server-streaming') {
       handler.handle(request, this);
@@ -284,14 +286,14 @@ export class Http2Call implements ResponseStream, UnaryCall, CallListener, Recei
     );
   }
 
-  /** The whole answer of a unary call. */
+  /** Sends the complete response of a unary call. */
   #answer(response: Uint8Array): void {
     if (!this.#isWritable) return;
     this.#decided('answered');
     this.stream.respond(RESPONSE_HEADERS);
     this.stream.write(framed(response), ignore);
     this.stream.end(this.#okTrailers);
-    // Counts for nothing if all has gone out at once, and the stream has closed.
+    // This has no effect if the response was sent synchronously and the stream has already closed.
     this.#unread.sent(response.length);
   }
 
@@ -343,7 +345,7 @@ export class Http2Call implements ResponseStream, UnaryCall, CallListener, Recei
   }
 }
 
-/** Refuses a request that does not become a call. */
+/** Responds with an error to a request that cannot be served as a gRPC call. */
 export function refuse(stream: CallStream, slot: RequestSlot, httpStatus: number, error: GrpcError): void {
   stream.listen({ data: ignore, requestEnded: ignore, closed: () => slot.release() });
   const trailers = errorTrailers(error, statusTrailers(error));
@@ -360,13 +362,13 @@ function errorTrailers(error: GrpcError, { message, detailsBin }: StatusTrailers
   };
 }
 
-/** Handlers reject with GrpcErrors only; anything else is a bug, which must not hang the call. */
+/** Wraps any other error as INTERNAL. Handlers should reject only with `GrpcError`, but a bug must not leave the call hanging. */
 function grpcErrorOf(error: unknown): GrpcError {
   return error instanceof GrpcError ? error : new GrpcError(StatusCode.INTERNAL, String(error), [], 'plain');
 }
 
 function ignore(): void {
-  // Nobody needs to know.
+  // The event is deliberately ignored.
 }
 
 function compressionNotAnnounced(): GrpcError {

@@ -1,6 +1,6 @@
 /**
- * The gRPC server on HTTP/2 of the platform (ADR 29): takes connections and streams, and gives each stream to its method.
- * Frames, header compression and flow control are the platform's.
+ * The gRPC server on `node:http2` (ADR 29). It accepts connections and dispatches each stream to its method. Node.js handles
+ * framing, header compression and flow control.
  */
 import {
   type IncomingHttpHeaders,
@@ -29,9 +29,9 @@ import type { ServedMethod, Transport } from './transport.js';
 
 const HTTP2_OPTIONS: ServerOptions = {
   settings: { maxConcurrentStreams: MAX_CALLS_PER_CONNECTION, maxHeaderListSize: MAX_REQUEST_HEADER_BYTES },
-  // As many as the bytes allow.
+  // Allow as many header fields as fit into the size limit.
   maxHeaderListPairs: MAX_REQUEST_HEADER_BYTES / FIELD_OVERHEAD,
-  // Memory is bounded for all connections together, in bytes of requests and of unread responses.
+  // No limit per session is needed, because the gateway limits requests and unread responses across all connections.
   maxSessionMemory: Number.MAX_SAFE_INTEGER,
 };
 
@@ -57,7 +57,7 @@ export async function startHttp2Transport(
     const { socket } = session;
     const watch = guard.watchOne(connection, () => socket.bytesWritten);
     const stopWatching = watchLiveness(connection, connections, runtime);
-    session.once('localSettings', () => watch.agreed()); // acknowledged by the client
+    session.once('localSettings', () => watch.agreed()); // the client has acknowledged the server's settings
     session.on('ping', () => watch.pinged());
     session.on('remoteSettings', () => watch.settingsCame());
     session.once('close', () => {
@@ -76,7 +76,7 @@ export async function startHttp2Transport(
   server.on(
     'stream',
     (stream: ServerHttp2Stream, headers: IncomingHttpHeaders, _flags: number, fields: string[]) => {
-      stream.on('error', ignore); // it closes, and the call hears of that
+      stream.on('error', ignore); // an error also closes the stream, which the call notices
       const headerBytes = headerListBytes(fields);
       if (exceedsNewLimit(stream, headerBytes)) {
         stream.resume().close(constants.NGHTTP2_ENHANCE_YOUR_CALM);
@@ -94,7 +94,7 @@ export async function startHttp2Transport(
       });
     },
   );
-  // A broken connection or handshake ends by itself; its calls hear of it when their streams close.
+  // A broken connection or handshake closes by itself, and its calls notice when their streams close.
   server.on('sessionError', ignore);
   server.on('tlsClientError', ignore);
   const port = await begin(server, options).catch((error: unknown) => {
@@ -129,11 +129,14 @@ function createHttp2Server({ tls, connections }: Http2TransportOptions): {
   return { server, replaceTlsKeys: (keys) => server.setSecureContext(contextOf(keys)) };
 }
 
-/** The platform holds a client to the limit of headers as soon as it has acknowledged it, and not before. */
+/**
+ * Whether the headers are too large while `node:http2` does not enforce the limit yet, which it does only after the client
+ * acknowledges the settings.
+ */
 function exceedsNewLimit({ session }: ServerHttp2Stream, headerBytes: number): boolean {
   return session?.pendingSettingsAck === true && headerBytes > MAX_REQUEST_HEADER_BYTES;
 }
 
 function ignore(): void {
-  // Nothing to do: what matters is told in another way.
+  // The event is deliberately ignored.
 }

@@ -1,8 +1,7 @@
 /**
- * 64-bit integers at the protobuf edge: two 32-bit halves, as the wire library reads and writes them.
- *
- * Invariant: no value passes through a lossy number. A key becomes the `Key` of the protocol; any other quantity
- * becomes a safe integer, saturated where 53 bits do not suffice (only durations and such go that way).
+ * Converts the 64-bit integers of protobuf messages, which protobufjs represents as two 32-bit halves.
+ * Invariant: keys never lose precision, because they become a `Key` or a `bigint`. Other values, such as durations, become safe
+ * integers and are clamped if they are too large.
  */
 import {
   MAX_KEY_COUNTER,
@@ -39,7 +38,7 @@ export function givenKeyOf(value: Int64): GivenKey {
   return keyOfInt64(value) ?? bigintOf(value);
 }
 
-/** Partition bits of a wire key (spec: `key >> 51`, signed); also of integers that are no key of ours. */
+/** Returns the partition bits of an integer (a signed `key >> 51`), even if the integer is not a valid key. */
 export function partitionOfInt64(value: Int64): number {
   return value.high >> HIGH_COUNTER_BITS;
 }
@@ -54,7 +53,7 @@ export function int64OfKey(key: Key): Int64 {
   };
 }
 
-/** Decimal text, as in messages. */
+/** Formats an integer as a decimal string. */
 export function int64Text(value: Int64): string {
   return bigintOf(value).toString();
 }
@@ -68,7 +67,7 @@ function bigintOf({ low, high }: Int64): bigint {
   return BigInt.asIntN(64, (BigInt(high) << 32n) | BigInt(low >>> 0));
 }
 
-/** The integer as a number; beyond ±MAX_DURATION_MS it is saturated. For durations in milliseconds. */
+/** Converts a duration in milliseconds to a number, clamped to ±`MAX_DURATION_MS`. */
 export function durationMs(value: Int64): number {
   return saturatedDurationMs(value.high * TWO_TO_32 + (value.low >>> 0));
 }

@@ -1,4 +1,7 @@
-/** Loads the transport on `node:http2` when it is started. A server uses our own by default, and starts sooner without it. */
+/**
+ * Loads the `node:http2` transport only when it is started. Servers use `@grevy/http2` by default, and start faster without this
+ * import.
+ */
 import type { startHttp2Transport as start } from './http2-transport.js';
 
 export const startHttp2Transport: typeof start = async (...options) =>

@@ -1,6 +1,6 @@
 /**
- * Messages as they travel: one byte that tells whether the message is compressed, four of length, then the message (gRPC
- * over HTTP/2, "Length-Prefixed-Message").
+ * The framing of gRPC messages: a one-byte compression flag, a four-byte length, then the message (gRPC over HTTP/2,
+ * "Length-Prefixed-Message").
  */
 import { ByteAccumulator } from '@grevy/runtime/memory';
 import { messageTooLarge } from '../errors.js';
@@ -14,10 +14,10 @@ export interface RequestMessage {
   readonly isCompressed: boolean;
 }
 
-/** Puts the one message of a request together. Takes no more than a message of the largest size. */
+/** Assembles the single message of a request from its chunks, and rejects a message that exceeds the maximum size. */
 export class RequestReader {
   readonly #received = new ByteAccumulator();
-  /** Of the whole frame; unknown until its prefix is there. */
+  /** The size of the message including its prefix; undefined until the prefix has arrived. */
   #frameBytes: number | undefined;
   #isCompressed = false;
 
@@ -28,7 +28,10 @@ export class RequestReader {
     return this.#received.memoryBytes;
   }
 
-  /** @throws GrpcError if this is not one message, or a too large one */
+  /**
+   * Adds a received chunk.
+   * @throws GrpcError if the request has more than one message, or the message is too large
+   */
   add(chunk: Buffer): void {
     const received = this.#received;
     received.add(chunk, this.#frameBytes);
@@ -39,8 +42,9 @@ export class RequestReader {
   }
 
   /**
-   * The client has sent everything. The bytes may be a slice of a much larger buffer, which a call that waits must not keep.
-   * @throws GrpcError if that is not a whole message
+   * Returns the message once the client has sent everything. Its bytes may be a slice of a much larger buffer, so a waiting call
+   * must not keep them.
+   * @throws GrpcError if the message is incomplete
    */
   message(): RequestMessage {
     const frame = this.#received.take();

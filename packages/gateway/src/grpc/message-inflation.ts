@@ -1,6 +1,6 @@
 /**
- * Unpacks compressed requests, a few at a time: 10,000 small requests that each unpack to the largest allowed size must
- * not be in memory at once.
+ * Decompresses requests a few at a time, so that thousands of small requests that each expand to the maximum size cannot exhaust
+ * memory.
  */
 import { gunzip } from 'node:zlib';
 import { compacted } from '@grevy/runtime/memory';
@@ -10,12 +10,12 @@ import type { ServerCall } from './transport.js';
 
 export class MessageInflation {
   #running = 0;
-  /** Each starts one inflation; in the order in which they came. */
+  /** The functions that start the waiting decompressions, in arrival order. */
   readonly #waiting = new Set<() => void>();
 
   /**
-   * The message that was packed; undefined if the call is cancelled before its turn, which frees the message at once.
-   * Rejects with a `GrpcError`: RESOURCE_EXHAUSTED if it is too large, INTERNAL if it is damaged.
+   * Decompresses a message. Resolves to undefined if the call is cancelled while it waits in the queue. Rejects with
+   * RESOURCE_EXHAUSTED if the result is too large, and with INTERNAL if the data is corrupt.
    */
   inflate(message: Buffer, maxBytes: number, call: ServerCall): Promise<Buffer | undefined> {
     const packed = compacted(message);

@@ -1,4 +1,4 @@
-/** A method that tells an observer when its calls begin, answer and end. */
+/** Wraps gRPC methods so that they report the start, the messages and the end of each call to an observer. */
 import type { Runtime } from '@grevy/protocol';
 import type { GatewayObserver, ObservedCall } from '../observer.js';
 import { GrpcError, StatusCode } from './status.js';
@@ -29,7 +29,7 @@ export function observedMethod(
   return { ...method, handle };
 }
 
-/** The calls of one method. Without an observer they are left as they are. */
+/** Reports the calls of one method to the observer, if there is one. */
 export class ObservedCalls {
   readonly #call: ObservedCall;
 
@@ -42,7 +42,7 @@ export class ObservedCalls {
     this.#call = { service, method, type: kind === 'unary' ? 'UNARY' : 'SERVER_STREAMING' };
   }
 
-  /** A unary call begins. @returns the time, for `answered` or `failed` */
+  /** Reports the start of a unary call, and returns the start time to pass to `answered` or `failed`. */
   begun(): number {
     if (this.observer === undefined) return 0;
     this.observer.callStarted(this.#call);

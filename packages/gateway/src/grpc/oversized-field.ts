@@ -1,14 +1,15 @@
-/** Gives the strings and lists of gRPC requests the maxima that they have in the REST API, before they are decoded into objects. */
+/** Applies the REST API's size limits for strings and lists to gRPC requests, before they are decoded. */
 import { MAX_LIST_ITEMS, MAX_TEXT_LENGTH } from '@grevy/api/limits';
 import protobuf from 'protobufjs';
 
 const LENGTH_DELIMITED = 2;
 
-/** Only the message size limits these strings. */
+/** The string fields that are limited only by the maximum message size. */
 const CONTENT_FIELDS: ReadonlySet<string> = new Set(['variables', 'errorMessage']);
 
 /**
- * A sentence about the first field that exceeds its maximum. The nested lists of one field count together.
+ * Returns an error message for the first field that exceeds its maximum. The items of a field in nested messages are counted
+ * together.
  * @throws Error if the bytes are malformed
  */
 export function oversizedField(request: protobuf.Type, bytes: Uint8Array): string | undefined {

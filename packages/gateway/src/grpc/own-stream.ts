@@ -1,4 +1,4 @@
-/** Streams and connections of our own framing of HTTP/2, as calls need them. */
+/** Adapts the streams and connections of `@grevy/http2` to the interfaces that gRPC calls use. */
 import type { Socket } from 'node:net';
 import type { ServerConnection, ServerStream } from '@grevy/http2';
 import { OWN_CALL_OVERHEAD_BYTES } from '../limits.js';

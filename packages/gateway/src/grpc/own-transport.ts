@@ -1,4 +1,4 @@
-/** The gRPC server on our own framing of HTTP/2 (ADR 29): takes connections, and gives each stream to its method. */
+/** The gRPC server on `@grevy/http2` (ADR 29). It accepts connections and dispatches each stream to its method. */
 import { type Server, type Socket, createServer } from 'node:net';
 import { type Server as TlsServer, type TLSSocket, createServer as createTlsServer } from 'node:tls';
 import { ServerConnection } from '@grevy/http2';
@@ -27,7 +27,7 @@ export async function startOwnTransport(
 
   const accept = (socket: Socket): void => {
     socket.setNoDelay(true);
-    // Nothing is read, and so nothing of this is called, before this function has ended.
+    // The callbacks can use `own` and `watch`, because nothing is read from the socket before this function returns.
     const connection = new ServerConnection(socket, {
       maxStreams: MAX_CALLS_PER_CONNECTION,
       maxHeaderListBytes: MAX_REQUEST_HEADER_BYTES,
@@ -83,11 +83,11 @@ function createSocketServer(
     if (socket.alpnProtocol === 'h2') accept(socket);
     else socket.destroy();
   });
-  // The platform only tells of a handshake that takes too long: the connection would keep its place for ever.
+  // Node.js only reports a handshake timeout, so destroy the socket, or it would count against the connection limit forever.
   server.on('tlsClientError', (_, socket) => socket.destroy());
   return { server, replaceTlsKeys: (keys) => server.setSecureContext(contextOf(keys)) };
 }
 
 function ignore(): void {
-  // Nothing to do: what matters is told in another way.
+  // Without TLS, there are no keys to replace.
 }

@@ -1,4 +1,4 @@
-/** Streams and connections of the platform's HTTP/2, as calls need them. */
+/** Adapts the streams and sessions of `node:http2` to the interfaces that gRPC calls use. */
 import type { ServerHttp2Session, ServerHttp2Stream } from 'node:http2';
 import type { Runtime } from '@grevy/protocol';
 import { holdBack } from '@grevy/runtime/memory';
@@ -37,7 +37,7 @@ export class PlatformConnection implements CallConnection {
   leave(code: number, reason?: string): void {
     if (this.session.destroyed) return;
     if (reason !== undefined) this.session.goaway(code, 0, Buffer.from(reason));
-    // Not at once: this may be called while the platform reads or writes.
+    // Destroy the session later, because this may be called while `node:http2` is reading or writing.
     this.runtime.defer(() => this.session.destroy(undefined, code));
   }
 }
@@ -45,10 +45,10 @@ export class PlatformConnection implements CallConnection {
 export class PlatformStream implements CallStream {
   readonly memoryBytes: number;
   #trailers: Fields | undefined;
-  /** Set while the stream is paused. */
+  /** Stops holding back the stream's data. Only set while the stream is paused. */
   #release: (() => void) | undefined;
 
-  /** @param headerBytes of the request, as HTTP/2 counts them */
+  /** @param headerBytes the size of the request's headers, as HTTP/2 counts it */
   constructor(
     private readonly stream: ServerHttp2Stream,
     readonly connection: CallConnection,
@@ -89,7 +89,7 @@ export class PlatformStream implements CallStream {
   }
 
   write(bytes: Buffer, left: (isTaken: boolean) => void): void {
-    // What a stream has not sent when it is destroyed is called written, too.
+    // `node:http2` also reports success for data that was still unsent when the stream was destroyed.
     this.stream.write(bytes, (error) => left(!error && !this.stream.destroyed));
   }
 
@@ -106,11 +106,11 @@ export class PlatformStream implements CallStream {
 
   reset(code: number): void {
     this.stream.close(code);
-    // The platform keeps a stream, and does not tell that it has closed, until all of its data has been read.
+    // `node:http2` keeps a stream, and does not emit `close`, until all of its data has been read.
     this.resume();
   }
 
-  /** What is still to come of the request is not read any more (RFC 9113, section 8.1). */
+  /** Closes the stream after the response if the request is incomplete, so that the rest is not read (RFC 9113, section 8.1). */
   #leaveRest(): void {
     if (!this.stream.readableEnded) this.stream.once('finish', () => this.stream.close());
   }

@@ -1,9 +1,9 @@
-/** What the headers of a request say about the call (gRPC over HTTP/2, "Requests"), and why it may be refused for them. */
+/** Reads and validates the headers of a gRPC request (gRPC over HTTP/2, "Requests"). */
 import type { IncomingHttpHeaders } from 'node:http2';
 import { MAX_TIMER_MS } from '../limits.js';
 import { GrpcError, StatusCode } from './status.js';
 
-/** What HTTP/2 adds to the size of each header field (RFC 9113, §6.5.2). */
+/** The number of bytes that HTTP/2 adds to the size of each header field (RFC 9113, §6.5.2). */
 export const FIELD_OVERHEAD = 32;
 
 const ENCODINGS: ReadonlySet<string | undefined> = new Set([undefined, 'identity', 'gzip']);
@@ -17,13 +17,13 @@ const MILLISECONDS_PER_UNIT: Readonly<Record<string, number>> = {
   n: 1e-6,
 };
 
-/** A request that is no call of gRPC at all: its HTTP status says so to whoever is not a gRPC client. */
+/** The response to a request that is not a gRPC call. The HTTP status is for clients that do not understand gRPC. */
 export interface Refusal {
   readonly httpStatus: number;
   readonly error: GrpcError;
 }
 
-/** Undefined for a request that may be a call. */
+/** Returns the refusal for a request whose method or content type is not gRPC's, and undefined otherwise. */
 export function refusalOf(headers: IncomingHttpHeaders): Refusal | undefined {
   const method = headers[':method'];
   if (method !== 'POST') return refusal(405, `Method '${method}' is not supported`);
@@ -37,14 +37,16 @@ function isGrpc(contentType: string): boolean {
   return contentType === 'application/grpc' || /^application\/grpc(?:[+;]|$)/i.test(contentType);
 }
 
-/** Bytes of header fields as HTTP/2 counts them (RFC 9113, §6.5.2); names and values alternate. */
+/** Returns the size of a header list as HTTP/2 counts it (RFC 9113, §6.5.2). In `fields`, names and values alternate. */
 export function headerListBytes(fields: readonly string[]): number {
   return (
     fields.reduce((bytes, text) => bytes + Buffer.byteLength(text), 0) + (fields.length / 2) * FIELD_OVERHEAD
   );
 }
 
-/** The heap that header fields take, estimated from their size as HTTP/2 counts it: short ones cost the most. */
+/**
+ * Estimates the heap memory of a header list from its HTTP/2 size. The factor covers short fields, which have the most overhead.
+ */
 export function headerMemoryBytes(listBytes: number): number {
   return 2 * listBytes;
 }
@@ -53,7 +55,7 @@ function refusal(httpStatus: number, message: string): Refusal {
   return { httpStatus, error: new GrpcError(StatusCode.INTERNAL, message, [], 'plain') };
 }
 
-/** The error for an encoding of messages that the gateway does not read; it reads gzip (spec 01 §8.4). */
+/** Returns the error for an unsupported `grpc-encoding`, or undefined for `identity` and `gzip` (spec 01 §8.4). */
 export function encodingError(headers: IncomingHttpHeaders): GrpcError | undefined {
   const encoding = headers['grpc-encoding'];
   if (typeof encoding !== 'object' && ENCODINGS.has(encoding)) return undefined;
@@ -61,7 +63,10 @@ export function encodingError(headers: IncomingHttpHeaders): GrpcError | undefin
   return new GrpcError(StatusCode.UNIMPLEMENTED, message, [], 'plain');
 }
 
-/** Time that the client gives the call, in ms; undefined for any time. @throws GrpcError if it cannot be read */
+/**
+ * Returns the call's timeout in ms from the header `grpc-timeout`, or undefined if there is none.
+ * @throws GrpcError if the header is malformed
+ */
 export function timeoutMsOf(headers: IncomingHttpHeaders): number | undefined {
   const text = headers['grpc-timeout'];
   if (text === undefined) return undefined;

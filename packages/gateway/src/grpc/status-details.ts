@@ -14,19 +14,19 @@ const STATUS_TYPE_URL = 'type.googleapis.com/google.rpc.Status';
 const TAG = { code: 8, message: 18, details: 26, typeUrl: 10, value: 18 } as const;
 
 export interface StatusTrailers {
-  /** As it travels: percent-encoded. */
+  /** The value of `grpc-message`, percent-encoded. */
   readonly message: string;
-  /** Serialized google.rpc.Status; undefined for the errors that go without. */
+  /** The serialized `google.rpc.Status`; undefined for errors that are sent without it. */
   readonly detailsBin: Uint8Array | undefined;
   /** Whether the end of the description is missing. */
   readonly isCut?: boolean;
 }
 
-/** What to send for an error. */
+/** Returns the trailers for an error, truncated to fit into `maxBytes`. */
 export function statusTrailers(error: GrpcError, maxBytes = MAX_STATUS_HEADER_BYTES): StatusTrailers {
   let trailers = trailersWith(error, wellFormed(error.message), error.details);
   if (headerBytes(trailers) <= maxBytes) return trailers;
-  // Details first lose their entries, then the description its end: as much of it as fits is found by bisection.
+  // To fit the limit, first drop the details, then find the longest prefix of the description that fits by binary search.
   trailers = trailersWith(error, wellFormed(error.message), []);
   let fits = 0;
   let tooLong = error.message.length + 1;
@@ -44,7 +44,7 @@ export function statusTrailers(error: GrpcError, maxBytes = MAX_STATUS_HEADER_BY
   return { ...trailers, isCut: true };
 }
 
-/** Up to this many characters of a text: whole lines, unless the first one is longer. */
+/** Truncates a text to at most `length` characters, at a line break if possible, and appends a note about the omitted rest. */
 function beginning(text: string, length: number): string {
   const end = text.lastIndexOf('\n', length);
   if (end <= 0) return `${text.slice(0, length)}… (cut)`;
@@ -62,7 +62,7 @@ function trailersWith(error: GrpcError, message: string, details: readonly Statu
   };
 }
 
-/** Size of both trailers as they travel; the details in base64. */
+/** Returns the size of both trailers on the wire, where the details are in base64. */
 function headerBytes({ message, detailsBin }: StatusTrailers): number {
   return message.length + Math.ceil(((detailsBin?.length ?? 0) * 4) / 3);
 }

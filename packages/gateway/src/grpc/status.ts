@@ -34,12 +34,12 @@ export interface StatusDetail {
 }
 
 /**
- * Whether the status travels in the trailer `grpc-status-details-bin` too. It always does, except for the few errors
- * that the reference produces outside of its error mapper (spec 01 §2.1).
+ * Whether the status is also sent in the trailer `grpc-status-details-bin`. It is `plain` only for the few errors that Zeebe
+ * sends without that trailer (spec 01 §2.1).
  */
 export type DetailsTrailer = 'with-details' | 'plain';
 
-/** A call that fails with this status. Thrown by call handlers; the transport turns it into trailers. */
+/** An error with a gRPC status. Call handlers throw it, and the transport turns it into trailers. */
 export class GrpcError extends Error {
   override readonly name = 'GrpcError';
 

@@ -1,6 +1,6 @@
 /**
- * The seam between the gateway's calls and gRPC on HTTP/2. It speaks bytes and statuses only, so what carries the calls
- * can be exchanged without touching one.
+ * The interfaces between the gateway's call handlers and the gRPC transport. They use only bytes and statuses, so the transport
+ * can be replaced without changing any handler.
  */
 import type { Peer } from '../caller.js';
 import type { TlsKeys } from '../tls.js';
@@ -8,7 +8,7 @@ import type { GrpcError } from './status.js';
 
 /** What a handler may know about the call it serves. */
 export interface ServerCall {
-  /** Undefined for a call from the same process. */
+  /** The client's address and connection; undefined for a call from the same process. */
   readonly peer?: Peer;
   /** Whether the connection ends at a proxy and not at the client. */
   readonly isProxied?: boolean;
@@ -31,7 +31,7 @@ export interface ResponseStream<Message = Uint8Array> extends ServerCall {
   /** Bytes that were sent but not yet taken by the connection (the client reads slowly). */
   readonly unreadBytes: number;
   send(message: Message): void;
-  /** Sends, and resolves to false when the connection ended before the client's side had it. */
+  /** Sends a message, and resolves to whether the client received it before the call or the connection ended. */
   deliver(message: Message): Promise<boolean>;
   end(): void;
   fail(error: GrpcError): void;
@@ -40,7 +40,7 @@ export interface ResponseStream<Message = Uint8Array> extends ServerCall {
 /** A unary call that the server offers. */
 export interface UnaryMethod {
   readonly kind: 'unary';
-  /** `/package.Service/Method` */
+  /** The HTTP/2 path of the method: `/package.Service/Method`. */
   readonly path: string;
   /** Answers the request, or rejects with a `GrpcError`. */
   readonly handle: (request: Uint8Array, call: UnaryCall) => Promise<Uint8Array>;
@@ -49,25 +49,25 @@ export interface UnaryMethod {
 /** A server-streaming call that the server offers. */
 export interface ServerStreamingMethod {
   readonly kind: 'server-streaming';
-  /** `/package.Service/Method` */
+  /** The HTTP/2 path of the method: `/package.Service/Method`. */
   readonly path: string;
   /** Serves the stream. Never throws: errors go to `stream.fail`. */
   readonly handle: (request: Uint8Array, stream: ResponseStream) => void;
 }
 
 export type MethodHandler = (UnaryMethod | ServerStreamingMethod) & {
-  /** Largest request, in bytes, for a method that takes less than the server's limit. */
+  /** The maximum request size in bytes, if this method's limit is lower than the server's. */
   readonly maxMessageSizeBytes?: number;
 };
 
 /** A call that only some callers may make. Its request is not read before the caller has been admitted. */
 export interface GuardedMethod {
   readonly kind: 'guarded';
-  /** `/package.Service/Method` */
+  /** The HTTP/2 path of the method: `/package.Service/Method`. */
   readonly path: string;
   /**
-   * Returns the handler for this caller, who is known from the headers alone; a promise only if there is something to wait
-   * for. Throws, or rejects with, a `GrpcError`.
+   * Admits the caller based on the request headers, and returns the handler for that caller (a promise only if it has to wait).
+   * Throws or rejects with a `GrpcError` to deny the call.
    */
   readonly admit: (call: ServerCall) => MethodHandler | Promise<MethodHandler>;
 }
@@ -76,10 +76,10 @@ export type ServedMethod = MethodHandler | GuardedMethod;
 
 /** A running gRPC server. */
 export interface Transport {
-  /** Where it listens: the port is the real one when port 0 was asked for. */
+  /** The address that the server listens on, with the port that was actually bound. */
   readonly address: { readonly host: string; readonly port: number };
-  /** New connections get these keys, the open ones keep theirs. Nothing happens without TLS. */
+  /** Replaces the TLS keys for new connections; open connections keep the old keys. Does nothing without TLS. */
   replaceTlsKeys(keys: TlsKeys): void;
-  /** Stops accepting, waits up to `graceMs` for open calls, then cuts them. */
+  /** Stops accepting connections, waits up to `graceMs` for open calls, and then ends the remaining calls. */
   close(graceMs: number): Promise<void>;
 }

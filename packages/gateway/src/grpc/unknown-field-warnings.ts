@@ -3,7 +3,10 @@ import { MAX_WARNED_FIELDS_PER_MESSAGE } from '../limits.js';
 import type { Logger } from '../logger.js';
 import type { UnknownFieldListener } from './dropped-fields.js';
 
-/** Warns once for each field. Callers choose the numbers, so only a few are remembered and logged for each message type. */
+/**
+ * Returns a listener that warns once per unknown field. Clients control the field numbers, so only a few per message type are
+ * logged.
+ */
 export function unknownFieldWarnings(logger: Logger): UnknownFieldListener {
   const warned = new Map<string, readonly number[]>();
   return (messageType, fieldNumber) => {

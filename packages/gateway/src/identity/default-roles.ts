@@ -12,7 +12,7 @@ import {
 
 type Grant = Pick<Authorization, 'resourceType' | 'resource' | 'permissionTypes'>;
 
-// The keys of that table are the resource types.
+// The cast is safe, because the keys of `RESOURCE_PERMISSIONS` are exactly the resource types.
 export const RESOURCE_TYPES = Object.keys(RESOURCE_PERMISSIONS) as readonly ResourceType[];
 
 function onAll<Type extends ResourceType>(
@@ -44,7 +44,7 @@ const DEFAULT_ROLES: Readonly<Record<DefaultRoleId, readonly [name: string, gran
       ),
       onAll('MESSAGE', 'CREATE'),
       onAll('DOCUMENT', 'CREATE', 'READ', 'DELETE'),
-      // An inbound connector has no job that could bring its secrets.
+      // An inbound connector must read secrets itself, because it has no job that could deliver them.
       onAll('SECRET', 'READ', 'REVEAL'),
     ],
   ],
@@ -73,13 +73,16 @@ const DEFAULT_ROLES: Readonly<Record<DefaultRoleId, readonly [name: string, gran
         ...onAll('USER_TASK', 'READ', 'CLAIM', 'COMPLETE'),
         resource: { property },
       })),
-      // A form may ask for a file and show one.
+      // A task's form may upload and display documents.
       onAll('DOCUMENT', 'CREATE', 'READ'),
     ],
   ],
 };
 
-/** The key of a default authorization is its position, so these come last and leave the released keys unchanged. */
+/**
+ * Grants that later releases added. A default authorization's key is its index, so these come last to keep the released keys
+ * unchanged.
+ */
 const ADDED_GRANTS: readonly (readonly [DefaultRoleId, Grant])[] = [
   // An inbound connector reads its stored credential from the server.
   ['connectors', onAll('CLUSTER_VARIABLE', 'READ')],
@@ -90,7 +93,7 @@ const GRANTS = [
   ...ADDED_GRANTS,
 ];
 
-/** The data of a cluster in which nothing is stored. */
+/** The built-in identity data, which every cluster has even if nothing is stored. */
 export const DEFAULT_IDENTITY_DATA: IdentityData = {
   users: [],
   groups: [],
@@ -108,7 +111,7 @@ export const DEFAULT_IDENTITY_DATA: IdentityData = {
     ...grant,
     ownerType: 'ROLE',
     ownerId,
-    // No partition gives out keys this small.
+    // These keys cannot collide with stored ones, because partitions never generate keys this small.
     authorizationKey: String(index + 1),
   })),
 };

@@ -1,14 +1,17 @@
-/** Runs few password hashes at a time. Addresses take turns, so that a flood from one barely delays the others. */
+/**
+ * Limits how many password hashes run at once. Client addresses are served round-robin, so that a flood from one barely delays
+ * the others.
+ */
 import { GrpcError, StatusCode } from '../grpc/status.js';
 import { MAX_RUNNING_PASSWORD_HASHES, MAX_WAITING_PASSWORD_HASHES } from '../limits.js';
 
 export class HashQueue {
-  /** In the order of their turns. No list is empty. */
+  /** The waiting hashes of each address, with the addresses in round-robin order. No list is empty. */
   readonly #waitingByAddress = new Map<string, (() => void)[]>();
   #waiting = 0;
   #inFlight = 0;
 
-  /** Rejects with a `GrpcError` if too many are waiting. */
+  /** Runs a hash when it is the address's turn. Rejects with RESOURCE_EXHAUSTED if too many hashes are waiting. */
   async run<Result>(address: string, hash: () => Promise<Result>): Promise<Result> {
     if (this.#inFlight < MAX_RUNNING_PASSWORD_HASHES) this.#inFlight += 1;
     else await this.#turnOf(address);

@@ -1,4 +1,4 @@
-/** The entries that partition 1 has sent, and how to ask it for the next ones (ADR 145). */
+/** A gateway's copy of the identity entries from partition 1, with the query that fetches the next entries (ADR 145). */
 import {
   type IdentityEntity,
   type IdentityEntry,
@@ -17,7 +17,7 @@ export class IdentityCopy {
     return this.#nextQuery;
   }
 
-  /** It differs whenever the entries do. */
+  /** A string that changes whenever the entries change. */
   get version(): string {
     return `${this.#nextQuery.generation}/${this.#nextQuery.lastKey}`;
   }
@@ -27,14 +27,14 @@ export class IdentityCopy {
     return this.#nextQuery.lastKey === NO_KEY;
   }
 
-  /** In the order of their creation. */
+  /** The stored entities, in the order of their creation. */
   get entities(): readonly IdentityEntity[] {
     return [...this.#entries.values()]
       .sort((a, b) => a.creationKey - b.creationKey)
       .flatMap(({ entity }) => entity ?? []);
   }
 
-  /** By the ids of the entities. */
+  /** The creation key of each entity, by entity id. */
   get creationKeys(): ReadonlyMap<string, Key> {
     return new Map([...this.#entries].map(([id, { creationKey }]) => [id, creationKey]));
   }

@@ -39,7 +39,7 @@ export function identityDataOf(entities: readonly IdentityEntity[]): IdentityDat
   return data;
 }
 
-/** The default roles are members of the default tenant. */
+/** Whether a membership is built in: every default role is a member of the default tenant. */
 export function isDefaultMembership({
   containerType,
   containerId,
@@ -54,7 +54,10 @@ export function isDefaultMembership({
   );
 }
 
-/** What a newer version has stored and this one does not know grants nothing here. */
+/**
+ * Converts a stored authorization. Resource types and permissions that only a newer version knows are dropped, so they grant
+ * nothing.
+ */
 function authorizationsOf(value: AuthorizationValue): IdentityData['authorizations'] {
   const resourceType = RESOURCE_TYPES.find((each) => each === value.resourceType);
   const property = USER_TASK_PROPERTIES.find((each) => each === value.resourcePropertyName);

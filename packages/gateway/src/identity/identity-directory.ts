@@ -3,17 +3,19 @@ import type { IdentityData } from '@grevy/identity';
 import type { Key } from '@grevy/protocol';
 
 export interface IdentityDirectory {
-  /** Undefined while the gateway has no copy that it can trust. A call that needs it is then refused, never let in. */
+  /** The identity data; undefined while the gateway has no trustworthy copy. Calls that need the data are then refused. */
   readonly data: IdentityData | undefined;
   /**
-   * Tells an entity of `data` from an earlier one with the same id; undefined unless it is stored.
-   * @param id as `qualifiedId` gives it
+   * Returns the creation key of a stored entity, which distinguishes it from an earlier entity with the same id. Undefined if it
+   * is not stored.
+   * @param id the entity's id as `qualifiedId` returns it
    */
   creationKeyOf(id: string): Key | undefined;
-  /** Calls the listener after `data` has been replaced. Returns what removes the listener. */
+  /** Calls the listener after `data` has been replaced. Returns a function that removes the listener. */
   onChange(listener: () => void): () => void;
   /**
-   * The newest data, or `data` while partition 1 does not respond. Without either it waits, as it must right after the start.
+   * Fetches the newest data, and falls back to `data` if partition 1 does not respond. If neither is available, as right after
+   * the start, it waits.
    * @throws GrpcError (UNAVAILABLE) after the request timeout
    */
   current(): Promise<IdentityData>;

@@ -56,7 +56,7 @@ export class IdentityFollower implements IdentityDirectory {
   /** The creation keys that belong to the published version. */
   #creationKeys: ReadonlyMap<string, Key> = new Map();
   #confirmedMs = -Infinity;
-  /** Since when every poll has failed. */
+  /** The time since which all polls have failed; undefined after a successful poll. */
   #failingSinceMs: number | undefined;
   /** Whether the partition has the initial data, or has rejected it. */
   #initialization: 'due' | 'stored' | 'rejected' = 'due';
@@ -88,8 +88,8 @@ export class IdentityFollower implements IdentityDirectory {
   }
 
   /**
-   * In an outage that has outlasted the timeout, a call fails after one attempt. If it waited, the client's own deadline would end it
-   * first, and nobody would learn the reason.
+   * Returns the newest data. Once an outage has lasted longer than the timeout, it fails after a single attempt, so that the
+   * client gets the reason before its own deadline expires.
    */
   current(): Promise<IdentityData> {
     return this.#synchronizeUntil(() => this.#trustedData, this.#failingSinceMs);
@@ -147,7 +147,10 @@ export class IdentityFollower implements IdentityDirectory {
     this.#pollTimer = this.options.runtime.after(delayMs, () => void this.#poll());
   }
 
-  /** One that starts after this call, so it sees every change that has been acknowledged. Resolves to whether it succeeded. */
+  /**
+   * Returns a synchronization that starts after this call, and therefore sees every acknowledged change. It resolves to whether
+   * it succeeded.
+   */
   #nextSynchronization(): Promise<boolean> {
     this.#next ??= this.#running.then(() => {
       this.#next = undefined;
@@ -187,8 +190,8 @@ export class IdentityFollower implements IdentityDirectory {
   }
 
   /**
-   * Gives the partition the initial data, once after the start and again after a purge.
-   * @returns the entities that count although they cannot be stored yet; undefined if the copy must not be used
+   * Sends the initial data to partition 1, once after the start and again after a purge.
+   * @returns the initial entities that apply although they cannot be stored yet, or undefined if the copy must not be used
    */
   async #initialize(): Promise<readonly IdentityEntity[] | undefined> {
     const isDue =
@@ -200,7 +203,8 @@ export class IdentityFollower implements IdentityDirectory {
     const entries = entities.map(entryOf);
     const { restoreToken } = this.#initialData;
     if (entities.every((entity) => this.#copy.has(idOfEntity(entity)))) {
-      // The partition only has to remember the entries. Callers do not wait for that, because it may be paused.
+      // All entities exist, so the partition only has to record that they were applied. Do not wait for that, because it may be
+      // paused.
       this.#initialization = 'stored';
       void this.#setUp('APPLY', { entries, restoreToken }).then((outcome) => {
         if (!this.#report(outcome)) this.#initialization = 'due';
@@ -212,18 +216,18 @@ export class IdentityFollower implements IdentityDirectory {
     let outcome = await this.#setUp('APPLY', { entries, restoreToken, ...newerRoles });
     const isUpgrading = isDuringUpgrade(outcome);
     if (isUpgrading) {
-      // An older broker would also create the entries that were deleted. The next poll tries again.
+      // An older broker would recreate entries that were deleted, so postpone the setup until a later poll.
       if (!this.#copy.isUnwritten) return this.#postpone();
       const olderEntities = withoutReadyRoles(entities);
       outcome = await this.#setUp('INITIALIZE', { entries: olderEntities.map(entryOf) });
-      // The lowest feature levels cannot store identity data at all, so the settings are all there is.
+      // At the lowest feature levels no identity data can be stored, so use the entities from the settings directly.
       if (isDuringUpgrade(outcome)) return olderEntities;
     }
-    // A partition that is paused or out of disk space must not lock out those who are stored already.
+    // Keep using the stored data, so that a partition that is paused or out of disk space does not lock out existing users.
     if (!this.#report(outcome)) return this.#copy.isUnwritten ? undefined : [];
     const { version } = this.#copy;
     if (!(await this.#fetch())) return undefined;
-    // A purge of several partitions deletes twice, so it may have taken the entries that were just stored.
+    // With several partitions, a purge deletes the data twice, so it may have deleted the entries that were just stored.
     if (this.#copy.isUnwritten && this.#copy.version !== version) return undefined;
     if (this.#copy.isUnwritten) this.#initialization = 'rejected';
     else this.#initialization = isUpgrading ? 'due' : 'stored';
@@ -272,7 +276,7 @@ function isDuringUpgrade(outcome: CommandOutcome): boolean {
   return outcome.kind === 'failed' && outcome.code === 'UPGRADE_NOT_FINISHED';
 }
 
-/** Undefined if the command has to be sent again. */
+/** Returns the problems that kept initial data from being stored, or undefined if the command has to be sent again. */
 function problemsOf(outcome: CommandOutcome): readonly string[] | undefined {
   if (outcome.kind === 'rejected') return [`${outcome.rejectionType} ${outcome.reason}`];
   if (outcome.kind === 'failed') return outcome.code === 'MALFORMED_REQUEST' ? [outcome.message] : undefined;

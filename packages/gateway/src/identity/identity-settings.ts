@@ -9,7 +9,7 @@ export interface InitialUser {
   readonly email?: string | undefined;
 }
 
-/** An authorization as people write it: for a resource id, or for a property of user tasks. */
+/** An authorization as given in a request or the settings. It applies to either a resource id or a property of user tasks. */
 export interface RequestedAuthorization {
   readonly ownerType: OwnerType;
   readonly ownerId: string;
@@ -19,14 +19,20 @@ export interface RequestedAuthorization {
   readonly permissionTypes: readonly string[];
 }
 
-/** A ready role as people write it: for all processes, or for chosen processes, decisions and messages. */
+/**
+ * A grant of a ready role as given in a request or the settings. It applies to all processes, or to chosen processes, decisions
+ * and messages.
+ */
 export interface RequestedReadyRole extends ChosenScopes {
   readonly role: string;
   readonly ownerType: OwnerType;
   readonly ownerId: string;
 }
 
-/** A start creates the entries that are new. What exists is not changed, and what was deleted stays deleted. */
+/**
+ * The identity data that the server creates at startup. Only new entries are created: existing ones are not changed, and deleted
+ * ones stay deleted.
+ */
 export interface InitialIdentityData {
   readonly users?: readonly InitialUser[];
   readonly groups?: readonly Container[];
@@ -36,7 +42,9 @@ export interface InitialIdentityData {
   readonly memberships?: readonly Membership[];
   readonly authorizations?: readonly RequestedAuthorization[];
   readonly readyRoles?: readonly RequestedReadyRole[];
-  /** Any text. The first start with each new one also creates the entries that were deleted. */
+  /**
+   * An arbitrary string. At the first startup after it changes, the server also recreates the initial entries that were deleted.
+   */
   readonly restoreToken?: string | undefined;
 }
 
@@ -46,9 +54,12 @@ export interface IdentityDataSettings {
   readonly idPattern?: string | undefined;
   /** Whether the first administrator may be created from another machine. */
   readonly allowsRemoteSetup?: boolean | undefined;
-  /** The minimum length of every new password. By default, only the pages and a change of one's own password demand one. */
+  /**
+   * The minimum length of every new password. By default, only the web pages and a change of one's own password enforce a
+   * minimum.
+   */
   readonly minPasswordLength?: number | undefined;
-  /** How long the directory of people keeps somebody after a sign-in at a provider; 180 days by default. */
+  /** How long a person stays in the directory of people after their last sign-in at an identity provider; 180 days by default. */
   readonly peopleRetentionMs?: number | undefined;
   /** Whether notifications go to the address in a token even if the provider has not verified it. */
   readonly trustsUnverifiedEmail?: boolean | undefined;
