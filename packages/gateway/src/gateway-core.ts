@@ -44,7 +44,7 @@ export interface GatewayCoreOptions extends RestCallSources {
    * Finds a resource's history in the read model, so that it can be deleted with the resource. Undefined without a read model.
    */
   readonly resourceHistory?: ResourceHistory | undefined;
-  /** Waits until the read model shows a process instance at a step. Undefined without a read model. */
+  /** Waits for the next step of a process instance, using the read model. Undefined without a read model. */
   readonly awaitStep?: AwaitStep | undefined;
   /** A source of secrets that replaces the files and environment variables named in `settings.secrets`. */
   readonly secretSource?: SecretSource | undefined;

@@ -1,6 +1,6 @@
 /**
- * The calls of the gateway for clients in the same process. They are authenticated, counted and refused as those over
- * gRPC are; messages stay objects.
+ * The gateway's calls for clients in the same process. They are authenticated, counted and refused like gRPC calls, but their
+ * messages are not serialized.
  */
 import type { GatewayCalls, LocalCall, LocalStream } from '@grevy/protocol';
 import { markAcceptsIdempotencyKeys } from '@grevy/protocol/idempotency-header';
@@ -58,7 +58,7 @@ export class InProcessCalls implements GatewayCalls {
     else stream.fail(unknownCall(name));
   }
 
-  /** Resolves when all unary calls are answered, or after the time. */
+  /** Resolves when all unary calls have been answered, or after `graceMs`. */
   idle(graceMs: number): Promise<void> {
     if (this.#openCalls === 0) return Promise.resolve();
     return new Promise((resolve) => {
@@ -70,7 +70,7 @@ export class InProcessCalls implements GatewayCalls {
     });
   }
 
-  /** A call that only the REST API has. */
+  /** Runs a call that exists only in the REST API and has no RPC. */
   async #withoutRpc(name: string, handle: () => Promise<object>): Promise<object> {
     this.#openCalls += 1;
     try {
@@ -133,7 +133,7 @@ class LocalResponses implements ResponseStream<object> {
     return this.stream.cancelled;
   }
 
-  /** Objects have no size: a client has capacity, or it has none. */
+  /** Unserialized messages have no size, so this is infinite while the client is full, and 0 otherwise. */
   get unreadBytes(): number {
     return this.stream.isFull ? Number.POSITIVE_INFINITY : 0;
   }
@@ -150,7 +150,7 @@ class LocalResponses implements ResponseStream<object> {
     this.stream.send(answer);
   }
 
-  /** Nothing gets lost on the way. */
+  /** Sends a message. Within one process it always arrives, unless the call is cancelled. */
   deliver(answer: object): Promise<boolean> {
     this.stream.send(answer);
     return Promise.resolve(!this.stream.cancelled);

@@ -3,8 +3,8 @@ import { createHash } from 'node:crypto';
 import type { ClusterTopology } from '@grevy/protocol';
 
 /**
- * All gateways of an installation report the same ID. It tells single brokers apart, and a cluster from its restored copy.
- * Other clusters differ only in their names and the addresses of their brokers.
+ * Returns an ID that is the same on all gateways of an installation. It distinguishes single brokers from each other, and a
+ * cluster from its restored copy. Unrelated clusters may share it, so compare their names and broker addresses too.
  */
 export function installationIdOf(topology: ClusterTopology | undefined): string {
   const parts = [topology?.singleBrokerId, topology?.restoreId, topology?.isCopy];

@@ -1,9 +1,9 @@
 /**
- * Every limit of the gateway. What a user may change is a setting (settings.ts), with the value here as its default
- * or its bound.
+ * All limits of the gateway. A limit that users may change is a setting (settings.ts), and the value here is its default or its
+ * maximum.
  */
 
-/** Longest duration that a request can carry, in ms (about 142,000 years); longer ones count as this. */
+/** The longest duration in a request, in ms (about 142,000 years). Longer durations are clamped to it. */
 export const MAX_DURATION_MS = 2 ** 52;
 
 /**
@@ -12,25 +12,36 @@ export const MAX_DURATION_MS = 2 ** 52;
  */
 export const MAX_STATUS_HEADER_BYTES = 7 * 1024;
 
-/** Bytes of a description that is sent as a message because the trailers cannot hold it. Clients take messages of 4 MB. */
+/**
+ * The maximum bytes of an error description that is sent as a message because it is too long for the trailers. Clients accept
+ * messages of 4 MB.
+ */
 export const MAX_WHOLE_DESCRIPTION_BYTES = 1024 * 1024;
 
-/** Bytes of the warnings in the trailers of a deployment. The same 8 KB apply; the rest is counted. */
+/**
+ * The maximum bytes of deployment warnings in the trailers, which clients limit to 8 KB. Warnings that do not fit are only
+ * counted.
+ */
 export const MAX_WARNING_TRAILER_BYTES = 6 * 1024;
 
-/** Bytes of a status, or of warnings, behind a proxy. By default nginx turns more than 4 KB of headers into a 502. */
+/** The maximum bytes of a status or of warnings behind a proxy. By default, nginx responds with a 502 if headers exceed 4 KB. */
 export const MAX_PROXIED_TRAILER_BYTES = 3.5 * 1024;
 
-/** Warnings that one deployment reports; one more says that there are others. */
+/** The maximum number of warnings for one deployment. An additional warning says that there are more. */
 export const MAX_MODEL_WARNINGS = 1_000;
 
-/** Errors whose line and label the rejection of a deployment names; the others are counted. */
+/** The maximum number of errors for which a deployment's rejection gives the line and label. Further errors are only counted. */
 export const MAX_REJECTION_PLACES = 100;
 
-/** Bytes of a deployment that the gateway tries to read on its own thread, before it uses a reader thread (ADR 185). */
+/**
+ * The largest deployment, in bytes, that the gateway tries to parse on its own thread before it uses a reader thread (ADR 185).
+ */
 export const MAX_INLINE_DEPLOYMENT_BYTES = 64 * 1024;
 
-/** The budget of that attempt: a few milliseconds, and no evaluation. */
+/**
+ * The budget for parsing a deployment on the gateway's own thread. It amounts to a few milliseconds, and allows no FEEL
+ * evaluation.
+ */
 export const INLINE_READ_BUDGET = {
   files: 20,
   xmlNodes: 3_000,
@@ -42,267 +53,315 @@ export const INLINE_READ_BUDGET = {
 } as const;
 
 export const READER_THREAD_LIMITS = {
-  /** Tasks that wait for one reader thread. Further requests get RESOURCE_EXHAUSTED. */
+  /** The maximum number of tasks that wait for one reader thread. Further requests get RESOURCE_EXHAUSTED. */
   maxWaiting: 1_000,
-  /** The waiting requests of one user or client, so that nobody can fill the queue alone. */
+  /** The maximum number of waiting requests per user or client, so that no single caller can fill the queue. */
   maxWaitingPerCaller: 250,
-  /** A task that runs longer is stopped, unless the request timeout is longer still. The budgets end a task much earlier. */
+  /**
+   * A task is stopped after this time, or after the request timeout if that is longer. Its work budget normally ends it much
+   * earlier.
+   */
   timeoutMs: 10_000,
-  /** After so long without a task the thread ends, and frees its memory. */
+  /** The idle time after which the thread exits to free its memory. */
   idleMs: 30_000,
   /** A task that needs more heap is stopped. */
   heapMb: 1_024,
 };
 
-/** Characters of a file name, an element id or a description within a warning. */
+/** The maximum length of a file name, an element id or a description within a warning. */
 export const MAX_WARNING_PART_LENGTH = 500;
 
-/** Unsupported fields that the rejection of one request names. */
+/** The maximum number of unsupported fields that the rejection of a request lists. */
 export const MAX_REPORTED_FIELDS = 10;
 
-/** Unknown field numbers of one protobuf message type that are logged; further ones are ignored silently. */
+/** How many unknown field numbers are logged per protobuf message type. Further ones are ignored silently. */
 export const MAX_WARNED_FIELDS_PER_MESSAGE = 10;
 
-/** Long polls that wait at one gateway at the same time; further ones get RESOURCE_EXHAUSTED. */
+/** The maximum number of open long polls per gateway. Further ones get RESOURCE_EXHAUSTED. */
 export const MAX_OPEN_POLLS = 100_000;
 
-/** Client streams of pushed jobs open at one gateway at the same time; further ones get RESOURCE_EXHAUSTED. */
+/** The maximum number of open job streams per gateway. Further ones get RESOURCE_EXHAUSTED. */
 export const MAX_OPEN_JOB_STREAMS = 100_000;
 
-/** Workers that the gateway remembers, by job type and name. */
+/** The maximum number of workers that the gateway remembers, by job type and name. */
 export const MAX_SEEN_WORKERS = 10_000;
 
-/** Polls of one job type that run at the same time because jobs became available; the others wait their turn. */
+/** How many waiting polls of one job type may run at the same time when jobs become available. The others keep waiting. */
 export const MAX_WOKEN_POLLS_PER_TYPE = 64;
 
-/** A poll that waits less long queries all partitions, instead of relying on announcements and the next probe, in ms. */
+/**
+ * A poll with a shorter timeout than this, in ms, queries all partitions instead of relying on announcements and the periodic
+ * query.
+ */
 export const MIN_LONG_POLL_MS = 1_000;
 
-/** How long the brokers go on offering the jobs of a scope after its last poll has ended, in ms. */
+/** How long the brokers keep offering jobs to a gateway after the last poll for those jobs has ended, in ms. */
 export const SUBSCRIPTION_LINGER_MS = 100;
 
-/** A probe runs at least so long before the end of a long poll, so that the poll still gets an unannounced job, in ms. */
+/**
+ * How long before a long poll times out the partitions are queried at the latest, so that the poll still gets an unannounced job,
+ * in ms.
+ */
 export const PROBE_LEAD_MS = 500;
 
 /** How long after a failed activation or query a gateway queries that partition for jobs again, in ms. */
 export const JOB_QUERY_RETRY_MS = 250;
 
-/** Characters of job types, tenants and process ids in one query for jobs. A gateway splits a longer query. */
+/** The maximum total length of the job types, tenants and process ids in one query for jobs. A longer query is split. */
 export const MAX_JOB_QUERY_LENGTH = 100_000;
 
 /** Calls that one connection may have open at the same time (HTTP/2 SETTINGS_MAX_CONCURRENT_STREAMS). */
 export const MAX_CALLS_PER_CONNECTION = 10_000;
 
-/** Bytes of pushed jobs that may wait for a slow client before it gets no more. */
+/** How many bytes of pushed jobs a slow client may have unread before it gets no more jobs. */
 export const MAX_UNREAD_PUSH_BYTES = 32 * 1024;
 
-/** A client that is reading may have as many waiting as it has just read, within these limits: jobs are pushed in bursts. */
+/**
+ * A client that is actively reading may have as many bytes unread as it has just read, between this minimum and the maximum
+ * below. That absorbs bursts of jobs.
+ */
 export const MIN_BURST_PUSH_BYTES = 128 * 1024;
 export const MAX_BURST_PUSH_BYTES = 2 * 1024 * 1024;
 
-/** A client counts as reading for so long after each job that it has read, in ms. */
+/** How long a client counts as actively reading after it has read a job, in ms. */
 export const MAX_READING_PAUSE_MS = 250;
 
-/** The longest wait of a pushed job for space in the buffer of a client that is reading: in ms, and as a share of its lease. */
+/**
+ * How long a pushed job waits at most for space in a reading client's buffer, in ms. The next constant also limits the wait to a
+ * fraction of the job's lease.
+ */
 export const MAX_PUSH_WAIT_MS = 500;
 export const MAX_PUSH_WAIT_SHARE = 0.1;
 
-/** While pushed jobs wait, their deadlines and their clients are checked so often, in ms. */
+/** How often the deadlines and clients of waiting pushed jobs are checked, in ms. */
 export const PUSH_QUEUE_CHECK_MS = 25;
 
-/** A client that has not read a pushed job after so long, in ms, gets no more until it has. */
+/** If a client has not read a pushed job within this time, in ms, it gets no more jobs until it has. */
 export const MAX_PUSH_RECEIPT_MS = 5_000;
 
-/** A worker behind a proxy that was pushed so many jobs since it last reported on one is skipped in favor of others. */
+/** Once a worker behind a proxy has been pushed this many jobs without reporting on any, other workers are preferred. */
 export const MAX_UNREPORTED_JOBS = 32;
 
-/** If the first of those jobs was pushed longer ago than this, in ms, the worker gets no more at all. */
+/** A worker with `MAX_UNREPORTED_JOBS` gets no more jobs at all if the first of them was pushed longer ago than this, in ms. */
 export const MAX_UNREPORTED_MS = 1_000;
 
-/** Jobs for which a gateway remembers to which worker behind a proxy they were pushed. */
+/** The maximum number of jobs for which a gateway remembers the proxied worker that they were pushed to. */
 export const MAX_TRACKED_PUSHED_JOBS = 100_000;
 
-/** The most unfinished jobs that a gateway has polled for one stream. Most workers have this capacity by default. */
+/** The maximum number of unfinished jobs that a gateway polls for one stream. It equals the default capacity of most workers. */
 export const MAX_STREAM_WINDOW = 32;
 
-/** The window of a stream is as large as lets its worker finish each job within this share of the lease. */
+/** A stream gets only as many jobs at once as its worker can finish within this fraction of the lease. */
 export const STREAM_WINDOW_LEASE_SHARE = 0.5;
 
-/** The only worker of a type gets one more job after each such silence, up to so many, because its jobs may be long or hang. */
+/**
+ * If the only worker of a job type is silent for `silenceMs`, it gets one more job, up to `maxJobs`, because its current jobs may
+ * be slow or hang.
+ */
 export const SILENT_STREAM = { silenceMs: 1_000, maxJobs: 4 } as const;
 
 /** How long a gateway waits for the next poll of a worker before it polls for the worker's stream, in ms. */
 export const NEXT_POLL_WAIT_MS = 500;
 
-/** A poll may have been sent before its worker saw the jobs that its stream was sent within this time, in ms. */
+/**
+ * Jobs sent on a stream within this time before a poll, in ms, are assumed not to have reached the worker when it sent the poll.
+ */
 export const CROSSING_POLL_MS = 100;
 
-/** While other jobs wait for the end of a job, the gateway asks the job's partition about it so often, in ms. */
+/** How often the gateway asks a partition whether a job has ended, while other jobs are waiting for that, in ms. */
 export const HELD_JOB_CHECK_MS = 250;
 
-/** Commands that wait at one gateway for a leader, or for capacity at one partition; further ones get RESOURCE_EXHAUSTED. */
+/**
+ * The maximum number of commands that wait at a gateway for a leader, or for capacity at one partition. Further ones get
+ * RESOURCE_EXHAUSTED.
+ */
 export const MAX_WAITING_COMMANDS = 10_000;
 
-/**
- * A command that a busy partition has refused waits for capacity before its client is refused, in ms: so long in a burst, while
- * the partition answers others.
- */
+/** How long a command waits for capacity at a partition that is busy with a burst but still responds to other commands, in ms. */
 export const MAX_BURST_WAIT_MS = 5_000;
 
-/** The same when the partition answers nothing, or has been overloaded for longer than a burst. */
+/**
+ * How long a command waits for capacity at a partition that responds to nothing, or has been overloaded for longer than a burst,
+ * in ms.
+ */
 export const MAX_BACKPRESSURE_WAIT_MS = 1_000;
 
-/** Under sustained overload, a queue takes as many commands as can get their turn in that time, and at least these. */
+/**
+ * The minimum length of a backpressure queue under sustained overload. Above it, the queue holds only as many commands as can be
+ * served within `MAX_BACKPRESSURE_WAIT_MS`.
+ */
 export const MIN_OVERLOAD_QUEUE = 500;
 
-/** Queues for capacity that a gateway remembers. The commands in a forgotten one go on waiting. */
+/** The maximum number of backpressure queues that a gateway keeps. The commands in an evicted queue keep waiting. */
 export const MAX_BACKPRESSURE_QUEUES = 1_000;
 
 /** How often commands that wait for capacity are retried without a notification, in ms. */
 export const CAPACITY_PROBE_INTERVAL_MS = 50;
 
 /**
- * First pause before a command is sent again to a leader that does not take it, in ms; each further one is twice as long.
- * News of a leader end it.
+ * The initial backoff before a command that the leader did not accept is resent, in ms. It doubles each time, and ends early when
+ * the topology reports a leader.
  */
 export const FIRST_RESEND_PAUSE_MS = 10;
 
-/** Largest delay that Node's timers keep, in ms (about 24.8 days); a longer wait counts as this. */
+/** The longest delay that Node.js timers support, in ms (about 24.8 days). Longer waits are clamped to it. */
 export const MAX_TIMER_MS = 2 ** 31 - 1;
 
-/** Job types for which the gateway remembers at which partition the next round of activation starts. */
+/** The maximum number of job types for which the gateway remembers the partition at which the next activation round starts. */
 export const MAX_REMEMBERED_JOB_TYPES = 10_000;
 
 /**
- * Calls that a client may cancel at once over one connection, and how many more each second. All that are open may be
- * cancelled together, as happens when the workers behind a proxy are shut down.
+ * How many calls a client may cancel in a burst on one connection; the next constant is the refill rate. The burst covers all
+ * open calls, because they are cancelled together when the workers behind a proxy shut down.
  */
 export const MAX_CANCELLED_CALLS = MAX_CALLS_PER_CONNECTION;
 export const CANCELLED_CALLS_PER_SECOND = 33;
 
-/** Pings in a row that may come too early; one more, and the client is sent away (spec 01 §8.4). */
+/** How many consecutive pings may come too early. After one more, the client is disconnected (spec 01 §8.4). */
 export const MAX_PING_STRIKES = 2;
 
-/** When a gateway stops, clients have so long to read the answers to calls that took longer than the grace, in ms. */
+/** How long clients have at shutdown to read the errors of the calls that outlasted the grace period, in ms. */
 export const LAST_ANSWERS_MS = 1_000;
 
-/** Request headers of a call, in bytes as HTTP/2 counts them: names, values and 32 for each (RFC 9113, §6.5.2). */
+/**
+ * The maximum size of a call's request headers, in bytes as HTTP/2 counts them: name, value and 32 per field (RFC 9113, §6.5.2).
+ */
 export const MAX_REQUEST_HEADER_BYTES = 8 * 1024;
 
-/** SETTINGS frames that a client may send over the life of a connection; one more, and it is sent away. */
+/** How many SETTINGS frames a client may send over the life of a connection before it is disconnected. */
 export const MAX_SETTINGS_FRAMES = 1_000;
 
 /**
- * Streams that a client which resets every stream may have open or reset at once; with more, it is asked to go on over
- * a new connection. The platform allows 1,000.
+ * The budget of open or reset streams for a client that resets every stream. Beyond it, the client is moved to a new connection.
+ * `node:http2` allows 1,000.
  */
 export const MAX_STREAM_RESETS = 900;
 
-/** How many of those come back in a second. The platform's figure is 33. */
+/** How many resets are added back to the budget `MAX_STREAM_RESETS` each second. `node:http2` adds 33. */
 export const STREAM_RESETS_PER_SECOND = 30;
 
 /** How often requests are checked for timeouts, in ms. */
 export const REQUEST_SWEEP_INTERVAL_MS = 1_000;
 
 /**
- * The share of the heap that open calls may take for their objects and headers. Beyond it, the calls that have waited
- * longest for their client are reset, and if there are none, the new one is.
+ * The fraction of the heap that the objects and headers of open calls may take. Beyond it, the calls that have waited longest for
+ * their client are reset; if there are none, the new call is reset.
  */
 export const OPEN_CALLS_HEAP_SHARE = 1 / 4;
 
-/** The share of the heap for the content of requests that are being served. Copies and wide characters take a few times as much. */
+/**
+ * The fraction of the heap for the content of the requests being served. Actual use is a few times higher because of copies and
+ * two-byte characters.
+ */
 export const DECODED_REQUESTS_HEAP_SHARE = 1 / 8;
 
-/** The same with a large heap. The half that one caller gets must not fill the 256 MB that each port has for request bodies. */
+/**
+ * The absolute cap on the content of the requests being served. One caller gets half, which must stay below the 256 MB that each
+ * port has for request bodies.
+ */
 export const MAX_DECODED_REQUEST_BYTES = 384 * 1024 * 1024;
 
-/** The content of a smaller gRPC request is not counted, because the objects of its call cost more. */
+/**
+ * A gRPC request smaller than this is not counted against the memory budget, because its call's objects take more than its
+ * content.
+ */
 export const MIN_COUNTED_REQUEST_BYTES = 512;
 
-/** The memory in bytes that the objects of an open call take, without its headers. Those of `node:http2` take more than ours. */
+/** The bytes that the objects of an open call take, excluding headers: with `@grevy/http2` here, and with `node:http2` below. */
 export const OWN_CALL_OVERHEAD_BYTES = 2 * 1024;
 export const PLATFORM_CALL_OVERHEAD_BYTES = 5 * 1024;
 
-/** Largest request to the health service, in bytes. It needs no token, so it must not take the memory of other requests. */
+/**
+ * The maximum size of a health check request, in bytes. It is small because the service needs no token, and must not use up the
+ * memory for other requests.
+ */
 export const MAX_HEALTH_REQUEST_BYTES = 1024;
 
-/** Compressed requests that are unpacked at the same time; the others wait their turn. */
+/** The maximum number of requests that are decompressed at the same time. Further ones wait. */
 export const MAX_CONCURRENT_INFLATIONS = 4;
 
 /** Time between two log lines about refused connections or calls of one kind, in ms. */
 export const REFUSAL_LOG_INTERVAL_MS = 10_000;
 
-/** The log shows so many characters of the claim for which a token is rejected. */
+/** How many characters of a claim's value are logged when a token is rejected because of that claim. */
 export const MAX_LOGGED_CLAIM_LENGTH = 500;
 
-/** The period in which a gateway writes at most the following numbers of refused changes to the audit log. */
+/** The period to which the following limits on audit entries for refused changes apply. */
 export const REFUSAL_PERIOD_MS = 60_000;
 /**
- * The recorded denials of one caller for the same operation on the same entity. The limit keeps a client that retries from hiding
- * its other attempts.
+ * The maximum audit entries per period for one caller's refusals of the same operation on the same entity. It keeps a client's
+ * retries from crowding out its other attempts.
  */
 export const REFUSALS_OF_ONE_CHANGE = 30;
 export const REFUSALS_PER_CALLER = 150;
-/** Beyond it, only the first refusal of each caller is written. */
+/**
+ * The maximum audit entries per period for the refusals of all callers. Beyond it, only each caller's first refusal is written.
+ */
 export const REFUSALS_IN_TOTAL = 1_000;
-/** Callers that are told apart in a period; further ones are counted together. */
+/** The maximum number of callers whose refusals are counted separately in a period. Further callers are counted together. */
 export const MAX_REFUSED_CALLERS = 1_000;
-/** How long after a refusal was left out its count is written. */
+/** How long after an audit entry is omitted the number of omitted entries is written. */
 export const OMITTED_REFUSALS_DELAY_MS = 10_000;
-/** Anybody can fail to sign in, so all failures share the limits of one caller, over a longer period. */
+/**
+ * The timing of the audit budget for failed sign-ins. Anybody can cause those, so they all share one caller's limits, over a
+ * longer period.
+ */
 export const FAILED_SIGN_IN_TIMES = { periodMs: 3_600_000, omittedDelayMs: 60_000 } as const;
-/** Characters of an id, and of the reason for a refusal, in an audit entry; longer ones are cut. */
+/** The maximum length of an id, and below of a refusal's reason, in an audit entry. Longer ones are truncated. */
 export const MAX_AUDITED_ID_LENGTH = 256;
 export const MAX_AUDITED_REASON_LENGTH = 512;
 /** How long a response waits for its audit entry to be on the log. */
 export const AUDIT_WAIT_MS = 2_000;
 
-/** How far the clocks of a token issuer and the gateway may be said to differ, in ms. */
+/** The largest clock skew between a token issuer and the gateway that can be configured, in ms. */
 export const MAX_CLOCK_SKEW_MS = 300_000;
 
-/** Time for an issuer to answer, in ms. */
+/** The timeout of a request to a token issuer, in ms. */
 export const ISSUER_TIMEOUT_MS = 5_000;
 
 /** Largest response of an issuer or an Identity service, in bytes. Documents, keys and tokens take a few thousand. */
 export const MAX_ISSUER_RESPONSE_BYTES = 4 * 1024 * 1024;
 
-/** After a failure, the issuer is not asked again for so long, in ms. */
+/** How long the gateway waits after a failure before it sends another request to the issuer, in ms. */
 export const ISSUER_RETRY_MS = 1_000;
 
-/** Time between two fetches of the issuer's keys because of tokens that do not fit them, in ms. */
+/** The minimum time between two fetches of the issuer's keys that are caused by tokens with an unknown key, in ms. */
 export const ISSUER_COOLDOWN_MS = 5_000;
 
-/** Keys of an issuer that are used are fetched anew in the background when they are older, in ms. */
+/** The age at which an issuer's keys are refetched in the background when they are used, in ms. */
 export const ISSUER_KEYS_REFRESH_MS = 30_000;
 
-/** A call waits for keys that are older to be fetched anew, in ms. A withdrawn key is thus refused within a minute. */
+/**
+ * The age of an issuer's keys at which a call waits for them to be refetched, in ms. A withdrawn key is therefore refused within
+ * a minute.
+ */
 export const ISSUER_KEYS_MAX_AGE_MS = 45_000;
 
-/** While an issuer cannot be reached, its last keys are used for so long after they were fetched, in ms. */
+/** How long after their last fetch an issuer's keys stay in use while the issuer is unreachable, in ms. */
 export const ISSUER_OUTAGE_MS = 15 * 60_000;
 
-/** Verified tokens that are remembered, and answers of an Identity service about them. */
+/** The size of the cache of verified tokens, and of the cache of their tenants from an Identity service. */
 export const MAX_VERIFIED_TOKENS = 10_000;
 
-/** Browser sessions whose last state a gateway remembers, and sign-outs that it has yet to store. */
+/** The maximum number of browser sessions whose state a gateway caches, and of sign-outs that wait to be stored. */
 export const MAX_REMEMBERED_SESSIONS = 10_000;
 
 /** How often a gateway asks whether the sessions of open calls have signed out, and retries to store sign-outs, in ms. */
 export const SIGN_OUT_POLL_MS = 2_000;
 
-/** After a failure, an Identity service is not asked about the same token again for so long, in ms. */
+/** How long a failed tenant lookup at an Identity service is cached for a token, in ms. */
 export const IDENTITY_RETRY_MS = 1_000;
 
-/** An Identity service is asked anew about a token after this time, in ms. */
+/** How long a token's tenants from an Identity service are cached, in ms. */
 export const TENANTS_MAX_AGE_MS = 60_000;
 
-/** Wrong passwords for one user from one address: so many at once, and then one in each interval. */
+/** The rate limit for wrong passwords for one user from one address: a burst, and then one attempt per interval. */
 export const GUESSES_OF_USER = { burst: 10, intervalMs: 5_000 } as const;
 
-/** The same for all users together. */
+/** The rate limit for wrong passwords from one address across all users. */
 export const GUESSES_OF_ADDRESS = { burst: 100, intervalMs: 1_000 } as const;
 
-/** Right passwords, wrong ones, and counts of attempts that are remembered; so many of each. */
+/** The size of each of the caches for correct passwords, wrong passwords and attempt counts. */
 export const MAX_REMEMBERED_LOGINS = 10_000;
 
 /** How long an unprotected API waits to learn the name of a caller who sends credentials, in ms. */
@@ -311,124 +370,154 @@ export const OPTIONAL_AUTHENTICATION_TIMEOUT_MS = 2_000;
 /** How often the TLS files are checked for changes, in ms. */
 export const TLS_RELOAD_INTERVAL_MS = 60_000;
 
-/** Characters of the name of a cluster variable; a request with a longer one is rejected. */
+/** The maximum length of a cluster variable's name. A request with a longer name is rejected. */
 export const MAX_CLUSTER_VARIABLE_NAME_LENGTH = 256;
 
-/** Entries in the metadata of a cluster variable; a request with more is rejected. */
+/** The maximum number of entries in a cluster variable's metadata. A request with more is rejected. */
 export const MAX_METADATA_ENTRIES = 100;
 
-/** Characters of all names and values in the metadata of a cluster variable, as JSON; a request with more is rejected. */
+/** The maximum length of a cluster variable's metadata as JSON. A request with more is rejected. */
 export const MAX_METADATA_LENGTH = 1024 * 1024;
 
 /**
- * How long a creation with a business id waits for its partition to get a process that may just have been deployed. After that
- * the process is not found.
+ * How long the creation of an instance with a business id waits for a just-deployed process to reach its partition, before it
+ * fails with NOT_FOUND.
  */
 export const DISTRIBUTION_WAIT_MS = 2_000;
 
-/** Items of a batch operation in one record: about 50 KB, as the limit of a message counts them. */
+/** The maximum number of a batch operation's items in one record, which is then about 50 KB. */
 export const MAX_CHUNK_ITEMS = 500;
 
-/** How often a chunk, or the start of a batch operation, is sent while its outcome stays unknown. */
+/** How many times a chunk, or the start of a batch operation, is sent while its outcome stays unknown. */
 export const MAX_CHUNK_ATTEMPTS = 3;
 
-/** Characters in the id, and in the job type, of a global task listener. */
+/** The maximum length of the id and of the job type of a global task listener. */
 export const MAX_GLOBAL_LISTENER_NAME_LENGTH = 256;
 
-/** Characters in every other text of the identity data, and in a password. */
+/** The maximum length of a password, and of every string in the identity data except ids. */
 export const MAX_IDENTITY_TEXT_LENGTH = 4_000;
 
-/** Processes, decisions or messages that one request may name for a ready role. */
+/** The maximum number of processes, decisions or messages that one request may list for a ready role. */
 export const MAX_READY_ROLE_SCOPES = 500;
 
 /** How often a gateway asks partition 1 whether the identity data has changed, in ms. */
 export const IDENTITY_POLL_MS = 500;
 
-/** Time for partition 1 to respond to that, in ms. */
+/** The timeout of a request to partition 1 for identity data or sign-outs, in ms. */
 export const IDENTITY_REQUEST_TIMEOUT_MS = 5_000;
 
-/** A copy of the identity data that partition 1 has not confirmed for so long is not used, in ms. A failover takes less. */
+/**
+ * How long a copy of the identity data stays usable without confirmation from partition 1, in ms. This is longer than a failover
+ * takes.
+ */
 export const MAX_IDENTITY_AGE_MS = 30_000;
 
-/** How long a reader of the directory of people waits for its newest version, before it takes the last one. */
+/** How long a read of the directory of people waits for the newest version before it uses the cached one. */
 export const PEOPLE_WAIT_MS = 2_000;
 
-/** The backoff after an entry of the directory could not be written. */
+/** The backoff after an entry in the directory of people could not be written. */
 export const PEOPLE_RETRY_MS = 2_000;
 
-/** Sign-ins whose entries wait to be written. The oldest is dropped, and written with its person's next token. */
+/**
+ * The maximum number of sign-ins that wait to be written to the directory of people. The oldest is dropped, and retried with that
+ * person's next token.
+ */
 export const MAX_PENDING_SIGN_INS = 10_000;
 
-/** A sign-in writes an unchanged entry again once this share of the retention has passed. */
+/** The fraction of the retention time after which a sign-in rewrites a person's unchanged entry, to keep it from expiring. */
 export const PERSON_RENEWAL_SHARE = 0.1;
 
-/** A longer name in a token is cut off, and a longer e-mail address is ignored. */
+/**
+ * The maximum length of a person's name or e-mail address from a token. A longer name is truncated, and a longer address is
+ * ignored.
+ */
 export const MAX_PERSON_TEXT_LENGTH = 256;
 
-/** Characters in a password that is chosen on the pages or by its owner, unless a setting gives a minimum for all passwords. */
+/**
+ * The minimum length of a password that is set on the web pages or by its owner, unless a setting gives a minimum for all
+ * passwords.
+ */
 export const MIN_CHOSEN_PASSWORD_LENGTH = 8;
 
-/** Password hashes that a process computes at the same time. Each takes 32 MB and one of the four threads that also write files. */
+/**
+ * The maximum number of password hashes that a process computes at once. Each takes 32 MB and one of the four threads that also
+ * write files.
+ */
 export const MAX_RUNNING_PASSWORD_HASHES = 2;
 
-/** Password hashes that may wait for their turn; further calls are rejected. */
+/** The maximum number of password hashes that wait to be computed. Further calls are rejected. */
 export const MAX_WAITING_PASSWORD_HASHES = 500;
 
-/** Commands of one request of an import that are on their way at the same time. Further ones wait. */
+/** The maximum number of commands that one import request has in flight. Further ones wait. */
 export const MAX_IMPORT_COMMANDS_IN_FLIGHT = 32;
 
 /** Milliseconds between two checks of whether all partitions have begun or ended a hold. */
 export const HOLD_POLL_MS = 25;
 
-/** Milliseconds that a request waits for that. It then fails with UNAVAILABLE, and may be repeated. */
+/** How long a request waits for all partitions to begin or end a hold. It then fails with UNAVAILABLE, and may be repeated. */
 export const HOLD_TIMEOUT_MS = 60_000;
 
-/** Characters of the id of a bundle; a longer one is rejected. */
+/** The maximum length of the id of an import bundle. */
 export const MAX_BUNDLE_ID_LENGTH = 256;
 
-/** Largest file of a secret. Kubernetes allows no more. */
+/** The maximum size of a secret's file, which is also the limit in Kubernetes. */
 export const MAX_SECRET_BYTES = 1024 * 1024;
 
-/** Values of secrets that a gateway keeps in its cache. The oldest one is read again when it is needed. */
+/** The maximum number of secret values that a gateway caches. The oldest is evicted first. */
 export const MAX_CACHED_SECRETS = 10_000;
 
-/** How long the reading of a secret may hold up a response, in ms. Jobs that need it are then put off for `SECRET_BACKOFF_MS`. */
+/**
+ * How long reading a secret may delay a response, in ms. After that, jobs that need the secret are postponed by
+ * `SECRET_BACKOFF_MS`.
+ */
 export const MAX_SECRET_WAIT_MS = 500;
 export const SECRET_BACKOFF_MS = 1000;
 
-/** After so long without a result, a secret counts as unreadable, in ms. */
+/** The time after which a secret that is still being read counts as unreadable, in ms. */
 export const MAX_SECRET_READ_MS = 30_000;
 
-/** How often one round of a poll asks a partition again because jobs could not be given their secrets. */
+/** How many times one activation round asks a partition again because the secrets of its jobs could not be resolved. */
 export const MAX_REPEATS_FOR_SECRETS = 10;
 
-/** Jobs whose secrets a gateway remembers, in order to mask them in the reports of their workers. It asks the partition about others. */
+/**
+ * The maximum number of jobs whose secrets a gateway remembers, to mask them in the workers' reports. For other jobs it asks the
+ * partition.
+ */
 export const MAX_JOBS_WITH_SECRETS = 100_000;
 
-/** Jobs of which a gateway with a secret store remembers that they have no secrets. It asks the partition about older ones. */
+/** The maximum number of jobs that a gateway remembers as having no secrets. For older jobs it asks the partition. */
 export const MAX_JOBS_WITHOUT_SECRETS = 200_000;
 
-/** While a partition's leader is older than 1.5, the secrets of a tenant with this length are masked in the reports on unknown jobs. */
+/**
+ * While a partition's leader is older than 1.5, reports on unknown jobs are masked with all of the tenant's secrets that have at
+ * least this length.
+ */
 export const MIN_MASKED_TENANT_SECRET_LENGTH = 12;
 
-/** How long those secrets are used before they are listed again, in ms. */
+/** How long the list of a tenant's secrets is cached for masking reports on unknown jobs, in ms. */
 export const SECRET_LISTING_TTL_MS = 1000;
 
-/** References in one request to resolve secrets, as in Camunda. */
+/** The maximum number of references in one request to resolve secrets, as in Camunda. */
 export const MAX_RESOLVED_SECRETS = 20;
 
-/** The audit log gets one entry in this time for each caller and revealed secret, in ms: connectors read theirs again and again. */
+/**
+ * The minimum time between audit entries for the same caller and revealed secret, in ms. Connectors read their secrets
+ * repeatedly.
+ */
 export const REVEAL_AUDIT_INTERVAL_MS = 3_600_000;
 
-/** The size of a contract file, and the schemas in it once its YAML aliases are expanded. */
+/** The maximum size of a contract file, and below, the maximum number of its schemas after YAML aliases are expanded. */
 export const MAX_CONTRACT_BYTES = 8 * 1024 * 1024;
 export const MAX_CONTRACT_SCHEMAS = 500_000;
 
-/** The levels of a contract file. A `$ref` adds none. */
+/** The maximum nesting depth of a contract file. Following a `$ref` does not add to the depth. */
 export const MAX_CONTRACT_DEPTH = 200;
 
-/** Waits for the next step of an instance that one gateway holds. They leave some connections of the REST API for other requests. */
+/**
+ * The maximum number of requests per gateway that wait for an instance's next step. It leaves some REST connections free for
+ * other requests.
+ */
 export const MAX_OPEN_STEP_WAITS = 8_000;
 
-/** The longest timeout of such a wait, in ms. */
+/** The longest timeout of a request that waits for an instance's next step, in ms. */
 export const MAX_STEP_WAIT_MS = 3_600_000;

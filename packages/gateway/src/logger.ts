@@ -1,11 +1,11 @@
-/** What the gateway logs to; pino's loggers fit. */
+/** The logger interface that the gateway uses. A pino logger satisfies it. */
 export interface Logger {
   trace(fields: object, message: string): void;
   debug(fields: object, message: string): void;
   info(fields: object, message: string): void;
   warn(fields: object, message: string): void;
   error(fields: object, message: string): void;
-  /** Whether lines of a level are written; all are where the logger does not say. */
+  /** Whether a level is logged. If a logger lacks this method, all levels count as enabled. */
   isLevelEnabled?(level: string): boolean;
 }
 

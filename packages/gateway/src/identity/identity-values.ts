@@ -1,4 +1,4 @@
-/** The form of new and changed identity data, whether it comes from the API or from the settings (spec 32 §3). */
+/** Validates new and changed identity data, from both the API and the settings (spec 32 §3). */
 import {
   type AuthorizationValue,
   type IdentityEntity,
@@ -22,13 +22,19 @@ export function authorizationValueOf(request: RequestedAuthorization): Authoriza
   return VALUE_TYPES.AUTHORIZATION.value.create(fields);
 }
 
-/** @throws SyntaxError if it is no regular expression */
+/**
+ * Compiles the pattern that new ids must match.
+ * @throws SyntaxError if the pattern is not a valid regular expression
+ */
 export function compileIdPattern(pattern = DEFAULT_ID_PATTERN): RegExp {
-  // Java's `\p{L}` needs the Unicode mode, which would reject its needless escapes, such as `\@`.
+  // Use Unicode mode only if the pattern has `\p{…}`, because that mode rejects the redundant escapes that Java allows, such as
+  // `\@`.
   return new RegExp(`^(?:${pattern})$`, /\\p\{/i.test(pattern) ? 'u' : '');
 }
 
-/** What is wrong with the id of a new entity. An existing one stays usable when the pattern changes. */
+/**
+ * Yields the validation errors of a new entity's id. Existing ids are not checked, so they stay usable when the pattern changes.
+ */
 export function* violationsOfNewId(
   entity: IdentityEntity,
   pattern = DEFAULT_ID_PATTERN,
@@ -37,7 +43,7 @@ export function* violationsOfNewId(
   if (name === undefined || id === undefined) return;
   if (id.trim() === '' || id.length > MAX_IDENTITY_ID_LENGTH)
     yield* violationsOfRequiredText(name, id, MAX_IDENTITY_ID_LENGTH);
-  // No URL can name these, so they could never be deleted.
+  // A URL path cannot contain `.` or `..` as a segment, so such an entity could never be deleted.
   else if (id === '.' || id === '..') yield `The provided ${name} must not be '${id}'`;
   else if (!compileIdPattern(pattern).test(id))
     yield `The provided ${name} contains illegal characters. It must match the pattern '${pattern}'`;
@@ -49,7 +55,10 @@ function ownIdOf({ type, value }: IdentityEntity): readonly [name: string, id: s
   return type === 'CONTAINER' ? [CONTAINER_ID_NAMES[value.containerType], value.id] : undefined;
 }
 
-/** The ids of members and owners may be those of an issuer, such as `auth0|42`, so the pattern does not apply to them. */
+/**
+ * Yields the validation errors of an entity's other fields. The id pattern does not apply to members and owners, whose ids may
+ * come from an issuer (`auth0|42`).
+ */
 export function* violationsOfFields({ type, value }: IdentityEntity): Generator<string, void, void> {
   switch (type) {
     case 'USER':

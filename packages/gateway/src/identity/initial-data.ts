@@ -1,4 +1,4 @@
-/** The initial data of the settings as entities (spec 32 §3.2). */
+/** Converts the initial identity data in the settings into entities (spec 32 §3.2). */
 import {
   assignmentOfEntity,
   authorizationsOfAssignment,
@@ -21,7 +21,7 @@ import { type PasswordHashing, SCRYPT } from './passwords.js';
 import { violationsOfReadyRole } from './ready-role-values.js';
 
 export class InitialData {
-  /** A command that has to be sent again does not cost the hashes again. */
+  /** Caches the password hashes, so that resending the command does not compute them again. */
   readonly #hashes = new Map<InitialUser, string>();
 
   constructor(
@@ -33,7 +33,10 @@ export class InitialData {
     return this.data.restoreToken ?? '';
   }
 
-  /** Containers come before their members. A user who is known to exist has no hash, because that is slow to compute. */
+  /**
+   * Returns the initial entities, with containers before their members. Users that already exist get no password hash, because
+   * hashing is slow.
+   */
   async entities(exists: (id: string) => boolean): Promise<readonly IdentityEntity[]> {
     const users: IdentityEntity[] = [];
     for (const user of this.data.users ?? []) {
@@ -53,7 +56,7 @@ export class InitialData {
   }
 }
 
-/** For an older broker, which knows no ready roles: their authorizations take their place. */
+/** Replaces each grant of a ready role by its authorizations, for older brokers that do not know ready roles. */
 export function withoutReadyRoles(entities: readonly IdentityEntity[]): readonly IdentityEntity[] {
   const authorizations = entities.flatMap((entity) => {
     if (entity.type !== 'AUTHORIZATION') return [];
@@ -68,7 +71,7 @@ export function withoutReadyRoles(entities: readonly IdentityEntity[]): readonly
   ];
 }
 
-/** What keeps the initial data from being stored. No problem repeats a password. */
+/** Returns the validation errors of the initial data. No message contains a password. */
 export function problemsOfInitialData({
   initialData = {},
   idPattern,
@@ -89,7 +92,7 @@ export function problemsOfInitialData({
   ];
 }
 
-/** How messages about the initial data name an entry. */
+/** Formats the name of an entity for messages about the initial data. */
 export function labelOf(entity: IdentityEntity): string {
   const assignment = assignmentOfEntity(entity);
   if (assignment !== undefined) {

@@ -1,20 +1,23 @@
-/** Who may manage identity data, besides what permissions say (spec 32 §2, §3). */
+/** Rules about who may manage identity data, in addition to permissions (spec 32 §2, §3). */
 import { type Access, DEFAULT_TENANT_ID, hasAccessToTenant } from '@grevy/protocol';
 import type { AuthenticationSettings } from '../auth/authentication-settings.js';
 import { permissionDenied } from '../errors.js';
 
-/** With tokens, users are the issuer's, and groups may be. */
+/** Whether this server stores the users. With token authentication, the issuer manages the users, and possibly the groups. */
 export function areUsersStored({ mode }: AuthenticationSettings): boolean {
   return mode === 'none' || mode === 'basic';
 }
 
-/** @throws GrpcError (PERMISSION_DENIED) */
+/** @throws GrpcError (PERMISSION_DENIED) if an identity provider manages the users */
 export function requireStoredUsers(authentication: AuthenticationSettings): void {
   if (areUsersStored(authentication)) return;
   throw permissionDenied('Users are managed by the OpenID Connect provider, not by this server.');
 }
 
-/** Identity data concerns all tenants. Where no authorization decides, it is for those who have access to the default tenant. */
+/**
+ * Whether a caller is barred from managing identity data, which affects all tenants. If authorizations are disabled, managing it
+ * requires access to the default tenant.
+ */
 export function isConfinedToOwnTenants(access: Access): boolean {
   return access.permissions.kind === 'all' && !hasAccessToTenant(access, DEFAULT_TENANT_ID);
 }

@@ -2,18 +2,21 @@
 import { randomBytes, scrypt, timingSafeEqual } from 'node:crypto';
 import { HashQueue } from './hash-queue.js';
 
-/** The binary logarithm of scrypt's N. A hash names its own cost, so this may be raised. */
+/** The binary logarithm of scrypt's N. It may be raised, because each stored hash records the cost that it was made with. */
 const COST = 15;
 const BLOCK_SIZE = 8;
 const SALT_BYTES = 16;
 const DIGEST_BYTES = 32;
-/** The PHC string format. */
+/** Matches a stored hash, which is in the PHC string format. */
 const HASH = /^\$scrypt\$ln=(\d\d?),r=8,p=1\$([\w+/]+)\$([\w+/]{43})$/;
 
-/** The process has one thread pool, which also writes the log, so all of its gateways share this. */
+/** All gateways in a process share this queue, because they share one thread pool, which also writes the log. */
 const queue = new HashQueue();
 
-/** @throws GrpcError (RESOURCE_EXHAUSTED) while too many hashes wait */
+/**
+ * Hashes a password with a random salt.
+ * @throws GrpcError (RESOURCE_EXHAUSTED) if too many hashes are waiting
+ */
 export async function hashPassword(password: string): Promise<string> {
   const salt = randomBytes(SALT_BYTES);
   const digest = await queue.run('', () => digestOf(password, salt, COST));
@@ -21,9 +24,9 @@ export async function hashPassword(password: string): Promise<string> {
 }
 
 /**
- * @param passwordHash undefined for an unknown user, who takes the same time to refuse as a wrong password
- * @param address where the password comes from
- * @throws GrpcError (RESOURCE_EXHAUSTED) while too many hashes wait
+ * Whether a password matches a hash. For an unknown user, pass undefined: the check then takes as long as for a wrong password.
+ * @param address the client's address, by which waiting hashes take turns
+ * @throws GrpcError (RESOURCE_EXHAUSTED) if too many hashes are waiting
  */
 export async function verifyPassword(
   password: string,
@@ -37,7 +40,7 @@ export async function verifyPassword(
   return expected !== undefined && timingSafeEqual(digest, Buffer.from(expected, 'base64'));
 }
 
-/** How a gateway stores and checks passwords. A simulation has no thread pool, and brings its own. */
+/** Hashes and verifies passwords. A simulation has no thread pool, so it supplies its own implementation. */
 export interface PasswordHashing {
   readonly hash: typeof hashPassword;
   readonly verify: typeof verifyPassword;
@@ -53,7 +56,7 @@ function digestOf(password: string, salt: Buffer, cost: number): Promise<Buffer>
   const N = 2 ** cost;
   const options = { N, r: BLOCK_SIZE, p: 1, maxmem: 256 * N * BLOCK_SIZE };
   return new Promise((resolve, reject) => {
-    // Keyboards of different systems compose the same letter differently.
+    // Normalize the password, because different systems encode the same accented letter differently.
     scrypt(password.normalize('NFC'), salt, DIGEST_BYTES, options, (error, digest) =>
       error === null ? resolve(digest) : reject(error),
     );

@@ -1,4 +1,4 @@
-/** The form of a ready role that is granted or revoked, whether through the API or in the settings (spec 32 §5). */
+/** Validates a request to grant or revoke a ready role, from both the API and the settings (spec 32 §5). */
 import { isReadyRoleId, READY_ROLE_IDS, SCOPE_LISTS, takesScope } from '@grevy/identity';
 import { ANY_RESOURCE, MAX_IDENTITY_ID_LENGTH } from '@grevy/protocol';
 import { MAX_READY_ROLE_SCOPES } from '../limits.js';

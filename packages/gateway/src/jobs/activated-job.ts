@@ -1,9 +1,9 @@
-/** A job as workers get it. */
+/** Converts a job record into the `ActivatedJob` message that workers receive. */
 import { type Key, NO_KEY, userTaskOfHeaders, type ValueOf } from '@grevy/protocol';
 import { int64OfKey } from '../grpc/int64.js';
 import { type ActivatedJob, JobKind, ListenerEventType, type UserTaskProperties } from '../grpc/messages.js';
 
-/** @param businessId a pushed job has it in its value, and a polled job beside it */
+/** @param businessId must be passed for a polled job, because only a pushed job has the business id in its record value */
 export function activatedJob(key: Key, job: ValueOf<'JOB'>, businessId = job.businessId): ActivatedJob {
   return {
     key: int64OfKey(key),
@@ -31,7 +31,7 @@ export function activatedJob(key: Key, job: ValueOf<'JOB'>, businessId = job.bus
   };
 }
 
-/** What has no value is absent. */
+/** Returns the user task properties of a task listener's job, omitting the empty ones. */
 function userTaskOf(job: ValueOf<'JOB'>): UserTaskProperties {
   const task = userTaskOfHeaders(job.customHeaders);
   const { action, assignee, dueDate, followUpDate, formKey } = task;

@@ -33,18 +33,21 @@ import { type AddTraceContext, traceContextAdder } from './trace-context.js';
 
 export type RoundResult =
   | { readonly kind: 'delivered' }
-  /** Nothing to deliver; `exhausted` if the last partition that failed did so because it is too busy. */
+  /** No job was delivered. `exhausted` is true if the last partition that failed was overloaded. */
   | { readonly kind: 'empty'; readonly exhausted: boolean }
   | { readonly kind: 'failed'; readonly error: GrpcError }
   | { readonly kind: 'client-gone' };
 
-/** Never rejects. */
+/** Runs one activation round for a poll. Never rejects. */
 export type RunRound = (poll: Poll) => Promise<RoundResult>;
 
 interface Round {
   readonly poll: Poll;
   readonly locations: JobLocations;
-  /** Undefined if the worker may not get a last attempt, which includes that the round has delivered other jobs. */
+  /**
+   * Registers a delivered last attempt (a job whose next timeout raises an incident). Undefined if the worker may not get one,
+   * for example because this round has delivered other jobs.
+   */
   holdAlone: HoldAlone | undefined;
   remaining: number;
   repeatsForSecrets: number;
@@ -69,7 +72,10 @@ export class ActivationRounds {
     this.#addTraceContext = traceContextAdder(settings.tracing);
   }
 
-  /** @param holdAlone undefined if the worker may not get a last attempt now */
+  /**
+   * Runs one activation round for a poll.
+   * @param holdAlone undefined if the worker may not get a job's last attempt now
+   */
   async run(poll: Poll, table: PartitionTable, holdAlone: HoldAlone | undefined): Promise<RoundResult> {
     const { request } = poll;
     if (request.maxJobs < 1) return { kind: 'empty', exhausted: false };
@@ -99,7 +105,7 @@ export class ActivationRounds {
       }
     }
     locations.isComplete = true;
-    // The queries run at the same time. Their results are used in turn, so that the fastest partition does not starve the others.
+    // Query all partitions concurrently, but use the results in order, so that the fastest partition does not starve the others.
     for (const [partitionId, hasJobs] of unasked.map((id) => [id, locations.query(id)] as const)) {
       if (!(await hasJobs)) continue;
       if (poll.client.gone) return { kind: 'client-gone' };
@@ -110,7 +116,10 @@ export class ActivationRounds {
     return resultOf(round);
   }
 
-  /** Returns undefined if the round goes on at the next partition. */
+  /**
+   * Activates jobs on one partition and delivers them. Returns the round's result, or undefined to continue with the next
+   * partition.
+   */
   async #takeFrom(partitionId: number, round: Round): Promise<RoundResult | undefined> {
     const { poll, locations } = round;
     while (!poll.client.gone) {
@@ -144,7 +153,8 @@ export class ActivationRounds {
         }
       }
       if (round.remaining < 1) return resultOf(round);
-      // Others may wait behind the jobs that have not got their secrets. In the end, the next poll is woken for them.
+      // If jobs were withheld for lack of secrets, activate again, because other jobs may wait behind them. At the limit, the
+      // next poll takes over.
       const hasWithheld = jobs.length < batch.jobs.length;
       if (hasWithheld && (round.repeatsForSecrets += 1) > MAX_REPEATS_FOR_SECRETS)
         return { kind: 'delivered' };
@@ -160,7 +170,8 @@ export class ActivationRounds {
   ): RoundResult | undefined {
     const { request } = round.poll;
     if (outcome.kind === 'rejected') {
-      // The partition keeps its jobs, and under a hold it has to reject the next poll too.
+      // Keep the partition marked as having jobs: it still has them, and during a hold the next poll must reach it and be
+      // rejected too.
       round.locations.found(partitionId);
       return { kind: 'failed', error: rejected(outcome) };
     }
@@ -173,7 +184,10 @@ export class ActivationRounds {
     return { kind: 'failed', error: new UpgradeNotFinishedError(upgradeNotFinishedMessage('A job lease')) };
   }
 
-  /** Until every broker is upgraded, last attempts come with other jobs, and at a still lower level without business ids. */
+  /**
+   * Sends an activation. During a rolling upgrade, it falls back first to mixing last attempts with other jobs, then to omitting
+   * business ids.
+   */
   async #activate(
     request: PollRequest,
     partitionId: number,
@@ -207,13 +221,13 @@ export class ActivationRounds {
     });
   }
 
-  /** Leaves out the jobs that have been given back. */
+  /** Injects secrets into the jobs. Jobs whose secrets cannot be resolved are returned to the broker and left out. */
   async #withSecrets(jobs: readonly PolledJob[]): Promise<readonly PolledJob[]> {
     const injected = await Promise.all(jobs.map((job) => this.secrets.inject(job)));
     return injected.filter((job) => job !== undefined);
   }
 
-  /** Sends the jobs of one batch as one message; yields what does not reach the client. */
+  /** Sends the jobs of one batch as one message, and yields the jobs that do not reach the client. */
   #deliver({ client }: Poll, items: readonly PolledJob[]): 'sent' | 'nothing-fits' | 'client-gone' {
     if (client.gone) {
       this.undelivered.yieldJobs(items, CLIENT_GONE);
@@ -238,7 +252,9 @@ function resultOf({ hasDelivered, isExhausted }: Round): RoundResult {
   return hasDelivered ? { kind: 'delivered' } : { kind: 'empty', exhausted: isExhausted };
 }
 
-/** Such a poll goes to a partition in any case, because the engine words its rejection. */
+/**
+ * Whether a poll is invalid. An invalid poll is always sent to a partition, so that the engine produces the rejection message.
+ */
 function isInvalid({ jobType, timeoutMs }: PollRequest): boolean {
   return jobType === '' || timeoutMs < 1;
 }

@@ -1,8 +1,7 @@
 /**
- * Streams of pushed jobs (spec 01 §4.3, spec 13 §5). Clients that want exactly the same share one stream of the bus.
- *
- * Invariant: a job is taken by exactly one client, or by none, and then the broker learns it promptly: also when the client
- * is gone before it has read the job. A client that reads too slowly takes none.
+ * Serves streams of pushed jobs (spec 01 §4.3, spec 13 §5). Clients with identical requests share one stream to the brokers.
+ * Invariant: each job goes to exactly one client, or the broker learns promptly that it was not delivered, even if the client
+ * disconnects before reading it. A client that reads too slowly gets no jobs.
  */
 import type { Bus, JobStreamHandle, JobStreamSpec, PushedJob, Runtime } from '@grevy/protocol';
 import { messageOf } from '@grevy/protocol/message-of';
@@ -29,18 +28,18 @@ type StreamRequest = Omit<PollRequest, 'maxJobs' | 'waitMs'>;
 
 interface SharedStream {
   readonly spec: JobStreamSpec;
-  /** An array, because every push picks one at random. */
+  /** The clients that share the stream. This is an array because each push picks one at random. */
   readonly clients: StreamedClient[];
   readonly queue: PushQueue;
   readonly handle: JobStreamHandle;
 }
 
-/** Share of its lease after which a job that did not arrive is left to the end of the lease. */
+/** The fraction of a job's lease after which an undelivered job is no longer yielded, but left to time out. */
 const LATEST_YIELD = 0.5;
 
 export class ClientJobStreams {
   readonly #shared = new Map<string, SharedStream>();
-  /** By the keys of the jobs that were pushed to workers behind a proxy. */
+  /** For each job pushed to a worker behind a proxy, that worker's tracker of unreported jobs. */
   readonly #unreported = new BoundedMap<GivenKey, UnreportedJobs>(MAX_TRACKED_PUSHED_JOBS);
   #open = 0;
   #closed = false;
@@ -54,22 +53,22 @@ export class ClientJobStreams {
     private readonly addTraceContext = traceContextAdder(undefined),
   ) {}
 
-  /** Streams of the bus that are open now. */
+  /** The number of open streams to the brokers. */
   get sharedStreams(): number {
     return this.#shared.size;
   }
 
-  /** Client streams that are open now. */
+  /** The number of open client streams. */
   get openStreams(): number {
     return this.#open;
   }
 
-  /** Which jobs are streamed now, and to how many clients. */
+  /** Returns each shared stream's specification and its number of clients. */
   all(): readonly { readonly spec: JobStreamSpec; readonly clients: number }[] {
     return [...this.#shared.values()].map(({ spec, clients }) => ({ spec, clients: clients.length }));
   }
 
-  /** Pushes jobs to the client until it goes away. Returns what to call when it does. */
+  /** Pushes jobs to the client until it disconnects. Returns the function to call when it disconnects. */
   serve(request: StreamRequest, client: JobStreamClient): () => void {
     if (this.#closed) {
       client.fail(shuttingDown());
@@ -104,14 +103,14 @@ export class ClientJobStreams {
     };
   }
 
-  /** The worker of a job has shown that it is alive. */
+  /** Records that a worker has completed or failed a job, or thrown an error for it, which shows that the worker is alive. */
   reported(jobKey: GivenKey): void {
     this.#unreported.get(jobKey)?.reported();
     this.#unreported.delete(jobKey);
     this.feeds.reported(jobKey);
   }
 
-  /** Ends every stream and takes no more. */
+  /** Ends all streams and refuses new ones. */
   close(): void {
     this.#closed = true;
     for (const { clients, queue, handle } of this.#shared.values()) {
@@ -139,7 +138,8 @@ export class ClientJobStreams {
   #prepareAndPush(queue: PushQueue, pushed: PushedJob, { timeoutMs }: JobStreamSpec): Promise<boolean> {
     this.secrets.activated(pushed);
     if (!needsSecrets(pushed)) return this.#push(queue, pushed, timeoutMs);
-    // A job that has been given back for its secrets must not be yielded too.
+    // If the secrets cannot be injected, the job has already been returned to the broker. Report it as taken, so that it is not
+    // yielded again.
     return this.secrets.inject(pushed).then((job) => job === undefined || this.#push(queue, job, timeoutMs));
   }
 
@@ -169,7 +169,7 @@ export class ClientJobStreams {
   }
 
   #isTaken(isDelivered: boolean, startMs: number, leaseMs: number): boolean {
-    // A job that is yielded so late could already belong to another worker.
+    // Late in its lease, treat an undelivered job as taken: a yield could arrive after another worker has activated the job.
     const isTaken = isDelivered || this.runtime.monotonicMs() - startMs > leaseMs * LATEST_YIELD;
     this.observer?.jobPushed(isTaken);
     return isTaken;
@@ -201,7 +201,10 @@ function specOf(request: StreamRequest): JobStreamSpec {
   };
 }
 
-/** Equal for streams that may be shared: same type, worker, timeout, variables, tenants, processes and leases. */
+/**
+ * Returns a key that is equal for streams that can be shared: same type, worker, timeout, variables, tenants, processes and lease
+ * mode.
+ */
 function identityOf({
   jobType,
   worker,

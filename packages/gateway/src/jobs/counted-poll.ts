@@ -1,4 +1,7 @@
-/** A poll that counts as open until it ends. A class, because thousands of them wait: closures would take four times the memory. */
+/**
+ * Wraps a poll to report its deliveries and its end. It is a class because thousands of polls wait at once, and closures would
+ * take four times the memory.
+ */
 import type { GrpcError } from '../grpc/status.js';
 import type { Poll, PollClient, PolledJob, PollRequest } from './poll.js';
 

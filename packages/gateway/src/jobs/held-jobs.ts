@@ -1,6 +1,6 @@
 /**
- * Notices the end of the jobs that a gateway watches (ADR 28). Most end with a report to this gateway. The partitions are asked
- * about the others, which may have timed out, been cancelled, or been reported to another gateway.
+ * Detects when activated jobs end (ADR 28). Usually the worker reports the job to this gateway. Otherwise the gateway queries the
+ * partition, because the job may have timed out, been cancelled, or been reported to another gateway.
  */
 import { type Key, partitionOfKey, type Runtime } from '@grevy/protocol';
 import type { GivenKey } from '../given-key.js';
@@ -8,7 +8,7 @@ import type { JobQueries } from './job-queries.js';
 
 export interface HeldJob {
   readonly key: Key;
-  /** In monotonic time. */
+  /** The monotonic time at which the gateway began to watch the job. */
   readonly sinceMs: number;
   readonly leaseMs: number;
   readonly onEnd: (isReported: boolean) => void;
@@ -22,14 +22,17 @@ export class HeldJobs {
     private readonly runtime: Runtime,
   ) {}
 
-  /** The caller has to `check` the job until it ends, or to `end` it. */
+  /** Starts watching a job. The caller must then call `check` periodically until the job ends, or call `end`. */
   watch(key: Key, leaseMs: number, onEnd: HeldJob['onEnd']): HeldJob {
     const job = { key, leaseMs, onEnd, sinceMs: this.runtime.monotonicMs() };
     this.#byKey.set(key, [...(this.#byKey.get(key) ?? []), job]);
     return job;
   }
 
-  /** @param isReported false if the job has been activated again, so that its last worker has lost it */
+  /**
+   * Ends all watches of a job.
+   * @param isReported true if the worker reported the job; false if the job was activated again, so its worker has lost it
+   */
   endAll(key: GivenKey, isReported: boolean): void {
     if (this.#byKey.size > 0) for (const job of this.#byKey.get(key) ?? []) this.end(job, isReported);
   }
@@ -43,7 +46,7 @@ export class HeldJobs {
     job.onEnd(isReported);
   }
 
-  /** Ends those of the jobs that are no longer activated. */
+  /** Queries the partitions, and ends the watches of the jobs that are no longer activated. */
   async check(jobs: readonly HeldJob[]): Promise<void> {
     const partitionIds = new Set(jobs.map(({ key }) => partitionOfKey(key)));
     const jobsOf = (id: number) => jobs.filter(({ key }) => partitionOfKey(key) === id);
@@ -55,7 +58,7 @@ export class HeldJobs {
     const record = outcome.kind === 'accepted' ? outcome.record : undefined;
     const activated = record?.valueType === 'JOB_QUEUE' ? new Set(record.value.jobKeys) : undefined;
     for (const job of jobs) {
-      // A partition that is down gives no result, so the lease decides.
+      // If the partition does not respond, assume that the job is activated until its lease expires.
       const isHeld = activated?.has(job.key) ?? this.runtime.monotonicMs() - job.sinceMs < job.leaseMs;
       if (!isHeld) this.end(job);
     }

@@ -1,6 +1,5 @@
 /**
- * The partitions that may have jobs for the polls of one scope (spec 01 §4.1).
- *
+ * Tracks which partitions may have jobs for one scope, which is a set of polls that can get the same jobs (spec 01 §4.1).
  * Invariant: a round claims a partition before it sends its activation, so an announcement during that activation is not lost.
  */
 import { JobSupply } from './job-supply.js';
@@ -13,12 +12,12 @@ export interface ActivationOutcome {
 }
 
 export class JobLocations {
-  /** False until a round has queried all partitions for the jobs that are older than this object. */
+  /** Whether a round has queried all partitions once. Until then, jobs created before this object are unknown. */
   isComplete = false;
-  /** By partition. */
+  /** The job supply of each partition, by partition id. */
   readonly #supplies = new Map<number, JobSupply>();
 
-  /** @param query resolves to whether the partition has jobs, and calls `found` before that if it has */
+  /** @param query asks a partition whether it has jobs; if it has, the function calls `found` and then resolves to true */
   constructor(readonly query: (partitionId: number) => Promise<boolean>) {}
 
   announced(partitionId: number): void {
@@ -37,7 +36,9 @@ export class JobLocations {
     return partitionIds;
   }
 
-  /** Returns whether the partition may have jobs. If so, the caller has to send an activation, and to report its end. */
+  /**
+   * Claims a partition, and returns whether it may have jobs. If so, the caller must send an activation and report its outcome.
+   */
   claim(partitionId: number, takesLastAttempts: boolean): boolean {
     return this.#supplies.get(partitionId)?.claim(takesLastAttempts) ?? false;
   }
@@ -46,13 +47,14 @@ export class JobLocations {
     const supply = this.#supplyOf(partitionId);
     if (mayHaveMore) supply.activated('full');
     else supply.activated(hasJobs ? 'partial' : 'empty');
-    // A partition announces skipped last attempts only after a batch with jobs. Otherwise each empty batch would cause the next one.
+    // Remember skipped last attempts here: a partition does not announce them after an empty batch, because that would loop
+    // endlessly.
     if (skipsLastAttempts && !hasJobs) supply.skippedLastAttempts();
-    // The other announcements are probably outdated too, and queries verify them all in one round trip.
+    // The announcements of the other partitions are probably outdated too, so verify them all by query in one round trip.
     if (supply.state === 'CONTESTED') for (const other of this.#supplies.values()) other.verifyAnnouncement();
   }
 
-  /** No further round goes to the partition until it has announced jobs or responded to a query. */
+  /** Marks a partition as unreachable, so that rounds skip it until it announces jobs or a query finds some. */
   unreachable(partitionId: number): void {
     this.#supplies.get(partitionId)?.activated('unreachable');
   }

@@ -1,6 +1,6 @@
 /**
- * Keeps the `JobLocations` of all polled scopes up to date. Announcements do most of that. A partition is queried for all scopes at
- * once when announcements may have been lost: after a failover, a reconnection or a failed request, and at each probe (ADR 28).
+ * Keeps track of which partitions have jobs for the open polls, mostly from the partitions' announcements. It queries a partition
+ * whenever announcements may have been lost: after a failover, a reconnection or a failed request, and periodically (ADR 28).
  */
 import type { QueriedPoll, Runtime, Timer } from '@grevy/protocol';
 import { JOB_QUERY_RETRY_MS } from '../limits.js';
@@ -10,7 +10,7 @@ import type { JobQueries } from './job-queries.js';
 import { type PollRequest, scopeIdOf } from './poll.js';
 import { ScopeMap } from './scope-map.js';
 
-/** Which jobs the open polls and the streams of a scope have room for. */
+/** Which jobs the open polls and streams of a scope can currently take. */
 export type Demand = 'all' | 'no-last-attempts' | 'none';
 
 export interface LocatorDependencies {
@@ -24,7 +24,7 @@ export interface LocatorDependencies {
 
 export class JobLocator {
   readonly #scopes = new ScopeMap<{ readonly scope: PollRequest; readonly locations: JobLocations }>();
-  /** By partition. */
+  /** The timers that retry failed queries, by partition id. */
   readonly #retries = new Map<number, Timer>();
   #nextProbe: { readonly dueMs: number; readonly timer: Timer } | undefined;
   #isClosed = false;
@@ -34,7 +34,7 @@ export class JobLocator {
   locationsOf(request: PollRequest): JobLocations {
     const known = this.#scopes.get(request);
     if (known !== undefined) return known.locations;
-    // The scope outlives its first request, and must not keep that connection in memory.
+    // Drop the peer, because the scope outlives its first request and must not keep that request's connection in memory.
     const scope = { ...request, peer: undefined };
     const locations: JobLocations = new JobLocations((partitionId) =>
       this.#query(partitionId, scope, locations),
@@ -48,7 +48,9 @@ export class JobLocator {
     for (const { locations } of this.#scopes.ofType(jobType)) locations.announced(partitionId);
   }
 
-  /** A partition without a healthy leader is left out. The caller refreshes it when it has one again. */
+  /**
+   * Queries a partition for the jobs of all scopes. A partition without a healthy leader is skipped; call again when it has one.
+   */
   refresh(partitionId: number): void {
     if (this.dependencies.partitions.current()?.isEligible(partitionId) !== true) return;
     for (const { locations } of this.#scopes.values()) void locations.query(partitionId);
@@ -80,7 +82,7 @@ export class JobLocator {
   #probe(): void {
     const { dependencies } = this;
     this.#nextProbe = undefined;
-    // A query counts as demand under a job policy, so it must not speak for workers that are full or gone.
+    // Forget scopes whose workers are full or gone, because a job policy would count a query for them as demand.
     for (const { scope } of this.#scopes.values())
       if (dependencies.demandOf(scope) === 'none') this.#scopes.delete(scope);
     for (const partitionId of dependencies.partitions.current()?.ids ?? []) this.refresh(partitionId);

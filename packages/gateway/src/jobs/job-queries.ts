@@ -1,4 +1,7 @@
-/** Asks partitions whether they have jobs. The queries of one moment share a request for each partition, and write no record. */
+/**
+ * Asks partitions whether they have jobs, without writing a record. Queries made in the same tick are batched into one request
+ * per partition.
+ */
 import {
   type Bus,
   type CommandFailureCode,
@@ -19,7 +22,7 @@ interface Query {
 }
 
 interface Batch {
-  /** By `scopeIdOf`. */
+  /** The queries of the batch, keyed by `scopeIdOf`. */
   readonly queries: Map<string, Query>;
   length: number;
 }
@@ -32,7 +35,7 @@ const UNREACHABLE: readonly CommandFailureCode[] = [
 ];
 
 export class JobQueries {
-  /** By partition. */
+  /** The batches that have not been sent yet, by partition id. */
   readonly #unsent = new Map<number, Batch>();
 
   constructor(
@@ -40,7 +43,9 @@ export class JobQueries {
     private readonly requestTimeoutMs: number,
   ) {}
 
-  /** The result covers all jobs whose creation was acknowledged before this call. */
+  /**
+   * Asks whether a partition has jobs for a poll. The result covers all jobs whose creation was acknowledged before this call.
+   */
   hasJobs(partitionId: number, scopeId: string, poll: QueriedPoll): Promise<QueryResult> {
     let batch = this.#unsent.get(partitionId);
     const shared = batch?.queries.get(scopeId);
@@ -74,7 +79,8 @@ export class JobQueries {
       const withJobs = new Set(outcome.record.value.pollsToSend);
       queries.forEach((query, index) => query.resolve(withJobs.has(index) ? 'jobs' : 'none'));
     } else {
-      // After any other failure, such as an overload, an activation finds the jobs or the error that the worker has to see.
+      // After any other failure, such as an overload, report jobs, so that an activation follows and gets either jobs or the
+      // error for the worker.
       const isUnreachable = outcome.kind === 'failed' && UNREACHABLE.includes(outcome.code);
       for (const query of queries) query.resolve(isUnreachable ? 'unreachable' : 'jobs');
     }

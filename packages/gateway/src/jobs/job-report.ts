@@ -1,16 +1,19 @@
-/** What completing a job, failing it and throwing an error have in common: the lease (spec 36 §4). */
+/** Lease handling for the commands with which a worker reports on a job: complete, fail and throw error (spec 36 §4). */
 import type { InputOf } from '@grevy/protocol';
 import type { Leased } from '../command.js';
 import { UpgradeNotFinishedError } from '../errors.js';
 
 export interface JobReport extends Leased {
-  /** An operator reports in the worker's place, and has no token. */
+  /** Whether the job's lease is ignored, because an operator without the lease token reports in the worker's place. */
   readonly ignoresLease?: boolean | undefined;
 }
 
 export type LeaseFields = Pick<InputOf<'JOB'>, 'leaseToken' | 'ignoresLease'>;
 
-/** No job is leased before every broker is upgraded, so until then there is no lease to ignore. */
+/**
+ * Sends a report with its lease fields. During a rolling upgrade it retries without `ignoresLease`, which is safe because no job
+ * is leased yet.
+ */
 export function sendReport<Result>(
   { leaseToken = '', ignoresLease = false }: JobReport,
   send: (lease: LeaseFields) => Promise<Result>,

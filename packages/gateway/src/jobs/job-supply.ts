@@ -1,25 +1,27 @@
 /**
- * A gateway's knowledge of the jobs that one partition has for the polls of one scope (ADR 28).
- *
- * The state comes from the responses to activations. A notice comes from an announcement or a query, and entitles one round to an
- * activation. The two are separate because a notice may be newer than the response to an activation that is under way.
+ * Tracks whether one partition has jobs for a set of polls that can get the same jobs (ADR 28).
+ * The state comes from the responses to activations. A notice comes from an announcement or a query, and allows one activation.
+ * They are kept separately because a notice may be newer than the response to an activation that is in flight.
  */
 import { invariant } from '@grevy/protocol';
 
 export type SupplyState =
-  /** No jobs are known to be left. Each activation needs a notice. */
+  /** No jobs are known to be left, so each activation needs an announcement or a query result first. */
   | 'DRAINED'
-  /** The last batch was full, so any number of rounds may activate at the same time, without a notice. */
+  /** The last batch was full, so any number of rounds may activate at the same time without waiting for an announcement. */
   | 'BACKLOGGED'
-  /** The last notice led to no job, which another gateway took or another tenant owns. A query has to confirm each announcement. */
+  /**
+   * The last activation found no job, because another gateway took it or another tenant owns it. A query must confirm each
+   * announcement.
+   */
   | 'CONTESTED';
 
-/** A batch is `full` if more jobs may wait behind it, and `partial` if it has taken the last ones. */
+/** The outcome of an activation. `full` means that more jobs may be waiting, and `partial` that the batch took the last ones. */
 export type ActivationResult = 'full' | 'partial' | 'empty' | 'unreachable';
 
 const NEXT_STATE: Readonly<Record<SupplyState, Readonly<Record<ActivationResult, SupplyState>>>> = {
   DRAINED: { full: 'BACKLOGGED', partial: 'DRAINED', empty: 'CONTESTED', unreachable: 'DRAINED' },
-  // An empty batch is the ordinary end of a backlog, and no sign of a competitor.
+  // An empty batch is the normal end of a backlog, and does not mean that another gateway competes for the jobs.
   BACKLOGGED: { full: 'BACKLOGGED', partial: 'DRAINED', empty: 'DRAINED', unreachable: 'DRAINED' },
   CONTESTED: { full: 'BACKLOGGED', partial: 'DRAINED', empty: 'CONTESTED', unreachable: 'CONTESTED' },
 };
@@ -31,7 +33,7 @@ export class JobSupply {
   #notice: Notice = 'none';
   #mayHaveLastAttempts = false;
 
-  /** @param query asks the partition, and calls `confirmed` later if it has jobs */
+  /** @param query asks the partition whether it has jobs, and calls `confirmed` if it has */
   constructor(private readonly query: () => void) {}
 
   get state(): SupplyState {
@@ -48,7 +50,7 @@ export class JobSupply {
     this.#become(this.#state, 'confirmed');
   }
 
-  /** Replaces an unconfirmed notice by a query. */
+  /** Discards an unconfirmed announcement, and queries the partition instead. */
   verifyAnnouncement(): void {
     if (this.#notice !== 'announced') return;
     this.#become(this.#state, 'none');

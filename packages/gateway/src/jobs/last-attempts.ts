@@ -1,18 +1,19 @@
 /**
- * Keeps apart the jobs whose next timeout raises an incident, so that one that crashes its worker takes no other with it (spec 38 §2).
- *
- * Invariant: a worker has at most one last attempt from this gateway. Its other jobs do not wait for that one, which may hang.
+ * Isolates last attempts, the jobs whose next timeout raises an incident, so that a job that crashes its worker does not fail
+ * other such jobs with it (spec 38 §2).
+ * Invariant: a worker holds at most one last attempt from this gateway. It still gets other jobs meanwhile, because the last
+ * attempt may hang.
  */
 import type { Key, Runtime } from '@grevy/protocol';
 import { HELD_JOB_CHECK_MS } from '../limits.js';
 import type { HeldJob, HeldJobs } from './held-jobs.js';
 import { type PollRequest, workerIdOf } from './poll.js';
 
-/** A round calls it with the last attempt that it has delivered. */
+/** Registers that an activation round has delivered a job's last attempt to the worker. */
 export type HoldAlone = (jobKey: Key) => void;
 
 export class LastAttempts {
-  /** By `workerIdOf`. */
+  /** The last attempt that each worker holds, keyed by `workerIdOf`. */
   readonly #held = new Map<string, HeldJob>();
   /** The workers for which a round is running that may bring a last attempt. */
   readonly #asking = new Set<string>();
@@ -33,7 +34,10 @@ export class LastAttempts {
     return !this.isHeldBy(request) && !this.#asking.has(workerIdOf(request));
   }
 
-  /** @param round gets undefined if it has to skip last attempts */
+  /**
+   * Runs an activation round, and allows only one round per worker to fetch a last attempt.
+   * @param round is called with undefined if it must skip last attempts
+   */
   async during<Result>(
     request: PollRequest,
     round: (holdAlone: HoldAlone | undefined) => Promise<Result>,

@@ -1,7 +1,7 @@
 /**
- * Serves ActivateJobs requests: each one runs a round at once, and waits for an offer or an announcement if there are no jobs.
- *
- * Invariant: what an open request holds (queue entry, timer) is freed at once when it ends, in whatever way.
+ * Serves ActivateJobs requests. Each request tries to activate jobs at once; if there are none, it waits until a partition offers
+ * or announces some.
+ * Invariant: a request's queue entry and timer are freed as soon as it ends, however it ends.
  */
 import type { Bus, Runtime } from '@grevy/protocol';
 import { messageOf } from '@grevy/protocol/message-of';
@@ -34,10 +34,10 @@ export class LongPolling {
   readonly #subscribed: SubscribedScopes;
   readonly #queues = new ScopeMap<PollQueue>();
   readonly #queueDependencies: QueueDependencies;
-  /** Requests that came before the cluster was known; they run as soon as it is. */
+  /** The requests that arrived before the topology was known. They run as soon as it is known. */
   readonly #awaitingTopology = new Map<Poll, () => void>();
   readonly #unsubscribe: readonly ((() => void) | undefined)[];
-  /** As of the last change of the topology. */
+  /** The partition table as of the last topology change. */
   #table: PartitionTable | undefined;
   #open = 0;
   #closed = false;
@@ -100,12 +100,12 @@ export class LongPolling {
     ];
   }
 
-  /** Requests that are open now. */
+  /** The number of open requests. */
   get openPolls(): number {
     return this.#open;
   }
 
-  /** Requests that wait for jobs, by type. */
+  /** Returns the number of requests that wait for jobs, by job type. */
   waitingByType(): ReadonlyMap<string, number> {
     const waiting = new Map<string, number>();
     for (const jobType of this.#queues.jobTypes) {
@@ -117,7 +117,7 @@ export class LongPolling {
     return waiting;
   }
 
-  /** Serves a request until it ends. Returns what to call when its client goes away. */
+  /** Serves a request until it ends. Returns the function to call when its client disconnects. */
   serve(poll: Poll): () => void {
     if (this.#closed) {
       poll.client.fail(shuttingDown());
@@ -140,7 +140,7 @@ export class LongPolling {
     return () => stop();
   }
 
-  /** Ends every waiting request and takes no more. Running rounds end by themselves. */
+  /** Ends all waiting requests and refuses new ones. Running activation rounds finish by themselves. */
   close(): void {
     this.#closed = true;
     this.feeds.close();
@@ -202,7 +202,7 @@ export class LongPolling {
       const result = await this.#lastAttempts.during(request, (holdAlone) =>
         this.#rounds.run(poll, table, holdAlone),
       );
-      // A queue and a feed each go on by themselves, but neither learns what the other's round has left.
+      // A poll's round may leave jobs for the streams, and a stream's round for the polls, so wake the other side.
       if (isOfStream(request)) this.#queues.get(request)?.wake();
       else if (this.#mayHaveJobs(request, true)) this.feeds.feedOf(request)?.jobsAvailable();
       return result;
@@ -217,7 +217,10 @@ export class LongPolling {
     this.feeds.feedOf(scope)?.jobsAvailable();
   }
 
-  /** A declined job leaves no notice here, because another gateway may take it. Otherwise it is announced after its commit. */
+  /**
+   * Handles a partition's offer of a new job, and returns whether a waiting poll takes it. A declined offer is not remembered:
+   * either another gateway takes the job, or it is announced after its commit.
+   */
   #offered(scope: PollRequest, partitionId: number): boolean {
     const queue = this.#queues.get(scope);
     if (queue?.canWake !== true) return false;
@@ -236,7 +239,7 @@ export class LongPolling {
     const before = this.#table;
     const table = (this.#table = this.partitions.current());
     if (table === undefined) return;
-    // Rounds and probes have skipped such a partition.
+    // Query each partition that has just become eligible, because rounds and probes skipped it until now.
     for (const id of table.ids) if (before?.isEligible(id) !== true) this.#locator.refresh(id);
     const begin = [...this.#awaitingTopology.values()];
     this.#awaitingTopology.clear();

@@ -17,7 +17,7 @@ export interface QueueDependencies {
   readonly isLongPollingEnabled: boolean;
   readonly runtime: Runtime;
   readonly runRound: RunRound;
-  /** The first of these polls for which a partition may have jobs. */
+  /** Returns the first of these polls for which a partition may have jobs. */
   firstWithJobs(polls: Iterable<Poll>): Poll | undefined;
   onWaiting(request: PollRequest): void;
   onEmptied(scope: PollRequest): void;
@@ -25,11 +25,11 @@ export interface QueueDependencies {
 
 export class PollQueue {
   readonly #running = new Set<Poll>();
-  /** In the order in which they began to wait. */
+  /** The polls that wait for jobs, longest waiting first. */
   readonly #waiting = new Set<Poll>();
-  /** Polls that want no jobs, and only wait for their time. */
+  /** The polls that ask for no jobs, and only wait for their timeout. */
   readonly #idle = new Set<Poll>();
-  /** A timer starts with the first empty round, so that later rounds do not prolong the wait. */
+  /** The timeout of each poll. It starts after the poll's first empty round, and later rounds do not restart it. */
   readonly #timers = new Map<Poll, Timer | 'expired'>();
   #isClosed = false;
 
@@ -43,16 +43,16 @@ export class PollQueue {
     return this.#waiting.size > 0 && this.#running.size < MAX_WOKEN_POLLS_PER_TYPE;
   }
 
-  /** The requests that want jobs. */
+  /** Yields the requests of the waiting and running polls. */
   *requests(): Generator<PollRequest> {
     for (const polls of [this.#waiting, this.#running]) for (const { request } of polls) yield request;
   }
 
-  /** Runs a new poll at once, whoever waits already. Returns what to call when its client goes away. */
+  /** Starts a new poll at once, even if others are waiting. Returns the function to call when its client disconnects. */
   add(poll: Poll): () => void {
     this.#start(poll);
     return () => {
-      // A running poll notices by itself, when its round ends.
+      // A running poll notices the disconnection by itself when its round ends.
       if (this.#waiting.has(poll) || this.#idle.has(poll)) this.#end(poll, clientGone());
     };
   }

@@ -5,16 +5,16 @@ import type { GrpcError } from '../grpc/status.js';
 
 export interface JobRestriction {
   readonly processIds: readonly string[];
-  /** With the permissions that the partitions compare. */
+  /** The caller as the sender of the activation command, including the permissions that the partitions check. */
   readonly sender: Sender | undefined;
 }
 
-/** What the client wants. */
+/** The parameters of a job activation request. */
 export interface PollRequest {
   readonly jobType: string;
   readonly worker: string;
   readonly callerName?: string | undefined;
-  /** Tells apart the workers that have the same name. */
+  /** The client's address and connection, which distinguish workers that have the same name. */
   readonly peer?: Peer | undefined;
   /** How long the jobs are locked, in ms. */
   readonly timeoutMs: number;
@@ -26,7 +26,7 @@ export interface PollRequest {
   readonly withLease?: boolean | undefined;
   readonly tenantIds: readonly string[];
   readonly authorizedTenants: readonly string[];
-  /** Only of a caller who may not get the jobs of all processes. */
+  /** The processes whose jobs the caller may activate. Undefined if the caller may activate jobs of all processes. */
   readonly restriction?: JobRestriction | undefined;
   /** How long to wait for jobs if there are none, in ms; 0 for not at all, and infinite for a stream. */
   readonly waitMs: number;
@@ -36,10 +36,10 @@ export function isOfStream({ waitMs }: PollRequest): boolean {
   return waitMs === Infinity;
 }
 
-/** A round and a probe look a scope up several times, and its list of processes may be long. */
+/** Caches `scopeIdOf`, which is called several times per round and may have to serialize a long list of processes. */
 const scopeIds = new WeakMap<PollRequest, string>();
 
-/** Equal for the requests that can get the same jobs. */
+/** Returns the id of a request's scope. Requests that can get the same jobs have the same scope. */
 export function scopeIdOf(request: PollRequest): string {
   const known = scopeIds.get(request);
   if (known !== undefined) return known;
@@ -49,15 +49,20 @@ export function scopeIdOf(request: PollRequest): string {
   return id;
 }
 
-/** Equal for the polls and streams of one worker, and of workers that a gateway cannot tell apart. */
+/**
+ * Returns an id that is equal for all polls and streams of one worker. Workers that the gateway cannot tell apart share an id.
+ */
 export function workerIdOf(request: PollRequest): string {
   return JSON.stringify([request.worker, request.callerName, request.peer?.address]) + scopeIdOf(request);
 }
 
 export interface PolledJob extends PushedJob {
-  /** Undefined if the process instance has none, if the poll has not asked for it, or during a rolling upgrade. */
+  /**
+   * The business id of the job's process instance. Undefined if there is none, if the poll did not ask for it, or during a
+   * rolling upgrade.
+   */
   readonly businessId?: string;
-  /** Undefined if the poll has not asked for business ids, or during a rolling upgrade. */
+  /** The key of the root process instance. Undefined if the poll did not ask for business ids, or during a rolling upgrade. */
   readonly rootProcessInstanceKey?: Key;
 }
 
@@ -65,7 +70,7 @@ export interface PolledJob extends PushedJob {
 export interface PollClient {
   /** Whether the client has gone away. */
   readonly gone: boolean;
-  /** Throws if the response cannot be sent. */
+  /** Sends jobs to the client. Throws if the response cannot be sent. */
   send(jobs: readonly PolledJob[]): void;
   complete(): void;
   fail(error: GrpcError): void;

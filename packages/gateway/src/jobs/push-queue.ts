@@ -9,9 +9,9 @@ import { PUSH_QUEUE_CHECK_MS } from '../limits.js';
 import type { StreamedClient } from './streamed-client.js';
 
 export interface QueuedPush {
-  /** The monotonic time after which the job waits no longer. */
+  /** The monotonic time at which the job stops waiting for a client. */
   readonly deadlineMs: number;
-  /** Must send the job before it returns. The client is undefined if none takes the job. */
+  /** Sends the job to the chosen client, and must do so synchronously. It gets undefined if no client takes the job. */
   readonly assign: (client: StreamedClient | undefined) => void;
 }
 
@@ -19,7 +19,7 @@ export class PushQueue {
   readonly #waiting = new Set<QueuedPush>();
   #isCheckPlanned = false;
 
-  /** @param clients is changed by the owner of the stream */
+  /** @param clients the stream's live list of clients, which the stream's owner keeps changing */
   constructor(
     private readonly clients: readonly StreamedClient[],
     private readonly runtime: Runtime,
@@ -30,7 +30,7 @@ export class PushQueue {
     this.drain();
   }
 
-  /** Call it when a client may have space again, or when all clients have left. */
+  /** Assigns waiting jobs to clients. Call it when a client may have buffer space again, or when all clients have left. */
   drain(): void {
     for (const push of this.#waiting) {
       const client = anyTaking(this.clients, this.runtime.random());
@@ -44,7 +44,10 @@ export class PushQueue {
     return this.runtime.monotonicMs() < deadlineMs && this.clients.some((client) => client.mayTakeJobsSoon);
   }
 
-  /** Deliveries drain the queue as they end. None ends once the clients have stopped reading, so a timer has to do it. */
+  /**
+   * Schedules another `drain`. Normally each finished delivery drains the queue, but none finishes if the clients have stopped
+   * reading.
+   */
   #checkLater(): void {
     if (this.#isCheckPlanned) return;
     this.#isCheckPlanned = true;
@@ -56,8 +59,8 @@ export class PushQueue {
 }
 
 /**
- * A client that takes jobs now, and if possible one that keeps up with them; undefined if none does.
- * @param random which one is asked first, from 0 to below 1
+ * Returns a client that can take a job now, preferring one that keeps up with its jobs, or undefined.
+ * @param random a number in [0, 1) that selects the client at which the search starts
  */
 function anyTaking(clients: readonly StreamedClient[], random: number): StreamedClient | undefined {
   const first = Math.floor(random * clients.length);

@@ -1,4 +1,4 @@
-/** How much a client may have unread on its job stream: what it has shown that it reads within a moment (ADR 28). */
+/** Limits the unread bytes on a client's job stream to the amount that the client has recently read (ADR 28). */
 import {
   MAX_BURST_PUSH_BYTES,
   MAX_READING_PAUSE_MS,
@@ -8,7 +8,9 @@ import {
 
 export class ReadingPace {
   #lastReadMs = Number.NEGATIVE_INFINITY;
-  /** Decays exponentially, so at a steady pace it is what was read within `MAX_READING_PAUSE_MS`. */
+  /**
+   * An exponentially decaying sum of the bytes read. At a steady pace, it equals the bytes read within `MAX_READING_PAUSE_MS`.
+   */
   #recentBytes = 0;
 
   read(bytes: number, nowMs: number): void {

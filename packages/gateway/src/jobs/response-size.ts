@@ -3,9 +3,9 @@ import { activatedJobSize } from '../grpc/contract.js';
 import { activatedJob } from './activated-job.js';
 import type { PolledJob } from './poll.js';
 
-/** Most bytes that a UTF-16 unit takes in UTF-8. */
+/** The maximum number of UTF-8 bytes for one UTF-16 code unit. */
 const BYTES_PER_UNIT = 3;
-/** More than the tags, lengths and numbers of one job take. */
+/** An upper bound for the bytes that the protobuf tags, lengths and numeric fields of one job take. */
 const FIXED_BYTES = 256;
 
 /**
@@ -42,7 +42,7 @@ export function fitIntoMessage<J extends PolledJob>(
   return { fitting: fitting.map(({ job }) => job), tooMany };
 }
 
-/** Cheap bound of a job's size, which spares encoding it twice in all but extreme cases. */
+/** Returns a cheap upper bound of a job's encoded size, so that jobs have to be measured exactly only near the limit. */
 function upperBound({ job, businessId = '' }: PolledJob): number {
   const units =
     job.variables.length +

@@ -3,7 +3,7 @@ import type { AccessLifetime } from '../caller.js';
 import type { LongPolling } from './long-polling.js';
 import type { Poll, PollClient } from './poll.js';
 
-/** @returns what to call when the client goes away */
+/** Serves a poll, and ends it if the caller's access changes. Returns the function to call when the client disconnects. */
 export function serveUntilAccessChanges(
   longPolling: LongPolling,
   { onAccessChange }: AccessLifetime,
@@ -19,7 +19,7 @@ export function serveUntilAccessChanges(
     answer();
   };
   const watched: PollClient = {
-    // Jobs that are on their way to a client that is gone are yielded.
+    // Report an ended poll as gone, so that jobs that are still being activated for it are yielded.
     get gone() {
       return hasEnded || client.gone;
     },

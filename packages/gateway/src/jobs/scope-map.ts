@@ -1,4 +1,7 @@
-/** Has one value for the requests that can get the same jobs, and finds all values of a job type. */
+/**
+ * A map keyed by poll scope, so that requests that can get the same jobs share a value. It can also list all values of a job
+ * type.
+ */
 import { type PollRequest, scopeIdOf } from './poll.js';
 
 export class ScopeMap<Value> {

@@ -1,8 +1,7 @@
 /**
- * Who has asked for jobs lately, by job type and name of the worker. Requests that wait at the gateway are in no log, so
- * this memory alone can tell a job that nobody works on from one whose workers are busy.
- *
- * Invariant: at most `MAX_SEEN_WORKERS` are known; the one that was silent the longest is forgotten first.
+ * Remembers which workers have recently polled for which job types. Waiting polls are not on the log, so only this can
+ * distinguish a job type without workers from one whose workers are busy.
+ * Invariant: at most `MAX_SEEN_WORKERS` are kept, and the one that has been silent longest is forgotten first.
  */
 import { type Access, hasAccessToTenant } from '@grevy/protocol';
 import { BoundedMap } from '@grevy/runtime';
@@ -12,20 +11,20 @@ import type { PollRequest } from './poll.js';
 export interface SeenWorker {
   readonly jobType: string;
   readonly worker: string;
-  /** Whose jobs it has asked for. */
+  /** The tenants whose jobs the worker has asked for. */
   readonly tenantIds: readonly string[];
-  /** Workers of the same name may have signed in with different permissions. */
+  /** The authenticated caller. Workers with the same name may be different callers with different permissions. */
   readonly callerName?: string | undefined;
-  /** The processes whose jobs it may activate; undefined for all. */
+  /** The processes whose jobs the worker may activate; undefined for all. */
   readonly processIds?: readonly string[] | undefined;
-  /** Epoch milliseconds of its last request. */
+  /** The time of the worker's last request, in epoch milliseconds. */
   readonly lastAskedMs: number;
-  /** Until when that request waits for jobs, in epoch milliseconds, unless it gets some earlier. */
+  /** The time at which the worker's last request times out if it gets no jobs, in epoch milliseconds. */
   readonly waitsUntilMs: number;
 }
 
 export class SeenWorkers {
-  /** In the order of the last request. */
+  /** The workers, ordered by the time of their last request. */
   readonly #seen = new BoundedMap<string, SeenWorker>(MAX_SEEN_WORKERS);
 
   asked({ jobType, worker, tenantIds, callerName, restriction, waitMs }: PollRequest, nowMs: number): void {
@@ -41,13 +40,13 @@ export class SeenWorkers {
     });
   }
 
-  /** Another gateway has seen it. */
+  /** Records a worker, which may have been seen by another gateway. */
   add(seen: SeenWorker): void {
     const identity = JSON.stringify([seen.jobType, seen.worker, seen.tenantIds, seen.callerName]);
     this.#seen.set(identity, seen);
   }
 
-  /** The workers of the caller's tenants; the one that asked last comes last. */
+  /** Returns the workers of the caller's tenants, with the most recently seen last. */
   of(access: Access): readonly SeenWorker[] {
     return [...this.#seen.values()].filter(({ tenantIds }) =>
       tenantIds.some((id) => hasAccessToTenant(access, id)),

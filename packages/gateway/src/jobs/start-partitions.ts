@@ -5,7 +5,9 @@ import type { PartitionTable } from '../routing/partitions.js';
 import { RoundRobin } from '../routing/round-robin.js';
 
 export class StartPartitions {
-  /** In the order of first use: the oldest type is forgotten first, and then simply starts over. */
+  /**
+   * The round robin of each job type. When the map is full, the oldest type is evicted, and its round robin later starts over.
+   */
   readonly #byType = new BoundedMap<string, RoundRobin>(MAX_REMEMBERED_JOB_TYPES);
 
   next(jobType: string, table: PartitionTable): number {

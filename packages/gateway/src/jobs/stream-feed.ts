@@ -1,7 +1,7 @@
 /**
- * Polls for the streams that can get the same jobs, each time for the one with the least load (spec 01 §4.4).
- *
- * Invariants: one round runs at a time, and never beside a poll of its own worker. A timer runs while there are streams.
+ * Polls on behalf of job streams that can get the same jobs, each time for the stream with the lowest load (spec 01 §4.4).
+ * Invariants: one round runs at a time, and never while the stream's worker has its own poll open. The probe timer runs while
+ * there are streams.
  */
 import type { Runtime, Timer } from '@grevy/protocol';
 import { CLIENT_GONE } from '../errors.js';
@@ -16,7 +16,7 @@ import type { UndeliveredJobs } from './undelivered-jobs.js';
 export interface FedStream {
   readonly request: PollRequest;
   readonly streamed: StreamedClient;
-  /** Resolves to false if the job has to be yielded. */
+  /** Sends a job to the stream. Resolves to false if the job has to be yielded. */
   deliver(job: PolledJob): Promise<boolean>;
 }
 
@@ -24,7 +24,7 @@ export interface FeedDependencies {
   readonly heldJobs: HeldJobs;
   readonly undelivered: UndeliveredJobs;
   readonly runtime: Runtime;
-  /** How often to check the jobs of the streams while no job waits for room. */
+  /** How often to check whether the streams' jobs have ended, while no job is waiting for a stream with capacity. */
   readonly probeMs: number;
   readonly runRound: RunRound;
 }
@@ -32,9 +32,9 @@ export interface FeedDependencies {
 interface Worker {
   readonly id: string;
   readonly rooms: Set<StreamRoom>;
-  /** The unfinished jobs of its own polls. */
+  /** The unfinished jobs that the worker got from its own polls. */
   readonly jobs: Set<HeldJob>;
-  /** Until then, the worker is expected to poll again. Undefined if it has backed off, or never polls. */
+  /** The time by which the worker is expected to poll again. Undefined if it has backed off or never polls. */
   nextPollMs?: number | undefined;
   round?: Promise<RoundResult> | undefined;
 }
@@ -46,7 +46,7 @@ interface Member {
 }
 
 export class StreamFeed {
-  /** The one that was fed last comes last. */
+  /** The streams of this feed, with the one that got jobs most recently last. */
   readonly #members = new Map<FedStream, Member>();
   readonly #workers = new Map<string, Worker>();
   #mayHaveJobs = false;
@@ -68,7 +68,7 @@ export class StreamFeed {
     return this.#members.size === 0;
   }
 
-  /** The requests of the streams that have room for a job. */
+  /** Yields the requests of the streams that have capacity for a job. */
   *requests(): Generator<PollRequest> {
     for (const { stream, room } of this.#members.values())
       if (stream.streamed.takesJobs && room.free(this.#nowMs, false) > 0) yield stream.request;
@@ -83,7 +83,7 @@ export class StreamFeed {
     this.#members.set(stream, { stream, worker, room });
   }
 
-  /** Returns false if the stream was removed before. */
+  /** Removes a stream. Returns false if it was already removed. */
   remove(stream: FedStream): boolean {
     const member = this.#members.get(stream);
     if (member === undefined) return false;
@@ -106,7 +106,10 @@ export class StreamFeed {
     void this.#run(true);
   }
 
-  /** The jobs that have crossed the poll on their way to the worker take some of the room that the poll states. */
+  /**
+   * Runs a round for a worker's own poll. Its `maxJobs` is reduced by the jobs just sent on the worker's streams, which the
+   * worker had not seen when it polled.
+   */
   async runOwnPoll({ request, client }: Poll): Promise<RoundResult> {
     const worker = this.#workers.get(workerIdOf(request));
     await worker?.round;
@@ -148,7 +151,7 @@ export class StreamFeed {
     return this.dependencies.runtime.monotonicMs();
   }
 
-  /** The streams whose workers leave the polling to the gateway now. */
+  /** The streams that the gateway may poll for now, because their workers have no poll open and are not expected to send one. */
   get #candidates(): readonly Member[] {
     const nowMs = this.#nowMs;
     return [...this.#members.values()].filter(
@@ -166,11 +169,14 @@ export class StreamFeed {
     });
   }
 
-  /** @param checksJobs whether to ask the partitions about the jobs that leave no room */
+  /**
+   * Polls for the streams for as long as jobs may be available and a stream has capacity.
+   * @param checksJobs whether to ask the partitions afterwards if the jobs that fill the streams have ended
+   */
   async #run(checksJobs: boolean): Promise<void> {
     if (this.#isRunning || !this.#mayHaveJobs) return;
     this.#isRunning = true;
-    // A report that has made room goes to its partition first.
+    // Wait a tick, so that the job report that freed the capacity reaches its partition first.
     await Promise.resolve();
     for (let next = this.#next(); next !== undefined; next = this.#next()) {
       this.#mayHaveJobs = false;
@@ -197,7 +203,7 @@ export class StreamFeed {
     const isPollOpen = this.openPolls.has(this.scopeId);
     const isPolled = isPollOpen || nowMs - this.#lastPollMs < this.dependencies.probeMs;
     const skipsSuspects = isPolled || [...this.#members.values()].some(({ room }) => !room.isSuspect(nowMs));
-    // An open poll proves that another worker has room, so only an idle stream competes with it.
+    // An open poll shows that another worker has capacity, so in that case only a stream without any job may take one.
     const freeOf = ({ room }: Member) =>
       isPollOpen ? 1 - room.load : room.free(nowMs, !isPolled && this.#members.size === 1);
     const ready = this.#candidates.filter(
@@ -239,7 +245,10 @@ export class StreamFeed {
   }
 }
 
-/** The streams that may belong to the sender of a poll. One that polls over REST shares its connection with none. */
+/**
+ * Returns the capacity trackers of the worker's streams on the poll's connection. If there are none, as for a REST poll, it
+ * returns those of all the worker's streams.
+ */
 function roomsBeside({ peer }: PollRequest, worker: Worker | undefined): readonly StreamRoom[] {
   const rooms = [...(worker?.rooms ?? [])];
   const connected = rooms.filter(({ connection }) => connection === peer?.connection);

@@ -1,6 +1,6 @@
 /**
- * Brokers push only new jobs without a limit. For all others, the gateway polls on behalf of its streams, and gives way to the
- * polls of the workers themselves (ADR 28).
+ * Polls on behalf of job streams, because brokers push only new jobs that no limit applies to. The workers' own polls take
+ * precedence (ADR 28).
  */
 import type { GivenKey } from '../given-key.js';
 import type { RoundResult } from './activation-round.js';
@@ -10,12 +10,15 @@ import { type FedStream, type FeedDependencies, StreamFeed } from './stream-feed
 
 export class StreamFeeds {
   readonly #feeds = new ScopeMap<StreamFeed>();
-  /** By `scopeIdOf` and by `workerIdOf`. A poll may be older than the first stream of its type. */
+  /**
+   * The number of open polls, keyed by both `scopeIdOf` and `workerIdOf`. It is kept outside the feeds, because a poll may open
+   * before the first stream.
+   */
   readonly #openPolls = new Map<string, number>();
 
   constructor(private readonly dependencies: FeedDependencies) {}
 
-  /** Returns what to call when the stream ends. */
+  /** Adds a stream to the feed of its scope. Returns the function to call when the stream ends. */
   add(stream: FedStream): () => void {
     const { request } = stream;
     const feed =

@@ -1,13 +1,16 @@
-/** How many waiting jobs a stream has room for. A stream states no capacity, so its worker's polls and pace decide (ADR 28). */
+/**
+ * Estimates how many more jobs a stream can take. A stream declares no capacity, so the estimate comes from its worker's polls
+ * and speed (ADR 28).
+ */
 import { MAX_STREAM_WINDOW, SILENT_STREAM, STREAM_WINDOW_LEASE_SHARE } from '../limits.js';
 import type { HeldJob } from './held-jobs.js';
 
 export class StreamRoom {
-  /** The unfinished jobs that the gateway has polled for the stream, each with the load that it has brought the worker to. */
+  /** The unfinished jobs that the gateway has polled for the stream, each with the worker's load just after it got that job. */
   readonly jobs = new Map<HeldJob, number>();
   /** How many unfinished jobs the worker has from its own polls. */
   polledJobs = 0;
-  /** What the worker's last poll has asked for. */
+  /** The maximum number of jobs that the worker's last poll asked for. */
   maxJobs = Infinity;
   #window = 1;
   /** How many jobs the worker would finish in time at its last pace, even if it ran them one after the other. */
@@ -21,7 +24,7 @@ export class StreamRoom {
     return this.jobs.size + this.polledJobs;
   }
 
-  /** Whether the worker has lately let a job time out, and so may hang. */
+  /** Whether the worker has recently let a job time out, which suggests that it hangs. */
   isSuspect(nowMs: number): boolean {
     return nowMs < this.#suspectUntilMs;
   }
@@ -37,7 +40,10 @@ export class StreamRoom {
     this.#lastChangeMs = job.sinceMs;
   }
 
-  /** @param job one of the stream, or of its worker's polls */
+  /**
+   * Records the end of a job from the stream or from the worker's own polls, and adjusts the stream's capacity to the time that
+   * it took.
+   */
   ended(job: HeldJob, isReported: boolean, nowMs: number): void {
     const heldMs = Math.max(nowMs - job.sinceMs, 1);
     const load = this.jobs.get(job);

@@ -1,6 +1,6 @@
 /**
- * A client's end of a job stream, and whether it takes jobs now. One that stands still, at a breakpoint or on a laptop that
- * sleeps, keeps its connection but must not get job after job, each locked until its lease ends.
+ * Decides whether the client of a job stream can take jobs now. A paused client, at a breakpoint or on a sleeping laptop, keeps
+ * its connection, but must get no more jobs, because each would stay locked until its lease ends.
  */
 import type { Runtime } from '@grevy/protocol';
 import type { ActivatedJob } from '../grpc/messages.js';
@@ -11,21 +11,21 @@ import type { UnreportedJobs } from './unreported-jobs.js';
 
 export interface JobStreamClient {
   readonly gone: boolean;
-  /** Bytes that its connection has not taken yet. */
+  /** The number of bytes that were sent to the client and that its connection has not accepted yet. */
   readonly unreadBytes: number;
-  /** Whether a proxy reads in its place. */
+  /** Whether the client is behind a proxy, which reads the stream on its behalf. */
   readonly isProxied?: boolean;
-  /** Resolves when the client has the job; to false when it was gone before. */
+  /** Sends a job. Resolves to true when the client has received it, or to false if the client disconnected first. */
   deliver(job: ActivatedJob): Promise<boolean>;
   fail(error: GrpcError): void;
 }
 
 export class StreamedClient {
-  /** When each job was sent that the client has not read yet; the oldest first. */
+  /** The send times of the jobs that the client has not read yet, oldest first. */
   readonly #sent = new Set<{ readonly atMs: number }>();
   readonly #pace = new ReadingPace();
 
-  /** @param unreported only for a client behind a proxy */
+  /** @param unreported tracks the jobs that the worker has not reported on; only given for a client behind a proxy */
   constructor(
     readonly client: JobStreamClient,
     private readonly runtime: Runtime,
@@ -41,7 +41,7 @@ export class StreamedClient {
     return unreadBytes <= this.#pace.allowedUnreadBytes(nowMs);
   }
 
-  /** Whether all its unread jobs were sent only just now, so that a full buffer says nothing about the worker yet. */
+  /** Whether all of the client's unread jobs were sent very recently, so that a full buffer does not yet mean that it is slow. */
   get mayTakeJobsSoon(): boolean {
     const [oldest] = this.#sent;
     if (oldest === undefined || this.client.gone || this.unreported?.isSilent === true) return false;

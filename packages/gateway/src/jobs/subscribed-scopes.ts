@@ -1,16 +1,19 @@
-/** Tells the brokers for which scopes polls wait here, so that they offer new jobs before they append them (ADR 28). */
+/**
+ * Tells the brokers which kinds of jobs this gateway's polls are waiting for, so that they offer new jobs before appending them
+ * to the log (ADR 28).
+ */
 import { type Bus, type JobStreamHandle, partitionOfKey, type Runtime, type Timer } from '@grevy/protocol';
 import { SUBSCRIPTION_LINGER_MS } from '../limits.js';
 import { type PollRequest, scopeIdOf } from './poll.js';
 
 export interface OfferListener {
   hasPolls(scope: PollRequest): boolean;
-  /** Returns whether a waiting poll sends an activation to the partition. */
+  /** Handles a partition's offer of a job. Returns whether a waiting poll sends an activation to that partition. */
   offered(scope: PollRequest, partitionId: number): boolean;
 }
 
 export class SubscribedScopes {
-  /** By `scopeIdOf`. */
+  /** The open subscriptions, keyed by `scopeIdOf`. */
   readonly #subscriptions = new Map<
     string,
     { readonly handle: JobStreamHandle; timer?: Timer | undefined }
@@ -24,7 +27,7 @@ export class SubscribedScopes {
 
   pollWaits(request: PollRequest): void {
     if (this.bus.offersJobs !== true || this.#subscriptions.has(scopeIdOf(request))) return;
-    // The subscription outlives its first request, and must not keep that connection in memory.
+    // Drop the peer, because the subscription outlives its first request and must not keep that request's connection in memory.
     const scope = { ...request, peer: undefined };
     const { jobType, tenantIds, restriction, withLease } = scope;
     const jobs = { jobType, tenantIds, processIds: restriction?.processIds, withLease };
@@ -35,7 +38,10 @@ export class SubscribedScopes {
     this.#subscriptions.set(scopeIdOf(request), { handle });
   }
 
-  /** The subscription stays for a moment, because most workers poll again at once, and each change is a message to every broker. */
+  /**
+   * Closes a scope's subscription after a short delay, because most workers poll again at once, and each change costs a message
+   * to every broker.
+   */
   lastPollEnded(scope: PollRequest): void {
     const subscription = this.#subscriptions.get(scopeIdOf(scope));
     if (subscription === undefined) return;

@@ -12,7 +12,10 @@ const HEADER = 'traceparent';
 
 export type AddTraceContext = (job: PushedJob) => PushedJob;
 
-/** Without settings, jobs stay as they are. So does one whose model has a header of that name. */
+/**
+ * Returns a function that adds `traceparent` to a job. It changes nothing if tracing is not configured, or if the job already has
+ * that header.
+ */
 export function traceContextAdder(settings: TracingSettings | undefined): AddTraceContext {
   if (settings === undefined) return (job) => job;
   const ids = new TraceIds(settings);

@@ -30,14 +30,14 @@ export class UndeliveredJobs {
     this.#send(undelivered, 'REPORT_SECRET_ERROR', { deadline: undelivered.job.deadline, errorMessage });
   }
 
-  /** Resolves when every job that was yielded so far has been answered. */
+  /** Resolves when all commands that were sent so far have got their responses. */
   async settled(): Promise<void> {
     await Promise.all(this.#open);
   }
 
   #send({ key, job }: UndeliveredJob, intent: 'FAIL' | 'REPORT_SECRET_ERROR', fields: InputOf<'JOB'>): void {
     const value = VALUE_TYPES.JOB.value.create({ ...fields, leaseToken: job.leaseToken });
-    // The gateway acts for itself here, whoever the client was.
+    // Authorize the job's own tenant, because the gateway sends this command on its own behalf and not for a client.
     const authorizedTenants = [job.tenantId];
     const sending = this.bus
       .send(

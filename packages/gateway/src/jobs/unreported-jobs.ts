@@ -6,7 +6,7 @@ import type { Runtime } from '@grevy/protocol';
 import { MAX_UNREPORTED_JOBS, MAX_UNREPORTED_MS } from '../limits.js';
 
 export class UnreportedJobs {
-  /** Jobs that were pushed since the last report. */
+  /** The number of jobs that were pushed to the worker since its last report. */
   #count = 0;
   #firstPushMs = 0;
   #lastPushMs = 0;
@@ -16,7 +16,10 @@ export class UnreportedJobs {
     private readonly runtime: Runtime,
   ) {}
 
-  /** Whether other workers should be preferred. A live worker is behind too, for a moment, when it gets a burst. */
+  /**
+   * Whether the worker has so many unreported jobs that others should be preferred. This is briefly true for a healthy worker
+   * after a burst.
+   */
   get isBehind(): boolean {
     return this.#count >= MAX_UNREPORTED_JOBS && !this.#haveTimedOut;
   }
@@ -36,7 +39,10 @@ export class UnreportedJobs {
     this.#count = 0;
   }
 
-  /** The reports may have gone to another gateway, so a worker gets a new chance when it can hold none of the jobs any more. */
+  /**
+   * Whether all pushed jobs have timed out. The worker then gets a new chance, because it may have sent its reports to another
+   * gateway.
+   */
   get #haveTimedOut(): boolean {
     return this.runtime.monotonicMs() - this.#lastPushMs > this.leaseMs;
   }

@@ -1,4 +1,4 @@
-/** Everything that can be said about a set of files without a server. */
+/** Runs all checks on a set of model files that do not need a server. */
 import { externalNeeds, referencesOf, startFormReferences, type ExternalNeed } from '@grevy/bpmn';
 import type { FeelRuntime } from '@grevy/feel';
 import { MAX_MODEL_WARNINGS } from '../limits.js';
@@ -34,7 +34,8 @@ export function checkModels(
   const { contract, problems, warnings = [], unrelatedFiles = [], acceptances = [] } = read;
   const models = readModels(files, runtime);
   const targets = new ReferenceTargets(models);
-  // A rejected file would make its variables look unwritten, and its entries unused.
+  // Check against the contract only if no file was rejected, or that file's variables would look unwritten and its contract
+  // entries unused.
   const mistakes = dataFlowFindings(models, models.every(({ resource }) => resource) ? contract : undefined);
   const checked = models.map((model) => ({
     file: model.path,
@@ -63,7 +64,7 @@ function findingsOfContract(kind: Finding['kind'], problems: ReadContract['probl
   return problems.slice(0, MAX_MODEL_WARNINGS).map(({ line, message }) => ({ line, kind, message }));
 }
 
-/** Two expressions on one line may have the same fault. */
+/** Removes duplicate findings, which arise when two expressions on one line have the same fault. */
 function distinct(findings: readonly Finding[]): Finding[] {
   return [...new Map(findings.map((finding) => [JSON.stringify(finding), finding])).values()];
 }
@@ -82,7 +83,7 @@ function* findingsOf(model: ReadModel, targets: ReferenceTargets): Generator<Fin
     }
   }
   if (document === undefined) return;
-  // A deployment evaluates some constants itself, such as the timer of a start event.
+  // Skip warnings about constants that the deployment evaluates and has already rejected, such as the timer of a start event.
   const rejectedIds = new Set(model.problems.map((problem) => places.of(problem).elementId));
   for (const warning of warningsOf(model.name, document)) {
     if (warning.kind !== 'failing-constant' || !rejectedIds.has(warning.elementId)) yield warning;
@@ -158,7 +159,10 @@ function findingOf({ element, kind, type }: ExternalNeed): Finding {
   }
 }
 
-/** @param remedy for a connector that Grevy does not have */
+/**
+ * Formats the message about a connector that a model needs.
+ * @param remedy the advice to give if Grevy does not have the connector
+ */
 function connectorMessage(type: string, remedy: string): string {
   const name = CONNECTOR_NAMES.get(type);
   return name === undefined

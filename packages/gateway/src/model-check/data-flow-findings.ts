@@ -18,14 +18,15 @@ export function dataFlowFindings(
       resource?.kind === 'form' ? [[path, new TextDecoder().decode(content)]] : [],
     ),
   );
-  // Each has its own limit, so that suspicions cannot displace a warning.
+  // Certain and suspected mistakes have separate limits, so that suspected ones cannot crowd out certain ones.
   const counts = { certain: 0, suspected: 0 };
   for (const { kind, place, message, path, isCertain = false, isUnproven } of findMistakes(data)) {
     if (counts[isCertain ? 'certain' : 'suspected']++ >= MAX_MODEL_WARNINGS) continue;
     findings.get(place.file)?.push({
       ...modelPlaceOf(place, forms.get(place.file)),
       kind,
-      // A suggested condition is useless unless it is complete, and has a limit of its own.
+      // Do not truncate this message, because it suggests a condition that is useless if incomplete. Its length is limited
+      // elsewhere.
       message: kind === 'overlapping-conditions' ? message : shortened(message),
       ...(path && { path }),
       ...(isUnproven && { unproven: true }),
@@ -42,7 +43,10 @@ export function dataFlowFindings(
   return findings;
 }
 
-/** A field of an embedded form has the line of that form. */
+/**
+ * Converts a place from the data-flow analysis into the place of a finding. A field of an embedded form gets the line of that
+ * form.
+ */
 function modelPlaceOf({ xml, field, line }: Place, json = ''): ModelPlace {
   if (field === undefined) return xml === undefined ? { line } : placeOf(xml);
   const name = field.id ?? (field.binding.join('.') || field.type);

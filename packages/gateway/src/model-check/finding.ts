@@ -1,10 +1,13 @@
-/** What `grevy check` says about one place of a file. */
+/** A finding: something that `grevy check` reports about one place in a file. */
 import { CONNECTOR_NAMES } from '@grevy/api/connector-types';
 import type { ModelPlace } from '../model-warnings/model-place.js';
 
 export type Severity = 'error' | 'warning' | 'note';
 
-/** An error rejects the deployment or is a proven violation of the contract. A model with a warning deploys, but may not run as drawn. */
+/**
+ * The severity of each kind of finding. An error is a rejected deployment or a proven violation of the contract. A model with a
+ * warning deploys, but may not run as drawn.
+ */
 const SEVERITIES = {
   unreadable: 'error',
   rejected: 'error',
@@ -56,7 +59,7 @@ const SEVERITIES = {
 
 export type FindingKind = keyof typeof SEVERITIES;
 
-/** No reason makes up for a file that cannot be used. */
+/** The kinds of findings that a contract may accept. Findings that make a file unusable cannot be accepted. */
 export const ACCEPTABLE_KINDS = Object.keys(SEVERITIES).filter(
   (kind) => !['unreadable', 'rejected', 'invalid-contract'].includes(kind),
 );
@@ -66,17 +69,20 @@ export interface Finding extends ModelPlace {
   readonly message: string;
   /** The IDs of the elements that lead to a violation of the contract. */
   readonly path?: readonly string[];
-  /** Of a worker or a connector: the job type, or the type of an inbound connector. */
+  /** The job type or the inbound connector type, for a finding about a worker or a connector. */
   readonly type?: string;
-  /** The model is probably wrong, but may be meant so. Such a finding is a note, and does not fail a strict check. */
+  /** Set if the model is probably wrong, but could be intended. Such a finding is a note, and does not fail a strict check. */
   readonly suspected?: true;
-  /** A condition may make the model right. Such a finding is a warning. */
+  /** Set if the mistake is not proven, because a condition may prevent it. Such a finding is a warning. */
   readonly unproven?: true;
   /** The reason with which the contract accepts the finding, which makes it a note. */
   readonly accepted?: string;
 }
 
-/** A connector that Grevy has only needs to be started, as a worker does. */
+/**
+ * Returns the severity of a finding. A need for a built-in connector is only a note, because that connector just has to be
+ * started.
+ */
 export function severityOf({ kind, type = '', suspected, unproven, accepted }: Finding): Severity {
   if (suspected || accepted !== undefined) return 'note';
   if (unproven) return 'warning';
@@ -85,6 +91,6 @@ export function severityOf({ kind, type = '', suspected, unproven, accepted }: F
 
 export interface CheckedFile {
   readonly file: string;
-  /** In the order of their lines. */
+  /** The file's findings, ordered by line. */
   readonly findings: readonly Finding[];
 }

@@ -1,4 +1,7 @@
-/** The section `accept` of a contract: findings that somebody has judged, each with a reason. */
+/**
+ * Reads and applies the section `accept` of a contract, which lists the findings that the authors have reviewed and accepted,
+ * each with a reason.
+ */
 import { ACCEPTABLE_KINDS, type Finding } from '../finding.js';
 import { choice, type ContractSource } from './contract-source.js';
 
@@ -7,7 +10,7 @@ export interface Acceptance {
   readonly line: number;
   readonly kind: string;
   readonly element: string | undefined;
-  /** A variable, an option, a job type or another name that the message quotes. */
+  /** A name that the finding's message must quote, such as a variable, an option or a job type. */
   readonly name: string | undefined;
   readonly reason: string;
 }
@@ -48,7 +51,10 @@ export function withAcceptance<Found extends Finding>(
   return accepted === undefined ? finding : { ...finding, accepted };
 }
 
-/** An entry that has outlived its finding would hide the next one. Only a dry run has the findings of a release. */
+/**
+ * Reports the `accept` entries that match no finding, because a stale entry would hide a future finding. Entries for release
+ * findings are skipped, because only a deployment's dry run produces those.
+ */
 export function unusedAcceptances(
   acceptances: readonly Acceptance[],
   findings: readonly Finding[],
@@ -66,7 +72,7 @@ export function unusedAcceptances(
 
 function accepts({ kind, element, name }: Acceptance, finding: Finding): boolean {
   if (kind !== finding.kind || (element !== undefined && element !== finding.elementId)) return false;
-  // A finding about a misspelling of the name is another one.
+  // Ignore the suggestion in the message, so that a finding about a misspelling of the name is not accepted too.
   const [subject = ''] = finding.message.split(' Did you mean ');
   return name === undefined || subject.includes(`'${name}'`) || subject.includes(`"${name}"`);
 }

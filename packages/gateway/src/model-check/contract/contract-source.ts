@@ -21,7 +21,7 @@ export class ContractSource {
 
   private constructor(readonly file: string) {}
 
-  /** JSON is YAML too, so one parser gives the lines of both. */
+  /** Parses a contract file. JSON is a subset of YAML, so the YAML parser provides the line numbers for both. */
   static async parse(file: string, text: string): Promise<ContractSource> {
     const { isMap, isNode, isScalar, isSeq, LineCounter, parseDocument } = (await import('yaml')).default;
     const source = new ContractSource(file);
@@ -33,7 +33,7 @@ export class ContractSource {
         const inner = [...path, String(key)];
         const isRepeated = source.#lines.has(keyOf(inner));
         source.#lines.set(keyOf(inner), lineCounter.linePos((isNode(start) && start.range?.[0]) || 0).line);
-        // YAML reads such a comment, together with the word behind it, as a name.
+        // YAML reads a `//` or `/*` comment, together with the word after it, as a name.
         if (isScalar(start) && start.type === 'PLAIN' && /(?:^|\s)\/[/*]/.test(String(start.value)))
           source.report(inner, "is read as a name. A comment in YAML begins with '#'.");
         else if (isRepeated) source.report(inner, 'is given twice.');
@@ -41,7 +41,7 @@ export class ContractSource {
       }
     };
     try {
-      // The parser's own search for repeated keys takes quadratic time.
+      // Turn off the parser's check for duplicate keys, which takes quadratic time. `index` checks for them instead.
       const options = { lineCounter, merge: true, prettyErrors: false, uniqueKeys: false };
       const lines = text.replace(/\r\n?/g, '\n');
       const document = parseDocument(/\.json$/i.test(file) ? withoutComments(lines) : lines, {
@@ -73,12 +73,12 @@ export class ContractSource {
     );
   }
 
-  /** An omitted value, and a value behind an alias, have the line of the nearest key around them. */
+  /** Returns the line of a value. For an omitted value or one behind an alias, that is the line of the nearest enclosing key. */
   lineOf(path: Path): number {
     return this.#lines.get(keyOf(path)) ?? (path.length === 0 ? 1 : this.lineOf(path.slice(0, -1)));
   }
 
-  /** The keys of a mapping. An omitted or empty value has none. */
+  /** Returns the keys of a mapping, and reports any that are not allowed. An omitted or empty value has no keys. */
   keysAt(path: Path, allowed?: readonly string[]): readonly string[] {
     const value = this.valueAt(path) ?? {};
     if (!isMapping(value)) this.report(path, 'must be a mapping of names to values.');
@@ -89,12 +89,15 @@ export class ContractSource {
     return keys;
   }
 
-  /** @param predicate the rest of a sentence whose subject is the path */
+  /**
+   * Records a problem at a path.
+   * @param predicate the rest of a sentence whose subject is the path
+   */
   report(path: Path, predicate: string): void {
     this.problems.push(this.#problemAt(path, predicate));
   }
 
-  /** As `report`, for a mistake with which the contract can still be used. */
+  /** Like `report`, but records a warning, which leaves the contract usable. */
   warn(path: Path, predicate: string): void {
     this.warnings.push(this.#problemAt(path, predicate));
   }
@@ -105,7 +108,7 @@ export class ContractSource {
   }
 }
 
-/** Editors allow comments in JSON. Their line breaks stay, so that problems have the right lines. */
+/** Replaces the comments that editors allow in JSON with spaces. Line breaks are kept, so that line numbers stay correct. */
 function withoutComments(json: string): string {
   return json.replace(/"(?:[^"\\\n]|\\.)*"?|\/\/.*|\/\*[^]*?(?:\*\/|$)/g, (token) =>
     token.startsWith('"') ? token : token.replace(/./g, ' '),
@@ -116,7 +119,7 @@ export function isMapping(value: unknown): value is Mapping {
   return typeof value === 'object' && value !== null && !Array.isArray(value);
 }
 
-/** A sentence that offers the allowed names in place of a wrong one. */
+/** Returns a sentence that suggests the closest allowed name, or else lists all allowed names. */
 export function choice(name: string, allowed: readonly string[]): string {
   const [meant] = similarNames(name, new Set(allowed));
   return meant === undefined ? `Expected one of: ${allowed.join(', ')}.` : `Did you mean '${meant.name}'?`;

@@ -12,10 +12,10 @@ import { SchemaReader } from './schema-reader.js';
 export type { ContractProblem };
 
 export interface ReadContract {
-  /** Absent if the models have no contract, or if it has problems. */
+  /** The contract; absent if the models have none, or if it has problems. */
   readonly contract?: Contract;
   readonly problems: readonly ContractProblem[];
-  /** Mistakes with which the contract can still be used. */
+  /** Mistakes that leave the contract usable. */
   readonly warnings?: readonly ContractProblem[];
   readonly acceptances?: readonly Acceptance[];
   /** Files that have a contract's name but none of its sections, such as the sample data of a process about contracts. */
@@ -26,7 +26,10 @@ export const CONTRACT_FILE_NAME = /^contract\.(?:ya?ml|json)$/i;
 const PROJECT_ROOT_MARKS = ['package.json', '.git'];
 const SECTIONS = new Set(['processes', 'jobs', 'messages', 'signals', 'userTasks']);
 
-/** @param modelFiles the paths of the models, as `findModelFiles` gives them */
+/**
+ * Finds and reads the contract of the models.
+ * @param modelFiles the paths of the models, as `findModelFiles` returns them
+ */
 export async function readContract(modelFiles: readonly string[]): Promise<ReadContract> {
   const files = await findContractFiles(modelFiles);
   const results = await Promise.all(files.map(readContractFile));
@@ -39,7 +42,7 @@ export async function readContract(modelFiles: readonly string[]): Promise<ReadC
   return { problems: [], ...results.find((result) => !result.unrelatedFiles), unrelatedFiles };
 }
 
-/** The contract of a model is in its folder, or else in the nearest folder above it within its project. */
+/** Finds the contract files of the models: in each model's folder, or else in the nearest parent folder within its project. */
 export async function findContractFiles(modelFiles: readonly string[]): Promise<readonly string[]> {
   const files: string[] = [];
   const folders = new Map(modelFiles.map(dirname).map((folder) => [resolve(folder), folder]));
@@ -82,7 +85,7 @@ export async function parseContract(file: string, text: string): Promise<ReadCon
   }
 }
 
-/** A schema is read again as the target of a reference. */
+/** Removes duplicate problems, which arise because a schema is read again as the target of a `$ref`. */
 function distinct(problems: readonly ContractProblem[]): readonly ContractProblem[] {
   return [...new Map(problems.map((problem) => [problem.message, problem])).values()];
 }

@@ -1,6 +1,6 @@
 /**
- * Checks the schemas of a contract, and makes each one self-contained. Zod and Pydantic write a `$ref` relative to the schema
- * that they emit, whereas people write it relative to the file, so a reference is resolved from the inside out.
+ * Checks the schemas of a contract, and makes each one self-contained. A `$ref` is resolved against the enclosing schemas first
+ * and the file last, because Zod and Pydantic write it relative to their schema, and people relative to the file.
  */
 import { similarNames, type JsonSchema, type Payload } from '@grevy/bpmn/data-flow';
 import { messageOf } from '@grevy/protocol/message-of';
@@ -32,7 +32,7 @@ const KEYWORDS_BY_KIND = [
 const KEYWORDS = new Map(
   KEYWORDS_BY_KIND.flatMap(([kind, names]) => names.split(' ').map((name) => [name, kind] as const)),
 );
-/** The rules of other schema languages, which JSON Schema would ignore. */
+/** Maps keywords of other schema languages, which JSON Schema would silently ignore, to the keywords to suggest instead. */
 const FOREIGN_RULES = new Map(
   Object.entries({
     'min ge gte': "'minimum', 'minLength' or 'minItems'",
@@ -47,7 +47,7 @@ const FOREIGN_RULES = new Map(
     dependencies: "'dependentRequired' or 'dependentSchemas'",
   }).flatMap(([names, meant]) => names.split(' ').map((name) => [name, meant] as const)),
 );
-/** The lower and the upper limit of each type. JSON Schema ignores those of the other types. */
+/** The keywords for the lower and upper limit of each type. JSON Schema ignores a limit keyword that belongs to another type. */
 const LIMITS_BY_TYPE = new Map<unknown, readonly string[]>([
   ['number', ['minimum', 'maximum']],
   ['integer', ['minimum', 'maximum']],
@@ -56,7 +56,7 @@ const LIMITS_BY_TYPE = new Map<unknown, readonly string[]>([
 ]);
 
 export class SchemaReader {
-  /** The targets of all references. The payloads share this object. */
+  /** The targets of all `$ref`s. Every payload schema with references uses this object as its `$defs`. */
   readonly #definitions: Record<string, JsonSchema> = {};
   readonly #names = new Map<string, string>();
   readonly #unread: (readonly [name: string, path: Path])[] = [];
@@ -97,12 +97,12 @@ export class SchemaReader {
     }
     const entries = Object.keys(value).map((key) => [key, this.#keyword(key, value, path)] as const);
     const { nullable, ...schema } = Object.fromEntries(entries.filter(([, read]) => read !== undefined));
-    // OpenAPI 3.0 has this keyword instead of the type `null`. The set of variables itself is never null.
+    // OpenAPI 3.0 uses `nullable` instead of the type `null`. It is ignored on a whole payload, which is never null.
     const isPayload = path.length === rootLength(path) && KEYWORDS.get(path[0] ?? '') !== 'definitions';
     return nullable === true && !isPayload ? { anyOf: [schema, { type: 'null' }] } : schema;
   }
 
-  /** @returns undefined for a keyword that is left out */
+  /** Checks one keyword of a schema, and returns its normalized value, or undefined if the keyword is to be dropped. */
   #keyword(keyword: string, schema: Mapping, owner: Path): unknown {
     const { source } = this;
     const path = [...owner, keyword];
@@ -161,7 +161,10 @@ export class SchemaReader {
     }
   }
 
-  /** YAML reads `404` and `true` without quotes as a number and a boolean. Generators list null beside `nullable`. */
+  /**
+   * Warns if an `enum` or `const` value does not match `type`, as when YAML reads an unquoted `404` as a number. Null is allowed,
+   * because generators list it along with `nullable`.
+   */
   #checkOptions(options: readonly unknown[], { type }: Mapping, path: Path): void {
     if (type === undefined) return;
     const types: readonly unknown[] = [type].flat();
@@ -179,7 +182,7 @@ export class SchemaReader {
   }
 
   #checkLimit(keyword: string, schema: Mapping, path: Path): void {
-    // Generators give the limits of a number to a string with a format such as `int64`.
+    // Generators put numeric limits on strings with a format such as `int64`, so do not report those.
     if (schema['type'] === 'string' && 'format' in schema) return;
     const limits = [schema['type']].flat().flatMap((type) => LIMITS_BY_TYPE.get(type) ?? []);
     const side = [...LIMITS_BY_TYPE.values()].find((pair) => pair.includes(keyword))?.indexOf(keyword);
@@ -187,7 +190,10 @@ export class SchemaReader {
       this.source.report(path, `has no effect on this type. Did you mean '${limits[side]}'?`);
   }
 
-  /** Generators add metadata under any key, so only a key that looks like a keyword or a property is a mistake. */
+  /**
+   * Reports an unknown key only if it looks like a mistaken keyword or a misplaced property, because generators add metadata
+   * under arbitrary keys.
+   */
   #checkUnknown(key: string, value: unknown, path: Path): void {
     if (key.startsWith('x-')) return;
     const [meant] = similarNames(key, KEYWORDS);
