@@ -1,4 +1,4 @@
-/** A bus that tells an observer how each command ended. */
+/** Wraps a bus so that it reports the duration and outcome of each command to an observer. */
 import type {
   Bus,
   CommandFailureCode,

@@ -1,4 +1,4 @@
-/** Tells now and then that something was refused: not each time, or a flood of bad input would fill the log. */
+/** A rate-limited warning about refusals, so that a flood of bad input cannot fill the log. */
 import type { Runtime } from '@grevy/protocol';
 import { LogWindow } from '@grevy/runtime/log-rate';
 import { REFUSAL_LOG_INTERVAL_MS } from './limits.js';

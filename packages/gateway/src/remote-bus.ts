@@ -1,8 +1,6 @@
 /**
- * The bus of a gateway that runs without a broker: the broker is at the other end of a channel, in another thread,
- * process or machine.
- *
- * Invariant: the topology is the same object until it changes. It is unknown before the broker has told it, and after the
+ * The bus of a standalone gateway. It reaches the broker over a channel to another thread, process or machine.
+ * Invariant: the topology is the same object until it changes. It is undefined before the broker has sent it, and after the
  * channel has closed.
  */
 import {
@@ -38,7 +36,7 @@ export class RemoteBus implements Bus {
         for (const listener of this.#jobsAvailableListeners) listener(jobType, partitionId);
       },
       topologyChanged: (topology) => this.#topologyIs(topology),
-      // Commands between partitions do not go by way of gateways.
+      // Commands between partitions never pass through a gateway.
       onCommand: () => undefined,
     });
     channel.onClosed(() => this.#topologyIs(undefined));

@@ -1,4 +1,4 @@
-/** The handlers of the calls that only the REST API has, for a client in the same process. They need no port (ADR 44). */
+/** Handles the REST-only calls for a client in the same process, without a network port (ADR 44). */
 import {
   messageCorrelationRequest,
   nextStepRequest,
@@ -40,19 +40,22 @@ import { GrpcError, StatusCode } from './grpc/status.js';
 
 export type UserTaskRow = WholeRowOf<'user-tasks'>;
 
-/** A gateway keeps no user tasks, so whoever assembles it says where they are found. */
+/** Searches user tasks. A gateway stores none, so the code that assembles it supplies this function. */
 export interface UserTaskSearch {
-  /** Shows everything that has happened before the call. Rejects with a `GrpcError`. */
+  /** Returns results that reflect everything that happened before the call. Rejects with a `GrpcError`. */
   (request: SearchRequest, access: Access): Promise<SearchPage<UserTaskRow>>;
 }
 
-/** Only the test engine has these, so they check no permissions. The document stores of a server belong to its REST API. */
+/**
+ * The handlers of document calls. They check no permissions, because only the test engine supplies them; a server's documents go
+ * through its REST API.
+ */
 export type DocumentCalls = {
   readonly [N in keyof DocumentRequests]: (request: DocumentRequests[N]) => object;
 };
 
 export interface RestCallSources {
-  /** The search for clients in the same process; undefined without a read model. */
+  /** The user task search for clients in the same process; undefined without a read model. */
   readonly searchUserTasks?: UserTaskSearch | undefined;
   readonly documentCalls?: DocumentCalls | undefined;
 }
@@ -191,7 +194,7 @@ async function execute<Request, Result>(
   }
 }
 
-/** The result of an edit is filtered with the masks of the REST API. */
+/** Refuses an edit by path, which needs the REST API because its result must be filtered with that API's variable masks. */
 function editCall(): never {
   const message =
     'Edits by path need the REST API. Start the server with ports, and give the client the option restAddress.';
@@ -207,7 +210,10 @@ function documentCall<N extends keyof DocumentRequests>(name: N): Handler<Docume
   };
 }
 
-/** @throws GrpcError (INVALID_ARGUMENT) */
+/**
+ * Parses a JSON request body, and validates it against a schema.
+ * @throws GrpcError (INVALID_ARGUMENT)
+ */
 export function readBody<T>(schema: Schema<T>, body = '{}'): T {
   const json = canonicalJson(body);
   if (json.kind !== 'value')

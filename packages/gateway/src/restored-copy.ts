@@ -1,13 +1,19 @@
-/** A restored copy gives connectors no jobs, because they would repeat the calls of the original (ADR 76). */
+/**
+ * Keeps connectors from getting jobs in a restored copy of a cluster, where they would repeat the original's external calls (ADR
+ * 76).
+ */
 import type { Bus } from '@grevy/protocol';
 import { CONNECTOR_WORKER, COPY_NOTICE } from '@grevy/protocol/restored-copy';
 import { GrpcError, StatusCode } from './grpc/status.js';
 
-/** The gateway decides, so this also stops connectors that run elsewhere, or are of an older release. @throws GrpcError */
+/**
+ * Throws a `GrpcError` if a connector asks a restored copy for jobs. Checking in the gateway also stops connectors that run
+ * elsewhere or are of an older release.
+ */
 export function refuseConnectorsOfCopy(worker: string, bus: Pick<Bus, 'topology'>): void {
   if (worker !== CONNECTOR_WORKER) return;
   const topology = bus.topology();
-  // A request that waits for the first broker could get the jobs of a copy.
+  // Do not wait for the topology, because the cluster could turn out to be a copy.
   if (topology === undefined) throw new GrpcError(StatusCode.UNAVAILABLE, 'No broker is reachable.');
   if (topology.isCopy === true) throw new GrpcError(StatusCode.FAILED_PRECONDITION, COPY_NOTICE);
 }

@@ -16,16 +16,16 @@ export interface LongPollingSettings {
   readonly timeoutMs: number;
   /** The longest interval between two queries of a partition for unannounced jobs, in ms. */
   readonly probeTimeoutMs: number;
-  /** Has no effect. Zeebe and earlier releases have this setting. */
+  /** This setting has no effect. It is accepted because Zeebe and earlier releases have it. */
   readonly minEmptyResponses: number;
 }
 
 export interface GatewaySettings {
-  /** Answered by Topology. Some clients parse it as a semantic version. */
+  /** The version that Topology reports. Some clients parse it as a semantic version. */
   readonly gatewayVersion: string;
   /** Whether DeleteResource lets a definition with running instances drain, as `/v2` does. Zeebe 8.3 rejects it (ADR 119). */
   readonly drainsOverGrpc: boolean;
-  /** Answered by Topology: the name of the cluster. */
+  /** The name of the cluster, which Topology reports. */
   readonly clusterId: string;
   /** How long the gateway waits for a broker's answer, in ms. */
   readonly requestTimeoutMs: number;
@@ -36,13 +36,16 @@ export interface GatewaySettings {
   readonly authentication: AuthenticationSettings;
   readonly connections: ConnectionSettings;
   readonly identityData?: IdentityDataSettings | undefined;
-  /** The budget of an expression that a caller has evaluated, as for those of the engine. */
+  /** The timeout for evaluating an expression that a caller sends. It is converted into a step budget, as in the engine. */
   readonly expressionTimeoutMs?: number | undefined;
-  /** The masks of the REST API, which hide nothing here. With them, `"(hidden)"` keeps a stored value or is rejected also over gRPC. */
+  /**
+   * The variable names that the REST API masks. gRPC does not mask them, but also treats the value `"(hidden)"` as a placeholder
+   * that keeps the stored value or is rejected.
+   */
   readonly hiddenNames?: readonly string[] | undefined;
-  /** Says that any variable may be masked, for an embedding program that does not give `hiddenNames`. */
+  /** Whether any variable may be masked. It is for an embedding program that does not supply `hiddenNames`. */
   readonly keepsHiddenValues?: boolean | undefined;
-  /** Where the values of `camunda.secrets.NAME` are. */
+  /** Where the gateway finds the values of `camunda.secrets.NAME`. */
   readonly secrets?: SecretSettings | undefined;
   /** The settings of the exporter of traces. If they are given, jobs have the custom header `traceparent`. */
   readonly tracing?: TracingSettings | undefined;
@@ -56,8 +59,8 @@ export function masksOfGateway(
 }
 
 /**
- * Fails for settings that cannot work.
- * @throws RangeError with the text of the reference.
+ * Validates the gateway's settings.
+ * @throws RangeError with Zeebe's message for the invalid setting
  */
 export function checkSettings(settings: GatewaySettings): void {
   if (!(settings.maxMessageSizeBytes > 0)) throw new RangeError('maxMessageSize must be positive');

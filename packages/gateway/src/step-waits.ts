@@ -1,4 +1,7 @@
-/** The open waits for the next step of an instance, over REST and in the same process: their limits, and what ends them early. */
+/**
+ * Manages the requests that wait for an instance's next step, over REST and in-process: it limits their number, and ends them
+ * early when necessary.
+ */
 import type { NextStepRequest } from '@grevy/api';
 import { type Access, documentFromEntries, type JsonText, ownerOf, type Runtime } from '@grevy/protocol';
 import { onAccessEnd } from './auth/open-calls.js';
@@ -10,11 +13,14 @@ import { MAX_OPEN_STEP_WAITS, MAX_STEP_WAIT_MS } from './limits.js';
 export interface FoundStep {
   /** The response without its variables. */
   readonly step: object;
-  /** The values are JSON text. Of two with the same name, the later one applies. */
+  /** The step's variables, with values as JSON text. If two have the same name, the later one wins. */
   readonly variables: readonly { readonly name: string; readonly value: string }[];
 }
 
-/** A gateway knows no instances, so whoever assembles it supplies the waiting. It rejects with a `GrpcError`, or the signal's reason. */
+/**
+ * Waits for an instance's next step. A gateway knows no instances, so the code that assembles it supplies this. It rejects with a
+ * `GrpcError` or the signal's reason.
+ */
 export type AwaitStep = (request: NextStepRequest, access: Access, signal: AbortSignal) => Promise<FoundStep>;
 
 export class StepWaits {
@@ -28,7 +34,7 @@ export class StepWaits {
     private readonly runtime: Runtime,
   ) {}
 
-  /** @returns the response as JSON text, in which the numbers of variables are exact */
+  /** Waits for an instance's next step, and returns the response as JSON text, so that numbers in variables stay exact. */
   async serve(
     request: NextStepRequest,
     caller: Caller,
@@ -67,8 +73,9 @@ export class StepWaits {
   }
 
   /**
-   * A single backend may use every place while nobody else needs one. At the limit, the caller with the most waits loses its oldest.
-   * @throws GrpcError (RESOURCE_EXHAUSTED) if the newcomer has its fair share already
+   * Frees a slot at the limit by aborting the oldest wait of the caller with the most waits. Below the limit, one caller may use
+   * all slots.
+   * @throws GrpcError (RESOURCE_EXHAUSTED) if the new caller already has its fair share
    */
   #evictFor(newcomer: string): void {
     const message = `This gateway has ${MAX_OPEN_STEP_WAITS} open waits (MAX_OPEN_STEP_WAITS). Please try again later, or at another gateway.`;

@@ -20,7 +20,10 @@ import {
 } from './errors.js';
 
 const DEFAULT_TENANTS: readonly string[] = [DEFAULT_TENANT_ID];
-/** Of a caller whose tenants no authentication has told. It has an error message of its own. */
+/**
+ * Stands for the tenants of a caller for whom authentication determined none. It is a distinct object, because that case has its
+ * own error message.
+ */
 const UNKNOWN_TENANTS = listedTenants([]);
 const NO_MASKED_VARIABLES: readonly string[] = [];
 const LEGAL_TENANT_ID = /^[A-Za-z0-9_.-]+$/;
@@ -33,13 +36,13 @@ export interface TenantSelection {
 }
 
 export class Tenants {
-  /** @param areStored whether callers have their tenants from the identity data */
+  /** @param areStored whether callers' tenants come from the stored identity data */
   constructor(
     private readonly multiTenancyEnabled: boolean,
     private readonly areStored = false,
   ) {}
 
-  /** What a caller may see and change, by what authentication has found out. */
+  /** Builds a caller's access, meaning its tenants and permissions, from the result of authentication. */
   accessOf(
     { tenants, sender, permissions = ALL_PERMISSIONS }: Identified,
     maskedVariables = NO_MASKED_VARIABLES,
@@ -54,8 +57,8 @@ export class Tenants {
   }
 
   /**
-   * The tenant of a request that names one.
-   * @throws GrpcError if it is malformed, or not one of the caller's.
+   * Validates and returns the tenant that a request names.
+   * @throws GrpcError if the tenant id is malformed, or not one of the caller's
    */
   ofRequest(rpc: string, tenantId: string, access: Access): string {
     if (this.multiTenancyEnabled) return checked(rpc, tenantId, access, this.areStored);
@@ -64,9 +67,9 @@ export class Tenants {
   }
 
   /**
-   * The tenants of a request that names several. Without multi-tenancy a list that passes is forwarded as given, so
-   * `['']` finds nothing.
-   * @throws GrpcError for the first one that is malformed, or not one of the caller's.
+   * Validates and returns the tenants that a request lists. Without multi-tenancy, a valid list is passed on unchanged, so `['']`
+   * matches no jobs.
+   * @throws GrpcError for the first tenant id that is malformed, or not one of the caller's
    */
   listOfRequest(
     rpc: string,
@@ -75,7 +78,7 @@ export class Tenants {
   ): readonly string[] {
     if (tenantFilter === 'ASSIGNED') {
       const assigned = this.authorizedFor(access);
-      // The engine would take an empty list for the default tenant.
+      // Reject an empty list, which the engine would interpret as the default tenant.
       if (assigned.length === 0) throw tenantListMissing(rpc);
       return assigned;
     }

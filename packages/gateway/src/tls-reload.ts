@@ -1,4 +1,4 @@
-/** Follows the files of TLS: renewed certificates serve new connections without a restart. */
+/** Watches the TLS files, so that new connections use renewed certificates without a restart. */
 import type { Runtime } from '@grevy/protocol';
 import { messageOf } from '@grevy/protocol/message-of';
 import { TLS_RELOAD_INTERVAL_MS } from './limits.js';
@@ -6,8 +6,8 @@ import type { Logger } from './logger.js';
 import { type TlsKeys, type TlsSettings, readTlsKeys } from './tls.js';
 
 /**
- * Polls the files. Files that cannot be used are logged, and the keys before stay, because certificate
- * and key are rarely replaced in the same instant. Returns what ends it.
+ * Polls the TLS files, and returns a function that stops polling. If the files are unusable, it logs that and keeps the previous
+ * keys, because the certificate and the key are rarely replaced at the same instant.
  */
 export function followTlsFiles(
   files: TlsSettings,

@@ -7,31 +7,33 @@ import { pemOf } from '@grevy/runtime/text-file';
 
 export interface TlsSettings {
   readonly enabled: boolean;
-  /** PEM file of the server's certificate, followed by the ones in between up to the authority. */
+  /** The PEM file with the server's certificate, followed by any intermediate certificates. */
   readonly certificateChainPath: string | undefined;
-  /** PEM file of its private key. */
+  /** The PEM file with the server's private key. */
   readonly privateKeyPath: string | undefined;
-  /** PEM file of authorities: clients must present a certificate signed by one of them (mutual TLS). */
+  /**
+   * The PEM file with the certificate authorities (CAs) for mutual TLS. Clients must present a certificate signed by one of them.
+   */
   readonly clientCaPath: string | undefined;
 }
 
-/** PEM texts of a server with TLS; with `clientCa`, clients must present a certificate signed by it. */
+/** The PEM contents of a server's TLS files. If `clientCa` is set, clients must present a certificate signed by it. */
 export interface TlsKeys {
   readonly certificateChain: Uint8Array;
   readonly privateKey: Uint8Array;
   readonly clientCa?: Uint8Array;
 }
 
-/** The keys as the platform takes them. */
+/** Converts the keys into options for `node:tls`. */
 export function contextOf({ certificateChain, privateKey, clientCa }: TlsKeys): SecureContextOptions {
   const own = { cert: Buffer.from(certificateChain), key: Buffer.from(privateKey) };
   return clientCa === undefined ? own : { ...own, ca: Buffer.from(clientCa) };
 }
 
 /**
- * Reads and checks the files; undefined without TLS.
- * @throws Error with the texts of the reference if a file is not named or not there, and with the reason if it is not
- *   what it should be or certificate and key do not belong together
+ * Reads and validates the TLS files. Returns undefined if TLS is disabled.
+ * @throws Error if a file is not configured or missing (with Zeebe's messages), is invalid, or if the key does not match the
+ * certificate
  */
 export function readTlsKeys(settings: TlsSettings): TlsKeys | undefined {
   if (!settings.enabled) return undefined;

@@ -1,4 +1,4 @@
-/** The `variables` of requests. */
+/** Parses the `variables` of requests, and handles the placeholder `"(hidden)"` for masked values in them. */
 import {
   type Access,
   documentEntries,
@@ -19,8 +19,8 @@ import { type GatewaySettings, masksOfGateway } from './settings.js';
 export type GivenVariables = string | { readonly document: JsonDocument };
 
 /**
- * The canonical document of a JSON text; blank text is the empty document (spec 01 §9).
- * @throws GrpcError (INVALID_ARGUMENT) if the text is not JSON, or no object.
+ * Parses JSON text into a canonical document. Blank text gives the empty document (spec 01 §9).
+ * @throws GrpcError (INVALID_ARGUMENT) if the text is not a JSON object
  */
 export function parseVariables(given: GivenVariables): JsonDocument {
   if (typeof given !== 'string') return given.document;
@@ -29,7 +29,10 @@ export function parseVariables(given: GivenVariables): JsonDocument {
   return parsed.document;
 }
 
-/** The variables of a command that has no stored value for a placeholder to keep. @throws GrpcError (INVALID_ARGUMENT) */
+/**
+ * Parses variables that replace no stored values, and therefore must not contain the placeholder of a masked value.
+ * @throws GrpcError (INVALID_ARGUMENT)
+ */
 export function parseNewVariables(
   given: GivenVariables,
   access: Access,
@@ -41,7 +44,10 @@ export function parseNewVariables(
   return variables;
 }
 
-/** Under another name, the placeholder may be a program's own data. @throws GrpcError (INVALID_ARGUMENT) */
+/**
+ * Rejects the placeholder `"(hidden)"` under a masked name. Under any other name it is allowed, because it may be real data.
+ * @throws GrpcError (INVALID_ARGUMENT)
+ */
 export function rejectMaskedPlaceholder(
   variables: readonly (readonly [name: string, json: string])[],
   access: Access,
@@ -55,14 +61,17 @@ export function rejectMaskedPlaceholder(
       throw invalidArgument(`In the variable '${variable}', ${PLACEHOLDER_REJECTION}`);
 }
 
-/** Without masks, the placeholder is an ordinary string. */
+/**
+ * Whether the variables may contain the placeholder of a masked value. If nothing is masked, the placeholder is an ordinary
+ * string.
+ */
 export function hasMaskedValues(variables: JsonDocument, access: Access, settings: GatewaySettings): boolean {
   return masksOf(access, settings).length > 0 && mayHaveHiddenPart(variables);
 }
 
 /**
- * The masks, if the engine needs them to tell an unchanged string from an edited one. That is so unless each placeholder is a
- * whole value under a masked name.
+ * Returns the masks if the engine needs them to tell an unchanged string from an edited one. It does not need them if every
+ * placeholder is a whole value under a masked name.
  */
 export function masksForEngine(
   documents: readonly JsonDocument[],

@@ -1,4 +1,4 @@
-/** The settings of an element that its connector does not implement (spec 34 §2.6). */
+/** Reports the inputs and properties of an element that its connector does not implement (spec 34 §2.6). */
 import type { ExternalNeed } from '@grevy/bpmn';
 import { problemsOfSettings } from '@grevy/api/lacking-connector-inputs';
 import type { XmlElement } from '@grevy/xml';
@@ -13,7 +13,7 @@ export function lackingInputFindings({ element, kind, type }: ExternalNeed): rea
   return problems.map((message) => ({ ...placeOf(element), kind: 'connector-input', type, message }));
 }
 
-/** The entries of `zeebe:ioMapping` or `zeebe:properties`, as the values of two of their attributes. */
+/** Returns the entries of an element's `zeebe:ioMapping` or `zeebe:properties`, as pairs of the attributes `name` and `text`. */
 function settingsOf(
   element: XmlElement,
   entry: string,

@@ -1,4 +1,4 @@
-/** Reads files as one deployment of them all would, and keeps what can be learnt of those that it rejects. */
+/** Reads a set of files as a single deployment would, but keeps whatever can still be learned from the rejected files. */
 import type { ModelProblem } from '@grevy/bpmn';
 import { readModelData, type Contract, type ModelData, type ModelSource } from '@grevy/bpmn/data-flow';
 import {
@@ -11,19 +11,22 @@ import type { FeelRuntime } from '@grevy/feel';
 import { parseXml } from '@grevy/xml';
 
 export interface LocalFile {
-  /** As the user has named it. */
+  /** The file's path as the user gave it. */
   readonly path: string;
-  /** The path with its ending in lower case, which tells the kind of resource. */
+  /** The path with its extension in lower case. The extension determines the kind of resource. */
   readonly name: string;
   readonly content: Uint8Array;
 }
 
 export interface ReadModel extends LocalFile {
-  /** Undefined if the file would also be rejected alone, apart from its bindings. */
+  /** The parsed resource. Undefined if the file would be rejected even on its own, not counting unresolved bindings. */
   readonly resource: DeployedResource | undefined;
-  /** Without those of bindings: a deployment looks at these only when all files can be read, a check always. */
+  /**
+   * The reasons why the file is rejected. Unresolved bindings are not included, because the check reports them separately, even
+   * if other files are invalid.
+   */
   readonly problems: readonly ModelProblem[];
-  /** Then nothing else may be done with its content. */
+  /** Whether the file exceeds the parsing budget. If so, its content must not be processed any further. */
   readonly isOverBudget: boolean;
 }
 
@@ -35,7 +38,7 @@ export function readModels(files: readonly LocalFile[], runtime: FeelRuntime): r
     );
   const results = read(files);
   return files.map((file, index) => {
-    // Of too many files, the last result says so.
+    // If there are too many files, the results end early, and the last one has that error.
     const { resource, rejection } = results[index] ?? results.at(-1) ?? {};
     if (resource !== undefined) return { ...file, resource, problems: [], isOverBudget: false };
     const isOverBudget = rejection instanceof ResourceOverBudget;
@@ -45,7 +48,7 @@ export function readModels(files: readonly LocalFile[], runtime: FeelRuntime): r
   });
 }
 
-/** Files that cannot be read alone are left out. */
+/** Builds the input of the data-flow analysis from the models, leaving out the files that cannot be parsed. */
 export function modelDataOf(models: readonly ReadModel[], contract?: Contract): ModelData {
   return readModelData(
     models.flatMap((model) => sourceOf(model) ?? []),

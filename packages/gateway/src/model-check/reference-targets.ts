@@ -1,4 +1,6 @@
-/** The processes, decisions, forms and RPA scripts of the checked files, and why a reference finds none of them. */
+/**
+ * Indexes the processes, decisions, forms and RPA scripts in the checked files, and explains why a reference does not resolve.
+ */
 import type { Reference, ReferenceKind } from '@grevy/bpmn';
 import { targetsIn } from '@grevy/engine/deployment';
 import { parseXml } from '@grevy/xml';
@@ -12,9 +14,9 @@ const KIND_NAMES: Readonly<Record<ReferenceKind, string>> = {
 };
 
 export class ReferenceTargets {
-  /** The version tags of each target, by its name; an empty one stands for a version without a tag. */
+  /** The version tags of each target, by the target's name. An empty string stands for a version without a tag. */
   readonly #versionTags = new Map<string, string[]>();
-  /** Targets in files that are rejected. Their error is reported there, and not again at each reference. */
+  /** The targets in rejected files. References to them are not reported, because the file already has its own error. */
   readonly #rejected = new Set<string>();
 
   constructor(models: readonly ReadModel[]) {
@@ -31,7 +33,9 @@ export class ReferenceTargets {
     }
   }
 
-  /** Undefined if the reference has its target, or if an expression gives the id. */
+  /**
+   * Returns the message for an unresolved reference. Returns undefined if the target exists, or if an expression computes its id.
+   */
   problemOf({ kind, targetId, binding }: Reference): string | undefined {
     if (targetId === undefined) return undefined;
     const name = nameOf(kind, targetId);

@@ -13,7 +13,7 @@ export interface CheckReport {
     readonly rejectedFiles: number;
     readonly errors: number;
     readonly warnings: number;
-    /** Sorted, each once. */
+    /** The distinct job types that the models need workers for, sorted. */
     readonly jobTypes: readonly string[];
     readonly connectorTypes: readonly string[];
   };

@@ -1,10 +1,16 @@
-/** Finds a connector template that is newer than Grevy knows. A connector ignores the inputs that such a version has added (ADR 157). */
+/**
+ * Reports connector templates that are newer than Grevy knows, because the connector would ignore the inputs that they have added
+ * (ADR 157).
+ */
 import { type ExternalNeed, ZEEBE_NAMESPACE } from '@grevy/bpmn';
 import { CONNECTOR_NAMES } from '@grevy/api/connector-types';
 import { placeOf } from '../model-warnings/model-place.js';
 import type { Finding } from './finding.js';
 
-/** By the ID of the template, without its own version. The templates that build on REST only fill its inputs. */
+/**
+ * The newest known version of each template, by template ID without the suffix `.vN`. Templates built on the REST connector are
+ * not listed, because they only fill its inputs.
+ */
 const NEWEST_TEMPLATES: ReadonlyMap<string, { readonly generation: number; readonly version: number }> =
   new Map([
     ['io.camunda.connectors.HttpJson', { generation: 2, version: 19 }],

@@ -1,6 +1,6 @@
 /**
- * Finds behaviour that a model expects of Camunda 7. The namespace alone says nothing: the modelers of Camunda 8 declare
- * it too, and write `camunda:diagramRelationId` with it.
+ * Finds Camunda 7 attributes and elements that define behaviour. Declaring the Camunda 7 namespace is not enough, because Camunda
+ * 8 modelers also do that, for `camunda:diagramRelationId`.
  */
 import { descendantsOf, type XmlAttribute, type XmlDocument, type XmlElement } from '@grevy/xml';
 
@@ -16,7 +16,7 @@ const DESCRIPTIVE = new Set([
   'properties',
 ]);
 
-/** Attributes with the value that they have when they are left out. */
+/** The default values of Camunda 7 attributes. An attribute with its default value is not reported. */
 const DEFAULT_VALUES = new Map([
   ['async', 'false'],
   ['asyncBefore', 'false'],
@@ -27,7 +27,7 @@ const DEFAULT_VALUES = new Map([
 
 export interface Camunda7Use {
   readonly element: XmlElement;
-  /** Of the attribute or of the element, as the file has it. */
+  /** The name of the Camunda 7 attribute or element, as written in the file. */
   readonly name: string;
 }
 

@@ -5,7 +5,7 @@ import { shortened } from './model-place.js';
 
 export interface FormWarning {
   readonly line?: number;
-  /** Of the field. */
+  /** The id of the form field. */
   readonly elementId?: string;
   readonly label?: string;
   readonly text: string;
@@ -24,7 +24,10 @@ export function* formWarnings(content: Uint8Array): Generator<FormWarning> {
   }
 }
 
-/** `JSON.parse` gives no positions, so the line is that on which the id of the field, or else its key, is written. */
+/**
+ * Returns the line, id and label of a form field. `JSON.parse` gives no positions, so the line is found by searching the text for
+ * the field's id, or else its key.
+ */
 export function placeOfField(
   { id: ownId, properties: { label } }: FormField,
   id: string,

@@ -1,4 +1,4 @@
-/** Finds the deadlines that can raise no alert. Camunda deploys any extension property, so they are no reason to reject a model. */
+/** Finds deadline properties that have no effect. They cause only a warning, because Camunda deploys any extension property. */
 import { type IgnoredPart, ZEEBE_NAMESPACE } from '@grevy/bpmn';
 import { DEADLINE_PROPERTY, deadlineMsOf } from '@grevy/protocol/process-deadline';
 import { descendantsOf, type XmlDocument, type XmlElement } from '@grevy/xml';

@@ -14,7 +14,7 @@ const FEEL_TEXTS = new Map<string, TextKind>([
   ['inputEntry', 'unary tests'],
 ]);
 
-/** The file need not be valid. */
+/** Yields the parts of a DMN file that have no effect, and its calls to unknown functions. The file need not be valid. */
 export function* ignoredDmnParts({ root }: XmlDocument): Generator<IgnoredPart> {
   const elements = [...descendantsOf(root)];
   const definedNames = new Set(elements.flatMap(namesDefinedBy));
@@ -52,7 +52,7 @@ function consequenceOf(element: XmlElement, root: XmlElement): string | undefine
   return isOfDecision ? undefined : element.attribute('value') && 'only decisions have version tags';
 }
 
-/** The names under which an expression of the file may find a function. Input data is JSON, so it is never one. */
+/** Returns the names that an element defines and that could refer to a function. Input data is excluded, because it is JSON. */
 function namesDefinedBy(element: XmlElement): readonly string[] {
   const name = element.attribute('name') ?? '';
   switch (element.localName) {

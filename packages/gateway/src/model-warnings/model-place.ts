@@ -1,17 +1,17 @@
-/** Where in a file something is, in the terms of those who drew it. */
+/** Describes a place in a model file by line, element id and label, as a modeler would recognize it. */
 import type { ModelProblem } from '@grevy/bpmn';
 import { descendantsOf, type XmlDocument, type XmlElement } from '@grevy/xml';
 import { MAX_WARNING_PART_LENGTH } from '../limits.js';
 
 export interface ModelPlace {
   readonly line?: number | undefined;
-  /** Of the task, event, flow, process or decision. */
+  /** The id of the task, event, flow, process or decision. */
   readonly elementId?: string | undefined;
-  /** Its name in the diagram, on one line. */
+  /** The element's name in the diagram, on one line. */
   readonly label?: string | undefined;
 }
 
-/** The elements whose children people see as the elements of a diagram. */
+/** The XML elements whose children are drawn as elements of a diagram. */
 const CONTAINERS = ['definitions', 'process', 'subProcess', 'adHocSubProcess', 'transaction'];
 
 export function placeOf(element: XmlElement): ModelPlace & { readonly line: number } {
@@ -32,11 +32,11 @@ export function drawnElementOf(element: XmlElement): XmlElement {
   return current;
 }
 
-/** Finds the places of the ids that the readers name. */
+/** Finds the place in a file for the element id in a problem that a model parser has reported. */
 export class ModelPlaces {
   readonly #elements = new Map<string, XmlElement>();
 
-  /** @param document undefined for a file that is no XML */
+  /** @param document the parsed file, or undefined if it is not XML */
   constructor(document: XmlDocument | undefined) {
     if (document === undefined) return;
     for (const element of descendantsOf(document.root)) {

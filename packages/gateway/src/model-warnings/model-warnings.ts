@@ -1,6 +1,6 @@
 /**
- * The warnings of a deployment: what its files have that deploys but is not executed, or cannot work. The gateway finds them, so they are
- * in no record (ADR 185).
+ * Finds the warnings of a deployment: parts of its files that deploy, but are not executed or cannot work. The gateway computes
+ * them, so they appear in no record (ADR 185).
  */
 import { ignoredBpmnParts, type IgnoredPart, modelKindOf } from '@grevy/bpmn';
 import type { ModelWarning } from '@grevy/protocol';
@@ -21,7 +21,7 @@ export interface WarnedPart extends Omit<IgnoredPart, 'kind'> {
   readonly kind?: NonNullable<IgnoredPart['kind']> | 'camunda-7';
 }
 
-/** In the order of the files. A file that cannot be read has none: its deployment is rejected. */
+/** Returns the warnings of the files, in file order. An unparsable file has no warnings, because its deployment is rejected. */
 export function modelWarnings(files: readonly ModelFile[]): readonly ModelWarning[] {
   const warnings: ModelWarning[] = [];
   for (const file of files) {
@@ -46,14 +46,14 @@ function* warningsOf({ name, content }: ModelFile): Generator<ModelWarning> {
     }
     return;
   }
-  // A generic file may be XML too, and no budget has bounded its size.
+  // Skip generic resources: they may be XML too, but no parsing budget has limited their size.
   if (modelKindOf(content) === undefined) return;
   const parsed = parseXml(content);
   if (!parsed.ok) return;
   for (const part of warnedParts(name, parsed.document)) yield warningOf(part, shortened(name));
 }
 
-/** The file need not be valid. */
+/** Yields the parts of a BPMN or DMN document that deserve a warning. The document need not be valid. */
 export function* warnedParts(resourceName: string, document: XmlDocument): Generator<WarnedPart> {
   for (const [element, names] of camunda7UsesByElement(document)) {
     const text = `${[...names].join(', ')} ${names.size === 1 ? 'has' : 'have'} no effect here`;

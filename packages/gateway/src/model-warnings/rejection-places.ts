@@ -1,6 +1,6 @@
 /**
- * Adds lines and labels to the rejection of a deployment. Clients compare the engine's reason with that of Zeebe, so it stays
- * as it is, and the places follow it (ADR 185).
+ * Adds line numbers and labels to the rejection of a deployment. They are appended after the engine's reason, which must stay
+ * unchanged because clients compare it with Zeebe's (ADR 185).
  */
 import type { ModelProblem } from '@grevy/bpmn';
 import { readEachResource, ResourceOverBudget } from '@grevy/engine/deployment';
@@ -12,13 +12,16 @@ import type { ModelFile } from './model-warnings.js';
 
 export const PLACES_HEADING = 'Where the errors are:';
 
-/** The engine had another clock and other cluster variables, so only what its reason confirms is reported. */
+/**
+ * The options for parsing the files again. The clock and cluster variables differ from the engine's, so only errors that its
+ * reason confirms are reported.
+ */
 const OPTIONS = {
   evaluation: { runtime: { nowMs: 0, zone: 'UTC', random: () => 0 }, variables: () => undefined },
   allowsStraightThroughLoops: false,
 };
 
-/** The reason as it is, followed by a line for each error whose place it does not tell. */
+/** Returns the rejection reason, followed by one line for each error whose location the reason does not give. */
 export function withPlaces(reason: string, files: readonly ModelFile[]): string {
   const lines = [...new Set(placeLines(reason, files))];
   if (lines.length === 0) return reason;
@@ -48,7 +51,10 @@ function* placeLines(reason: string, files: readonly ModelFile[]): Generator<str
   }
 }
 
-/** A problem without an element has no label, so a block with its file and line has said all there is. */
+/**
+ * Whether the engine's message already locates a problem. That is so if the problem has no element, and the message has its file
+ * and line.
+ */
 function isLocatedBy(block: string, resourceName: string, { elementId, line }: ModelProblem): boolean {
   const hasLine = line === undefined || block.includes(`Line=${line}:`) || block.includes(`line ${line},`);
   return elementId === undefined && hasLine && block.includes(`'${resourceName}'`);

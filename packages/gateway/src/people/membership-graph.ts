@@ -19,7 +19,10 @@ export class MembershipGraph {
     inner.containers.push(outer);
   }
 
-  /** The IDs of this type among the holders themselves and all that can be reached from them. */
+  /**
+   * Follows memberships transitively from the holders, and returns the IDs of the given type, including those of the holders
+   * themselves.
+   */
   reach(
     holders: readonly Holder[],
     direction: 'containers' | 'members',

@@ -1,4 +1,4 @@
-/** A gateway's copy of the people whom partition 1 remembers, and the requests to that partition (ADR 302). */
+/** A gateway's copy of the people stored on partition 1, and the requests that read and change them (ADR 302). */
 import { IDENTITY_PARTITION_ID } from '@grevy/identity';
 import {
   type Bus,
@@ -14,12 +14,12 @@ import { IDENTITY_REQUEST_TIMEOUT_MS } from '../limits.js';
 const ENVELOPE = { partitionId: IDENTITY_PARTITION_ID, key: NO_KEY, authorizedTenants: [DEFAULT_TENANT_ID] };
 
 export class PeopleCopy {
-  /** By username, without the expired entries. The map is replaced, never changed, and undefined before the first response. */
+  /** The unexpired entries by username; undefined before the first response. The map is replaced and never mutated. */
   entries: ReadonlyMap<string, PersonValue> | undefined;
   readonly #stored = new Map<string, PersonValue>();
   #nextQuery = VALUE_TYPES.PEOPLE_QUERY.value.create({});
   #hasChanged = true;
-  /** Among `entries`. */
+  /** The earliest sign-in time among `entries`. */
   #oldestSignInMs = Infinity;
 
   constructor(private readonly bus: Pick<Bus, 'send'>) {}
@@ -30,8 +30,8 @@ export class PeopleCopy {
   }
 
   /**
-   * Resolves to whether partition 1 has responded. Only one update may run at a time.
-   * @param expiredUntilMs the sign-ins up to this time have expired
+   * Fetches the changes from partition 1, and resolves to whether it responded. Only one update may run at a time.
+   * @param expiredUntilMs entries whose last sign-in is at or before this time have expired
    */
   async update(expiredUntilMs: number): Promise<boolean> {
     if (!(await this.#fetch())) return false;
@@ -61,7 +61,7 @@ export class PeopleCopy {
         { valueType: 'PEOPLE_QUERY', intent: 'QUERY', value: this.#nextQuery, ...ENVELOPE },
         IDENTITY_REQUEST_TIMEOUT_MS,
       );
-      // A leader of an older version cannot have stored anything.
+      // Treat an older leader as having responded with nothing, because it cannot have stored any people.
       if (outcome.kind === 'failed') return outcome.code === 'UPGRADE_NOT_FINISHED';
       if (outcome.kind !== 'accepted' || outcome.record.valueType !== 'PEOPLE_QUERY') return false;
       const { generation, lastKey, entries, hasMore } = outcome.record.value;
@@ -75,7 +75,9 @@ export class PeopleCopy {
   }
 }
 
-/** The entry of somebody who has left never expires. */
+/**
+ * Returns the time from which an entry's retention counts. It is infinite for a person who has left, whose entry never expires.
+ */
 function retainedFrom({ signedInAt, leftAt }: PersonValue): number {
   return leftAt > 0 ? Infinity : signedInAt;
 }

@@ -1,6 +1,6 @@
 /**
- * One version of the directory of people: who somebody is, and who may see them (ADR 302). It joins the stored users with the
- * people who have signed in at a provider. A caller's own rights never come from here.
+ * A snapshot of the directory of people, which has names and memberships, and decides who may see them (ADR 302). It combines
+ * stored users with people who have signed in at an identity provider. It is never used for a caller's own rights.
  */
 import type { IdentityData, User } from '@grevy/identity';
 import { type Access, isPermitted, type PersonValue } from '@grevy/protocol';
@@ -20,7 +20,7 @@ export class PeopleDirectory {
   readonly #claimedGroupIds = new Set<string>();
   readonly #memberships = new MembershipGraph();
 
-  /** @param remembered by username */
+  /** @param remembered the people who have signed in at an identity provider, by username */
   constructor(
     readonly data: IdentityData,
     readonly remembered: ReadonlyMap<string, PersonValue>,
@@ -38,17 +38,17 @@ export class PeopleDirectory {
     this.#addRememberedMemberships();
   }
 
-  /** Only with passwords does everybody who can sign in have to be stored. */
+  /** Whether the directory has everybody who can sign in. That is only so with passwords, where every user is stored. */
   get isComplete(): boolean {
     return this.settings.authentication.mode === 'basic';
   }
 
-  /** Somebody who has left keeps a name, but gets neither mail nor tasks. */
+  /** Whether a person is marked as having left. Such a person keeps a display name, but gets neither mail nor tasks. */
   hasLeft(username: string): boolean {
     return (this.remembered.get(username)?.leftAt ?? 0) > 0;
   }
 
-  /** Without the users who have left. */
+  /** Returns the IDs of all known users or groups, except the users who have left. */
   ids(type: PersonType): ReadonlySet<string> {
     if (this.isComplete) return new Set((type === 'USER' ? this.#users : this.#groupNames).keys());
     if (type === 'GROUP') return new Set([...this.#mentioned.GROUP, ...this.#claimedGroupIds]);
@@ -60,18 +60,19 @@ export class PeopleDirectory {
     return this.remembered.get(id)?.name || this.#users.get(id)?.name || null;
   }
 
-  /** To be shown. Mail goes to `trustedAddressesOf`. */
+  /** Returns a user's e-mail address for display. To send mail, use `trustedAddressesOf`. */
   emailOf(username: string): string | null {
     return this.remembered.get(username)?.email || this.#users.get(username)?.email || null;
   }
 
   /**
-   * The texts that may be trusted as the user's e-mail address, the best first. Their syntax is not checked.
-   * @param isNamed whether a task names the user. People may choose their usernames, so one counts only if somebody else gave it.
+   * Returns the strings that may be trusted as the user's e-mail address, best first. Their syntax is not checked.
+   * @param isNamed whether a task names the user. People may choose their own usernames, so a username counts only if somebody
+   * else entered it.
    */
   trustedAddressesOf(username: string, isNamed: boolean): readonly string[] {
     const user = this.#users.get(username);
-    // With passwords only stored users can sign in, so a variable cannot make the server write to a stranger.
+    // With passwords, only stored users get mail, so that a process variable cannot make the server send mail to a stranger.
     if (user === undefined && this.isComplete) return [];
     const person = this.remembered.get(username);
     const { email = '', emailStatus = 'UNKNOWN' } = person === undefined ? {} : this.#asConfigured(person);
@@ -82,7 +83,7 @@ export class PeopleDirectory {
     return [isTrusted ? email : [], user?.email ?? [], isGiven && !isDisputed ? username : []].flat();
   }
 
-  /** The users among the holders, and the direct and indirect members of the others, unless they have left. */
+  /** Returns the given users and all direct and indirect members of the other holders, except those who have left. */
   usersOf(holders: readonly Holder[]): ReadonlySet<string> {
     return this.#present([...this.#memberships.reach(holders, 'members', 'USER')]);
   }
@@ -91,14 +92,17 @@ export class PeopleDirectory {
     return !this.settings.multiTenancyEnabled || this.containersOf(holder, 'TENANT').includes(tenantId);
   }
 
-  /** What decides whether a clerk may hand a task to this user. The tenants are undefined if they are not to be compared. */
+  /**
+   * Returns a user's groups and tenants, which decide whether a clerk may assign a task to that user. `tenantIds` is undefined if
+   * tenants are not to be checked.
+   */
   assigneeOf(username: string): {
     readonly groupIds: readonly string[];
     readonly tenantIds: readonly string[] | undefined;
   } {
     const { authentication, multiTenancyEnabled } = this.settings;
     const user: Holder = ['USER', username];
-    // Somebody who has yet to sign in can get any tenant from a token.
+    // The tenants of a user who has never signed in are unknown, because a token could grant any.
     const isStranger =
       !this.isComplete &&
       (areGroupsClaimed(authentication) || this.data.mappingRules.length > 0) &&
@@ -111,9 +115,9 @@ export class PeopleDirectory {
   }
 
   /**
-   * Tests whether a caller may know the ID and the name of a user or a group. A group shares a tenant with the caller if the
+   * Returns a test of whether a caller may see the ID and name of a user or group. A group shares a tenant with the caller if the
    * group or one of its users has that tenant.
-   * @param ownGroupIds of the caller, which may come from a token
+   * @param ownGroupIds the caller's groups, which may come from a token
    */
   visibilityFor(
     { tenants, sender, permissions }: Access,
@@ -139,7 +143,10 @@ export class PeopleDirectory {
     return [...this.#memberships.reach([holder], 'containers', type)];
   }
 
-  /** An entry keeps what the provider has said, so that the setting can be taken back. */
+  /**
+   * Applies `ignoresEmailVerified` to an entry. The stored entry keeps the provider's status, so that the setting can be turned
+   * off again.
+   */
   #asConfigured(person: PersonValue): PersonValue {
     return this.settings.identityData?.ignoresEmailVerified === true
       ? { ...person, emailStatus: 'VERIFIED' }
@@ -150,7 +157,10 @@ export class PeopleDirectory {
     return new Set(usernames.filter((username) => !this.hasLeft(username)));
   }
 
-  /** As for a caller, a groups claim replaces the stored members of groups, and the mode `identity` ignores all memberships. */
+  /**
+   * Adds the stored memberships, by the same rules as for a caller: a groups claim replaces stored group members, and the mode
+   * `identity` ignores all of them.
+   */
   #addStoredMemberships(): void {
     const { authentication } = this.settings;
     if (authentication.mode === 'identity') return;
@@ -160,7 +170,10 @@ export class PeopleDirectory {
     }
   }
 
-  /** An entry may have been written under other settings, so only the fields that the present ones use count. */
+  /**
+   * Adds the memberships from people's sign-ins. An entry may date from other settings, so only the fields that the current
+   * settings use are read.
+   */
   #addRememberedMemberships(): void {
     const { authentication } = this.settings;
     const ruleIds = new Map(this.data.mappingRules.map((rule) => [textOfClaim(rule), rule.mappingRuleId]));
@@ -181,7 +194,10 @@ export class PeopleDirectory {
   }
 }
 
-/** An entry may keep a match from before its address was known to be unverified, or from version 1.3. */
+/**
+ * Returns a person's mapped claims, except an unverified address. An entry may have stored one before it was known to be
+ * unverified, or in version 1.3.
+ */
 function trustedClaimsOf({ mappedClaims, email, emailStatus }: PersonValue): PersonValue['mappedClaims'] {
   if (emailStatus !== 'UNVERIFIED') return mappedClaims;
   return mappedClaims.filter(({ claimName, claimValue }) => !repeatsAddress(claimName, claimValue, email));

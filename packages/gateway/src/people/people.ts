@@ -43,7 +43,10 @@ export class People {
   readonly #log: RefusalLog;
   readonly #retentionMs: number;
   readonly #seenTokens = new BoundedMap<string, true>(MAX_VERIFIED_TOKENS);
-  /** The sign-ins that are still to be compared and written: for each person the last one of a browser, and of a bearer token. */
+  /**
+   * The sign-ins that still have to be compared with the directory and written: each person's latest by browser and latest by
+   * bearer token.
+   */
   readonly #pending = new BoundedMap<string, ProviderSignIn>(MAX_PENDING_SIGN_INS);
   #directory: PeopleDirectory | undefined;
   #running: Promise<void> = Promise.resolve();
@@ -61,7 +64,10 @@ export class People {
     this.#retentionMs = options.settings.identityData?.peopleRetentionMs ?? DEFAULT_PEOPLE_RETENTION_MS;
   }
 
-  /** May be called for every request: only the first call with a verified token has an effect. */
+  /**
+   * Records the sign-in of a verified token in the background. It may be called for every request, because only the first call
+   * per token has an effect.
+   */
   remember(token: string, describe: () => ProviderSignIn): void {
     if (areUsersStored(this.options.settings.authentication)) return;
     const digest = digestOf(token);
@@ -74,8 +80,8 @@ export class People {
   }
 
   /**
-   * The newest directory, or the last one while partition 1 is slow.
-   * @throws GrpcError (UNAVAILABLE) if partition 1 has been down for long, or since the start
+   * Returns the newest directory, or the cached one if partition 1 is slow.
+   * @throws GrpcError (UNAVAILABLE) if partition 1 has been down for a long time, or since the start
    */
   async current(): Promise<PeopleDirectory> {
     const { identity, settings } = this.options;
@@ -86,7 +92,7 @@ export class People {
     return this.#directory;
   }
 
-  /** For callers who can do without names: never rejects, and waits only briefly. */
+  /** Returns the directory if it is available after a brief wait, and never rejects. Use it where names are optional. */
   async ifAvailable(): Promise<PeopleDirectory | undefined> {
     await this.#waitBriefly(this.current().catch(() => undefined));
     return this.#directory;
@@ -115,7 +121,7 @@ export class People {
     });
   }
 
-  /** One that starts after this call, so it sees every change that has been acknowledged. Never rejects. */
+  /** Returns a synchronization that starts after this call, and therefore sees every acknowledged change. Never rejects. */
   #nextSynchronization(): Promise<void> {
     this.#next ??= this.#running.then(() => {
       this.#next = undefined;
@@ -175,19 +181,22 @@ export class People {
     }
   }
 
-  /** An older token that is still in use must not undo a later sign-in. */
+  /**
+   * Whether a sign-in should replace the stored entry. A sign-in from an older token that is still in use never replaces a later
+   * one.
+   */
   #supersedes(person: PersonValue, stored: PersonValue): boolean {
     const laterMs = person.signedInAt - stored.signedInAt;
-    // Under an unlimited retention, the date of the last sign-in must still be fit for a shorter one.
+    // Cap the period, so that the sign-in time stays recent enough if an unlimited retention is shortened later.
     const periodMs = Math.min(this.#retentionMs, DEFAULT_PEOPLE_RETENTION_MS);
     if (laterMs >= periodMs * PERSON_RENEWAL_SHARE) return true;
     return laterMs >= 0 && !isDeepStrictEqual({ ...person, signedInAt: 0 }, { ...stored, signedInAt: 0 });
   }
 
-  /** Resolves to false if the command has to be sent again. */
+  /** Writes a person to partition 1. Resolves to false if the command has to be sent again. */
   async #write(intent: 'REMEMBER' | 'RETURN', person: PersonValue): Promise<boolean> {
     if (this.#isClosed) return false;
-    // The audit log names the person as the one who has ended the departure.
+    // Send a return in the person's own name, so that the audit log shows that they returned by signing in.
     const sender = intent === 'RETURN' ? ({ kind: 'user', name: person.username } as const) : undefined;
     const outcome = await this.#copy.send(intent, person, sender);
     if (outcome.kind === 'rejected' && outcome.rejectionType !== 'ALREADY_EXISTS')

@@ -13,13 +13,13 @@ export interface ProviderSignIn {
   readonly username: string;
   /** The claims that give the person's rights. */
   readonly claims: object;
-  /** Of the ID token of a browser's session; undefined for a bearer token. */
+  /** The claims of the ID token of a browser session; undefined for a bearer token. */
   readonly idClaims: object | undefined;
-  /** When the browser came back from the provider; undefined for a bearer token and for a renewed session. */
+  /** When the browser returned from the sign-in at the provider; undefined for a bearer token and for a renewed session. */
   readonly startedAtMs?: number | undefined;
-  /** Whether a source of the session's claims has not responded. */
+  /** Whether claims may be missing, because one of the session's sources of claims did not respond. */
   readonly isIncomplete?: boolean;
-  /** Undefined if the groups claim is missing. */
+  /** The group ids in the groups claim; undefined if that claim is missing. */
   readonly groupIds: readonly string[] | undefined;
   readonly tenantIds: readonly string[];
 }
@@ -32,7 +32,10 @@ interface Context {
   readonly nowMs: number;
 }
 
-/** Without `clientIdClaim`, programs are users too. Their tokens describe nobody, or a service account. */
+/**
+ * Whether a sign-in is a person's. Without `clientIdClaim`, programs also count as users, but their tokens have no name or belong
+ * to a service account.
+ */
 export function isOfPerson({ claims, idClaims }: ProviderSignIn): boolean {
   if (idClaims !== undefined) return true;
   const description = fullNameIn(claims) ?? usernameInClaims(claims) ?? textInClaim(claims, 'email');
@@ -45,7 +48,7 @@ export function personOf(
 ): PersonValue {
   const { username, claims, idClaims } = signIn;
   const profile = { ...claims, ...idClaims };
-  // A bearer token may have fewer scopes than a session, so only a session can say that a claim is gone.
+  // Keep stored values that the token lacks, unless it is a complete browser session: a bearer token may just have fewer scopes.
   const kept = idClaims === undefined || signIn.isIncomplete === true ? stored : undefined;
   const keptClaims = kept?.mappedClaims.filter(({ claimName }) => !hasClaim(claims, claimName)) ?? [];
   const isKept = ({ claimName, claimValue }: MappingRule) =>
@@ -71,7 +74,7 @@ function fullNameIn(claims: object): string | undefined {
   return textInClaim(claims, 'name') ?? (parts.join(' ') || undefined);
 }
 
-/** People type their own names. */
+/** Truncates a name and removes its line breaks and control characters, because people can enter any text as their name. */
 function oneLine(text: string): string {
   return text
     .slice(0, MAX_PERSON_TEXT_LENGTH)
@@ -79,7 +82,7 @@ function oneLine(text: string): string {
     .trim();
 }
 
-/** `email_verified` vouches only for the address in the same token. */
+/** Returns a person's e-mail address and its status. `email_verified` counts only if it is in the same token as the address. */
 function addressIn(
   tokens: readonly object[],
   kept: PersonValue | undefined,

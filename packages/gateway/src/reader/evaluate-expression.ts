@@ -23,16 +23,16 @@ export type ClusterVariableTexts = Readonly<Record<'GLOBAL' | 'TENANT', Readonly
 export interface ExpressionScope {
   readonly processInstanceKey: string;
   readonly businessId: string | null;
-  /** JSON texts by name. They are fetched only for the names that the expression has asked for. */
+  /** The scope's variables as JSON text, by name. They are fetched on demand, and only for the names that the expression uses. */
   readonly variables?: ReadonlyMap<string, string>;
 }
 
 export interface ExpressionRequest {
   readonly expression: string;
-  /** A JSON object. Its entries hide the variables of the scope. */
+  /** The request's variables as a JSON object. They shadow the variables of the scope. */
   readonly variables: string;
   readonly scope?: ExpressionScope | undefined;
-  /** They are fetched only for an expression that has asked for them. */
+  /** The cluster variables. They are fetched on demand, and only if the expression uses them. */
   readonly clusterVariables?: ClusterVariableTexts | undefined;
 }
 
@@ -41,7 +41,10 @@ export type ExpressionOutcome =
       readonly kind: 'value';
       readonly json: string;
       readonly warnings: readonly string[];
-      /** The secrets that the expression names. The value has their references, as a variable would, and never a secret. */
+      /**
+       * The secrets that the expression refers to. The result contains their references, as a variable would, and never their
+       * values.
+       */
       readonly secretNames: readonly string[];
     }
   | { readonly kind: 'failure'; readonly message: string }

@@ -1,4 +1,6 @@
-/** Everything that a gateway reads or evaluates for a caller. Inputs and results are plain data, so they can cross threads. */
+/**
+ * The parsing and evaluation tasks that a gateway runs for callers. Inputs and results are plain data, so they can cross threads.
+ */
 import type { BoundModel } from '@grevy/api';
 import { type FeelRuntime, STEPS_PER_MS } from '@grevy/feel';
 import { checkModels } from '../model-check/check-models.js';
@@ -19,7 +21,7 @@ import { screenDeployment, type Screening } from './screen-deployment.js';
 interface Signatures {
   screenDeployment: { input: readonly ModelFile[]; result: Screening };
   placeErrors: { input: { readonly reason: string; readonly files: readonly ModelFile[] }; result: string };
-  /** The result is JSON: a text is copied between threads much faster than thousands of objects. */
+  /** Returns the report as JSON, because a string is copied between threads much faster than thousands of objects. */
   checkModels: { input: readonly LocalFile[]; result: string };
   evaluateExpression: { input: ExpressionRequest; result: ExpressionOutcome };
   findLinks: { input: Pick<BoundModel, 'id' | 'base64'>; result: readonly Link[] };
@@ -56,7 +58,7 @@ export function runTask<Name extends TaskName>(
   { name, input, clock, expressionTimeoutMs }: ReaderTask<Name>,
   random: () => number,
 ): ResultOf<Name> {
-  // Reading models has a budget of its own.
+  // The timeout applies only to expressions, because parsing models has its own budget.
   const hasTimeout = name === 'evaluateExpression' && expressionTimeoutMs !== undefined;
   return TASKS[name](input, {
     ...clock,

@@ -16,7 +16,10 @@ interface PendingTask {
 
 export type CreateReaderThread = typeof createReaderThread;
 
-/** Servers give this to their gateway. The test engine does not import it, because its bundle has no entry for the thread. */
+/**
+ * Creates a reader thread. Servers pass this function to their gateway; the test engine does not, because its bundle lacks the
+ * thread's entry point.
+ */
 export function createReaderThread(limits: typeof READER_THREAD_LIMITS, runtime: Runtime): ReaderThread {
   return new ReaderThread(limits, runtime);
 }
@@ -25,7 +28,7 @@ export class ReaderThread {
   readonly #waiting = new FairQueue<PendingTask>();
   #running: PendingTask | undefined;
   #worker: Worker | undefined;
-  /** The timeout of the running task, or else the end of the idle thread. */
+  /** The timeout of the running task or, while no task runs, the timer that stops the idle thread. */
   #timer: Timer | undefined;
   #isClosed = false;
 
@@ -34,7 +37,7 @@ export class ReaderThread {
     private readonly runtime: Runtime,
   ) {}
 
-  /** Rejects with a `GrpcError` if the queue is full, or if the task takes too much time or memory. */
+  /** Runs a task on the thread. Rejects with a `GrpcError` if the queue is full, or if the task takes too much time or memory. */
   run<Name extends TaskName>(task: ReaderTask<Name>, caller: Caller): Promise<ResultOf<Name>> {
     if (this.#isClosed) return Promise.reject(shuttingDown());
     const owner = ownerOf(caller.access);
@@ -75,7 +78,7 @@ export class ReaderThread {
     this.#timer = this.runtime.after(timeoutMs, () => this.#fail(readerTaskTooExpensive(`${timeoutMs} ms`)));
     try {
       this.#worker ??= this.#startWorker();
-      // The process stays alive while somebody waits for a result.
+      // Keep the process alive while a caller waits for a result.
       this.#worker.ref();
       this.#worker.postMessage(this.#running.task);
     } catch (error) {
@@ -93,7 +96,8 @@ export class ReaderThread {
     const { heapMb } = this.limits;
     const worker = new Worker(new URL('./reader-thread-main.js', import.meta.url), {
       resourceLimits: { maxOldGenerationSizeMb: heapMb },
-      // A program that embeds the server may have options that a thread refuses, such as --input-type.
+      // Do not inherit Node.js options: a program that embeds the server may use some that a worker thread rejects, such as
+      // --input-type.
       execArgv: [],
     });
     worker.on('message', (result: unknown) => {
@@ -108,7 +112,7 @@ export class ReaderThread {
     return worker;
   }
 
-  /** The next task gets a new worker. */
+  /** Fails the running task and stops its worker, so that the next task starts a new one. */
   #fail(error: Error): void {
     this.#running?.reject(error);
     void this.#stopWorker();

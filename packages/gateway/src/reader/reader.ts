@@ -15,10 +15,16 @@ export interface ReaderOptions {
   readonly createThread: CreateReaderThread | undefined;
 }
 
-/** The tasks are imported on demand: they bring the engine's readers, which a standalone gateway needs for nothing else. */
+/**
+ * Runs reader tasks. They are imported on demand, because they load the engine's model parsers, which a standalone gateway does
+ * not otherwise need.
+ */
 export class Reader {
   readonly #runtime: Runtime;
-  /** Deployments, checks and expressions do not wait for each other. Undefined if tasks run on the caller's thread. */
+  /**
+   * The thread of each task. Deployments, checks and expressions have separate threads, so they do not block each other.
+   * Undefined if tasks run on the calling thread.
+   */
   readonly #threads: Readonly<Record<TaskName, ReaderThread>> | undefined;
   readonly #expressionTimeoutMs: number | undefined;
 
@@ -43,7 +49,7 @@ export class Reader {
     };
   }
 
-  /** Rejects with a `GrpcError` if too many tasks wait, or if this one takes too much time or memory. */
+  /** Runs a task. Rejects with a `GrpcError` if too many tasks are waiting, or if this one takes too much time or memory. */
   async run<Name extends TaskName>(
     name: Name,
     input: InputOf<Name>,
@@ -55,9 +61,12 @@ export class Reader {
     return runTask(task, () => this.#runtime.random());
   }
 
-  /** Most deployments are small, and are read in less time than a thread takes to start. */
+  /**
+   * Checks a deployment's budget and finds its warnings. Small deployments are parsed inline, which takes less time than starting
+   * a thread.
+   */
   async screen(files: readonly ModelFile[], caller: Caller): Promise<Screening> {
-    // Without threads nobody is spared by reading twice, and the partition keeps to the budget by itself.
+    // Without threads, skip the budget check: parsing twice would gain nothing, and the partition enforces the budget itself.
     if (this.#threads === undefined) return { isOverBudget: false, warnings: modelWarnings(files) };
     if (files.reduce((sum, { content }) => sum + content.length, 0) <= MAX_INLINE_DEPLOYMENT_BYTES) {
       const { screenDeployment } = await import('./screen-deployment.js');

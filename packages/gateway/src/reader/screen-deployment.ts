@@ -1,4 +1,4 @@
-/** Reads a deployment before it is sent, so that one over its budget costs no partition any time (ADR 185). */
+/** Parses a deployment before it is sent, so that a deployment over its parsing budget costs no partition any time (ADR 185). */
 import {
   readEachResource,
   rejectionReasonOf,
@@ -13,7 +13,10 @@ export type Screening =
   | { readonly isOverBudget: true; readonly reason: string }
   | { readonly isOverBudget: false; readonly warnings: readonly ModelWarning[] };
 
-/** Every other error is left to the partition, which knows the cluster variables and its own settings. */
+/**
+ * Checks only the parsing budget, and collects warnings. Other errors are left to the partition, which knows the cluster
+ * variables and its own settings.
+ */
 export function screenDeployment(
   files: readonly ModelFile[],
   runtime: FeelRuntime,

@@ -1,6 +1,6 @@
 /**
- * Derives which completed activities the source could still compensate (spec 30 §1.2, §7.6). The history has no compensation
- * subscriptions. But each completion has opened one, and a token has passed the boundary event of each one that was used.
+ * Derives which completed activities of a canceled instance could still be compensated (spec 30 §1.2, §7.6). The history has no
+ * compensation subscriptions, but each completion opened one, and each one that was used shows as a passed boundary event.
  */
 import type { SourceStep } from '@grevy/api';
 import {
@@ -14,13 +14,19 @@ import { type CompletedActivity, invariant } from '@grevy/protocol';
 import { append } from '@grevy/protocol/group-by';
 import type { Cancellation } from './step.js';
 
-/** A step with its element and its scope. The element is undefined if the last version lacks it. */
+/**
+ * An element instance from the history, with its model element and its scope. `element` is undefined if the instance's last
+ * version lacks it.
+ */
 interface Node extends Pick<SourceStep, 'key' | 'elementId' | 'completedAt'> {
   readonly element: ExecutableProcess | FlowNode | undefined;
   readonly scope: Node | undefined;
 }
 
-/** @param rerunKeys the canceled elements whose content is not restored */
+/**
+ * Returns the completed activities whose compensation the restart restores, and reports those that it loses.
+ * @param rerunKeys the canceled elements that run again as a whole, so their content is not restored
+ */
 export function completedActivitiesOf(
   cancellation: Cancellation,
   rerunKeys: ReadonlySet<number>,
@@ -46,7 +52,8 @@ export function completedActivitiesOf(
       0,
       path.findIndex((each) => each.completedAt === null),
     );
-    // The subscriptions inside a handler or an event sub-process end with it, as do those inside a scope that is terminated.
+    // Compensation subscriptions inside a handler or an event sub-process end with that scope, as do those inside a terminated
+    // scope.
     if (
       completed
         .slice(1)
@@ -96,12 +103,12 @@ function lose({ findings, acceptLostCompensation }: Cancellation, id: string, re
     );
 }
 
-/** The completed steps, in the order of their completion. */
+/** Returns the completed element instances as nodes, in the order of their completion. */
 function nodesOf({ source, process }: Cancellation, steps: readonly SourceStep[]): readonly Node[] {
   const rootKey = source.elements[0]?.key ?? 0;
   const root = { key: rootKey, elementId: process.id, completedAt: null, element: process, scope: undefined };
   const nodes = new Map<number, Node>([[rootKey, root]]);
-  // A scope has a lower key than its content.
+  // Sort by key, so that each scope is processed before its content, which has higher keys.
   for (const step of steps.toSorted((one, other) => one.key - other.key)) {
     const scope = nodes.get(step.scopeKey);
     nodes.set(step.key, {
@@ -113,12 +120,18 @@ function nodesOf({ source, process }: Cancellation, steps: readonly SourceStep[]
   return [...nodes.values()].filter(({ completedAt }) => completedAt !== null).sort(byCompletion);
 }
 
-/** The activities that were taken over have no position. A scope among them has a lower key than its content, and completed later. */
+/**
+ * Orders nodes by completion. Activities inherited from an earlier restart have no position, so among them higher keys come
+ * first, which puts content before its scope.
+ */
 function byCompletion(one: Node, other: Node): number {
   return (one.completedAt ?? 0) - (other.completedAt ?? 0) || other.key - one.key;
 }
 
-/** A step that the last version lacks counts too, because a migration may have mapped its boundary event. */
+/**
+ * Returns the completed activities that were not compensated. One that the last version lacks counts too, because a migration may
+ * have mapped its boundary event.
+ */
 function uncompensated(nodes: readonly Node[]): readonly Node[] {
   const open = new Map<string, Node[]>();
   for (const node of nodes) {
@@ -132,7 +145,10 @@ function uncompensated(nodes: readonly Node[]): readonly Node[] {
   return [...new Set([...open.values()].flat())];
 }
 
-/** Whether a throw event in the scope has seen the activity at the position: through the scopes that had completed by then. */
+/**
+ * Whether a compensation throw event in `scope` could reach the activity at this log position, through scopes that had completed
+ * by then.
+ */
 function isVisible(activity: Node, scope: Node | undefined, position: number): boolean {
   const isInner = (node?: Node) => node?.element?.elementType === 'AD_HOC_SUB_PROCESS_INNER_INSTANCE';
   const seen = pathOf(activity).find((each) => (each.completedAt ?? Infinity) > position && !isInner(each));

@@ -7,7 +7,7 @@ import type { Step } from './step.js';
 export function listDifferences(step: Step, restored: RestoredElement, wasSubscribed: boolean): void {
   const { canceled, element, findings } = step;
   const { id } = element;
-  // A termination itself creates the jobs of these listeners.
+  // Ignore the jobs of cancel listeners, which the termination itself created.
   const jobs = canceled.jobs.filter(({ eventType }) => eventType !== 'CANCEL' && eventType !== 'CANCELING');
   if (jobs.some(({ activated }) => activated > 0)) {
     findings.differs(

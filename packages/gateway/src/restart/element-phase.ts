@@ -1,6 +1,6 @@
 /**
- * Finds out where a canceled element stood in its life cycle. The history has only the beginning and the end of an element instance,
- * so its jobs, its incident and its content are the evidence (spec 30 §7.6).
+ * Infers the life cycle phase in which an element was canceled. The history has only the start and end of an element instance, so
+ * the phase is inferred from its jobs, its incident and its children (spec 30 §7.6).
  */
 import type { CanceledElement, SourceJobs } from '@grevy/api';
 import type { ExecutableProcess, FlowNode } from '@grevy/bpmn';
@@ -18,8 +18,8 @@ export interface ElementEvidence {
 }
 
 /**
- * `PARTLY_DONE` can only run again as a whole. `IN_TRANSITION` had data that only the engine knew, such as a result that it had
- * not applied yet.
+ * Returns the phase in which an element was canceled. `PARTLY_DONE` means that it can only run again as a whole. `IN_TRANSITION`
+ * means that it had state that only the engine knew, such as a result not yet applied.
  */
 export function phaseOf(evidence: ElementEvidence): Phase | 'PARTLY_DONE' | 'IN_TRANSITION' {
   const { canceled, element, hadChildren } = evidence;
@@ -44,7 +44,7 @@ export function phaseOf(evidence: ElementEvidence): Phase | 'PARTLY_DONE' | 'IN_
   if (isStarting) return 'START_LISTENERS';
   if (errorType === undefined) return waitsForEvent(element) ? 'WAITING' : 'IN_TRANSITION';
   if (element.elementType === 'PROCESS' || leavesEvidence(element)) return 'BEFORE_INPUTS';
-  // Such an element, a script for example, raises the same incidents before and after its work.
+  // An element whose work leaves no trace, such as a script task, raises the same incident types before and after that work.
   if (errorType === 'IO_MAPPING_ERROR' && element.outputMappings !== undefined)
     return element.inputMappings === undefined ? 'BEFORE_OUTPUTS' : 'PARTLY_DONE';
   const mayBeAtEndListener = errorType === 'EXTRACT_VALUE_ERROR' && element.listeners.end.length > 0;
@@ -87,7 +87,10 @@ function isActivatedByEvent(element: ExecutableProcess | FlowNode): boolean {
   return element.elementType === 'START_EVENT' || element.elementType === 'BOUNDARY_EVENT';
 }
 
-/** The history keeps neither a caught error, nor which event of a gateway has occurred, nor variables that wait for start listeners. */
+/**
+ * Whether completing an element needs data from its trigger that the history lacks: a caught error, the event that a gateway
+ * received, or variables that wait for start listeners.
+ */
 function needsItsTrigger(element: ExecutableProcess | FlowNode): boolean {
   if (element.elementType === 'PROCESS') return false;
   return (
@@ -102,7 +105,7 @@ function waitsForEvent(element: ExecutableProcess | FlowNode): boolean {
   return element.elementType === 'RECEIVE_TASK' || element.elementType === 'EVENT_BASED_GATEWAY';
 }
 
-/** Whether `hasDoneItsWork` would have seen the element's work. */
+/** Whether the element's work leaves a trace in the history that `hasDoneItsWork` can detect. */
 function leavesEvidence(element: FlowNode): boolean {
   if ('job' in element || 'task' in element) return true;
   if ('event' in element)

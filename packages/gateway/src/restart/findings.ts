@@ -1,4 +1,7 @@
-/** Collects what a restart cannot do, and how the new instance will differ from its source. No message quotes a value. */
+/**
+ * Collects the reasons why a restart is refused, and how the new instance will differ from the original. No message quotes a
+ * variable's value.
+ */
 import type { RestartDifference, RestartRefusal, SourceVariables } from '@grevy/api';
 import { documentFromEntries, type JsonDocument, type JsonText } from '@grevy/protocol';
 
@@ -6,7 +9,7 @@ export class Findings {
   readonly #differences = new Map<string, RestartDifference>();
   readonly #refusals = new Map<string, RestartRefusal>();
 
-  /** The listeners of the cancellation come first, because somebody may have to undo their work. */
+  /** The differences, with the listeners that the cancellation ran first, because somebody may have to undo their work. */
   get differences(): readonly RestartDifference[] {
     const rank = ({ kind }: RestartDifference) => Number(kind !== 'LISTENER_RAN');
     return [...this.#differences.values()].sort((one, other) => rank(one) - rank(other));
@@ -24,7 +27,7 @@ export class Findings {
     this.#refusals.set(message, { kind, elementId, message });
   }
 
-  /** Refuses the restart if the history has lost the end of a value. */
+  /** Converts variables into a document, and refuses the restart if the history has only a truncated value for one of them. */
   documentOf(variables: SourceVariables): JsonDocument {
     for (const [name, value] of variables) {
       if (value === null)
@@ -39,7 +42,7 @@ export class Findings {
 }
 
 export function wholeValuesOf(variables: SourceVariables): JsonDocument {
-  // The history stores the JSON text of the records.
+  // The cast is safe, because the history stores the JSON text from the records.
   return documentFromEntries(
     variables.flatMap(([name, value]) => (value === null ? [] : [[name, value as JsonText] as const])),
   );

@@ -5,7 +5,10 @@ import { CAMUNDA_VARIABLE, type FeelValue, fromJson, integerText, isNumber } fro
 import type { RestoredElement } from '@grevy/protocol';
 import type { Step } from './step.js';
 
-/** The plan is pure. A key that depends on the time or on chance is reported as changed, which it is. */
+/**
+ * A fixed clock and random source, which keep the plan deterministic. A correlation key that depends on either is reported as
+ * changed, which is correct.
+ */
 const RUNTIME = { nowMs: 0, zone: 'UTC', random: () => 0 };
 
 export function listOldValues(step: Step, subscriptions: RestoredElement['subscriptions']): void {
@@ -23,7 +26,7 @@ export function listOldValues(step: Step, subscriptions: RestoredElement['subscr
     const event = process.elementsById.get(id);
     const expression = messageOf(event)?.correlationKey;
     if (hasOldKey(correlationKey)) listOldKey(id, 'The correlation key');
-    // Only the engine has the cluster variables.
+    // Skip expressions that read cluster variables, because only the engine has those.
     if (expression?.kind !== 'feel' || expression.compiled.freeNames.includes(CAMUNDA_VARIABLE)) continue;
     const isOutside = event?.elementType === 'BOUNDARY_EVENT' && !event.correlatesInActivityScope;
     const lookup = (name: string) =>

@@ -1,9 +1,8 @@
 /**
- * Derives a restart from the history of its source and from its model (spec 30 §7.6, ADR 320). The plan is pure, and serves the
- * preview and the request alike.
- *
- * Invariant: apart from timers and missed events, the new instance repeats or loses only the work that was under way, or that an
- * option of the request has accepted. Where the history cannot show that, the plan has a refusal.
+ * Plans the restart of an ended instance from its history and its model (spec 30 §7.6, ADR 320). The same pure function serves
+ * the preview and the request.
+ * Invariant: apart from timers and missed events, the new instance repeats or loses only work that was in progress, or that the
+ * request's options accept. If the history cannot prove that, the plan has a refusal.
  */
 import type { RestartDifference, RestartRefusal, RestartSource } from '@grevy/api';
 import { type ExecutableProcess, readDeployedBpmn, SEMANTICS_LEVELS } from '@grevy/bpmn';
@@ -24,7 +23,10 @@ type Start = Pick<
 >;
 
 export interface RestartPlan {
-  /** The variables with which the new instance is created. An element of `start` has the ones that changed later. */
+  /**
+   * The variables with which the new instance is created. Variables that changed later are set by the restored elements in
+   * `start`.
+   */
   readonly variables: JsonDocument;
   readonly start: Start;
   readonly elementIds: readonly string[];
@@ -55,7 +57,10 @@ export function planRestart({ model, ...facts }: RestartInput): RestartPlan {
   return { variables: wholeValuesOf(source.firstVariables), ...planned, differences, refusals };
 }
 
-/** The history does not know the semantics level of a definition. An older level accepts what a newer one may not build. */
+/**
+ * Parses the process with the newest semantics level that accepts it, because the history does not record the level that it was
+ * deployed with.
+ */
 function processOf({ id, base64 }: RestartInput['model']): ExecutableProcess | undefined {
   const resource = { name: id, bytes: Buffer.from(base64, 'base64') };
   for (const level of Object.values(SEMANTICS_LEVELS).toReversed()) {
@@ -113,7 +118,7 @@ function startEventOf(
   if (firstElement.type !== 'START_EVENT') return undefined;
   const event = startEvents.find(({ id }) => id === firstElement.elementId);
   if (!isMigrated || (event !== undefined && event !== noneStartEvent)) return event;
-  // The former version may have had another start event, whose variables a none start event would lose.
+  // Before its migration, the instance may have had another start event, whose variables a none start event would lose.
   return firstElement.variables.length === 0 && messageLock === null ? (event ?? onlyStart) : undefined;
 }
 
@@ -142,7 +147,7 @@ function fromCancellation(cancellation: Cancellation): Pick<RestartPlan, 'start'
     }),
   ]);
   if (findings.refusals.length === 0) {
-    // The engine takes a command without elements for a restart from the beginning, which would repeat every step.
+    // The engine treats a command without elements as a restart from the beginning, which would repeat every step.
     invariant(elements[0]?.elementId === process.id, 'Expected a restart to restore its process first');
     invariant(
       elements.length === source.elements.length,

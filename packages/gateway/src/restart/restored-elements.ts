@@ -1,4 +1,4 @@
-/** Turns the elements of a canceled instance into those that its restart restores (spec 30 §7.6). */
+/** Converts the elements of a canceled instance into the elements that its restart restores (spec 30 §7.6). */
 import type { CanceledElement } from '@grevy/api';
 import type { CatchEvent } from '@grevy/bpmn';
 import { EMPTY_DOCUMENT, restoredElement, type RestoredElement, type TaskCompletion } from '@grevy/protocol';
@@ -82,7 +82,10 @@ function restore(step: Step, rerunKeys: Set<number>): RestoredElement {
   return restored;
 }
 
-/** The phase in which the element is restored. It does not matter after a refusal. */
+/**
+ * Returns the phase in which an element is restored, and records a refusal if it cannot be. After a refusal the result is
+ * irrelevant.
+ */
 function settle(step: Step, found: ReturnType<typeof phaseOf>): Phase {
   const { element, findings } = step;
   const { id } = element;
@@ -99,7 +102,10 @@ function settle(step: Step, found: ReturnType<typeof phaseOf>): Phase {
   return element.elementType === 'CALL_ACTIVITY' ? 'WAITING' : 'BEFORE_INPUTS';
 }
 
-/** Each finished step has a sentence of its own, so that a preview of many instances can count it. */
+/**
+ * Reports that an element must run again as a whole. Each repeated step gets its own message, so that a preview of many instances
+ * can count it.
+ */
 function settleRerun({ canceled, element: { id }, source, findings, rerunElementIds }: Step): void {
   const finished = source.details?.finishedSteps.flatMap(({ owner, elementId }) =>
     owner === canceled.key ? `the finished step '${elementId}'` : [],
@@ -118,7 +124,10 @@ function settleRerun({ canceled, element: { id }, source, findings, rerunElement
   else for (const step of finished) rerun(`, and repeats ${step}`);
 }
 
-/** A resumption evaluates only the conditions whose variables have changed. Any other could fire a second time. */
+/**
+ * Whether a variable in one of the element's conditions changed during a suspension. Only such a condition may be evaluated
+ * again, because any other could fire twice.
+ */
 function hasDeferredCondition({ element, source }: Step): boolean {
   const changed = source.details?.changedWhileSuspended;
   if (!source.wasSuspended || !('catchEvents' in element)) return false;
@@ -130,13 +139,19 @@ function hasDeferredCondition({ element, source }: Step): boolean {
   );
 }
 
-/** Until its start event is activated, only the engine knows which event has started a scope, and with which variables. */
+/**
+ * Whether a scope was canceled before its start event was activated. Until then, only the engine knows which event started it,
+ * and with which variables.
+ */
 function lacksItsEvent({ element }: Step, found: ReturnType<typeof phaseOf>): boolean {
   if (found !== 'BEFORE_INPUTS' && found !== 'START_LISTENERS') return false;
   return 'startEvents' in element && element.startEvents.some(({ event }) => event.type !== 'NONE');
 }
 
-/** An element that an older release has restored may have done its work or some listeners in an earlier instance. */
+/**
+ * Whether an element's progress is unknown, because an older release restored it and it may have done its work or run listeners
+ * in an earlier instance.
+ */
 function lacksItsProgress({ canceled, element, source }: Step, found: ReturnType<typeof phaseOf>): boolean {
   if (canceled.since >= (source.details?.unknownProgressBefore ?? 0)) return false;
   if (found === 'START_LISTENERS') return element.listeners.start.length > 1;
@@ -164,7 +179,10 @@ function tokensOf({ canceled, element, runs, findings }: Step): readonly string[
   return flowIds ?? [];
 }
 
-/** An interrupting event sub-process that a client has activated leaves the other elements of its scope alone. */
+/**
+ * Returns the id of the event sub-process that interrupted the scope, or ''. It must be the only child, because one that a client
+ * activated interrupts nothing.
+ */
 function interruptionOf({ process, children }: Step): string {
   const only = children.length === 1 ? process.elementsById.get(children[0]?.elementId ?? '') : undefined;
   return only?.elementType === 'EVENT_SUB_PROCESS' && only.startEvent.interrupting ? only.id : '';
@@ -185,32 +203,41 @@ function completedListenersOf({ canceled: { jobs }, element, source, findings }:
   return completed;
 }
 
-/** The process is created with its first variables, so that it shows the same request, and can start from the beginning later. */
+/**
+ * Returns the variables to restore on an element. For the process, these are only the changed ones: it is created with its
+ * original variables, so that it shows the same request and can later restart from the beginning.
+ */
 function changedVariablesOf({ canceled, source }: Step): CanceledElement['variables'] {
   if (canceled.scopeKey !== null) return canceled.variables;
   const first = new Map(source.firstVariables);
   return canceled.variables.filter(([name, value]) => value === null || first.get(name) !== value);
 }
 
-/** A first variable whose value the history has lost is not created, and so needs no removal. */
+/**
+ * Returns the original process variables that were removed later. A variable whose value the history lost is not created, so it
+ * is not listed.
+ */
 function removedVariablesOf({ canceled, source }: Step): readonly string[] {
   if (canceled.scopeKey !== null) return [];
   const last = new Map(canceled.variables);
   return source.firstVariables.flatMap(([name, value]) => (value === null || last.has(name) ? [] : name));
 }
 
-/** The events that the element did not wait for any more, or not yet. */
+/** Returns the catch events that the element was not subscribed to when it was canceled, either no longer or not yet. */
 function endedEventsOf(step: Step, interruptingElementId: string): readonly CatchEvent[] {
   const { element, children } = step;
   const events = 'catchEvents' in element ? element.catchEvents : [];
-  // The completion of the start event opens the subscriptions of its scope.
+  // A scope subscribes to its events only when its start event completes.
   if (children.some(({ type }) => type === 'START_EVENT')) return events;
   return events.filter((event) =>
     event.elementType === 'START_EVENT' && interruptingElementId !== '' ? true : hasFiredForGood(step, event),
   );
 }
 
-/** With two active instances of an activity, the history does not show whose boundary event has fired. */
+/**
+ * Whether a non-interrupting, non-repeating timer has already fired. If the activity had two active instances, the history cannot
+ * tell for which, so the result is false.
+ */
 function hasFiredForGood({ canceled, runs, hasSibling }: Step, event: CatchEvent): boolean {
   if (
     event.elementType === 'RECEIVE_TASK' ||

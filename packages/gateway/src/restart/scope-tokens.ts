@@ -1,9 +1,12 @@
-/** The tokens of a canceled scope that had no element instance: those at joins, and those between two elements (spec 30 §7.6). */
+/**
+ * Finds the tokens of a canceled scope that had no element instance, because they waited at a join or were between two elements
+ * (spec 30 §7.6).
+ */
 import type { CanceledElement, ElementRuns, RestartSource } from '@grevy/api';
 import type { ExecutableProcess, FlowNode, SequenceFlow } from '@grevy/bpmn';
 import { groupBy } from '@grevy/protocol/group-by';
 
-/** The element instances and taken flows of the source. */
+/** An index of the element instances and taken sequence flows of the canceled instance. */
 export class SourceRuns {
   readonly #byScope: ReadonlyMap<number | null, readonly ElementRuns[]>;
   readonly #byElement: ReadonlyMap<string, readonly ElementRuns[]>;
@@ -26,7 +29,10 @@ export class SourceRuns {
     return this.in(scopeKey).find((runs) => runs.isOfVersion && runs.elementId === elementId);
   }
 
-  /** An element that a token of the scope was moving to, or that moved on while the cancellation was under way. */
+  /**
+   * Returns the id of an element that a token of the scope was moving to, or that advanced while the cancellation was in
+   * progress.
+   */
   movingElementIn({ key }: CanceledElement, isInterrupted: boolean): string | undefined {
     const { position } = this.source;
     const late = this.in(key).find((runs) => Math.max(runs.lastActivation, runs.lastCompletion) > position);
@@ -41,7 +47,7 @@ export class SourceRuns {
       for (const target of targetsOf(element).filter((each) => !isJoin(each))) {
         const runs = this.of(key, target.id);
         if (!isChoice) sent.set(target, (sent.get(target) ?? 0) + completed);
-        // The flows that a gateway has chosen are counted only for the whole instance.
+        // For a gateway, the history counts the taken flows only per instance and not per scope, so compare the totals.
         const hasMissed = isChoice
           ? lastCompletion > (runs?.lastActivation ?? 0) &&
             this.#taken(target.incoming) > this.#activations(target.id)
@@ -53,8 +59,9 @@ export class SourceRuns {
   }
 
   /**
-   * The flows of the tokens at joins. A release before 1.6 has not kept them, so they are derived from the taken flows.
-   * @returns undefined if those do not determine them
+   * Returns the sequence flows on which tokens waited at the joins of a scope. Releases before 1.6 did not store them, so they
+   * are derived from the taken flows.
+   * @returns undefined if the taken flows do not determine them
    */
   waitingIn(canceled: CanceledElement, scope: ExecutableProcess | FlowNode): readonly string[] | undefined {
     if (canceled.sequenceFlowIds !== null) return canceled.sequenceFlowIds;
@@ -95,7 +102,10 @@ function isJoin({ elementType, incoming }: FlowNode): boolean {
   return (elementType === 'PARALLEL_GATEWAY' || elementType === 'INCLUSIVE_GATEWAY') && incoming.length > 1;
 }
 
-/** An event-based gateway activates its event at once, without a token in between. */
+/**
+ * Returns the elements to which an element can send tokens. An event-based gateway has none, because it activates its event
+ * directly.
+ */
 function targetsOf(element: FlowNode): readonly FlowNode[] {
   if (element.elementType === 'INTERMEDIATE_THROW_EVENT' && element.event.type === 'LINK')
     return [element.event.target];

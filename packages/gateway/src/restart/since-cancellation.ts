@@ -1,4 +1,4 @@
-/** Lists what the cancellation has done, and what has happened since then (spec 30 §7.6). */
+/** Lists the side effects of an instance's cancellation, and what has happened since then, for its restart (spec 30 §7.6). */
 import { groupBy } from '@grevy/protocol/group-by';
 import type { Findings } from './findings.js';
 import { messageOf } from './old-values.js';
@@ -40,7 +40,8 @@ export function listMissedMessages({ since = [], process, findings }: Cancellati
     const [first] = same;
     if (first === undefined) continue;
     const { elementId: id, messageName, isBuffered } = first;
-    // A computed name may repeat a masked value, and the plan lacks the models of called processes.
+    // Quote the message name only if it is static in this process: a computed name may contain a masked value, and called
+    // processes are not available here.
     const name = messageOf(process.elementsById.get(id))?.name.kind === 'static' ? ` '${messageName}'` : '';
     const came = same.length === 1 ? `A message${name} came` : `${same.length} messages${name} came`;
     const outcome = isBuffered ? 'can still be received from the buffer' : 'must be published again';

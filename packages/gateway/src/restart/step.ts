@@ -6,10 +6,16 @@ import type { SourceRuns } from './scope-tokens.js';
 
 export interface RestartFacts {
   readonly source: RestartSource;
-  /** The version of the source, and the keys of the source and of the other instances that restarts link to it. */
+  /**
+   * The process version of the canceled instance. `linkedKeys` has its key and the keys of the instances that restarts link to
+   * it.
+   */
   readonly version: number;
   readonly linkedKeys: readonly string[];
-  /** Undefined until all brokers are upgraded. The older ones can neither read these facts nor restore compensations. */
+  /**
+   * What has happened since the cancellation. Undefined until all brokers are upgraded, because older ones can neither read this
+   * nor restore compensations.
+   */
   readonly since: readonly SinceCancellation[] | undefined;
   readonly rerunElementIds: readonly string[];
   readonly acceptLostCompensation: boolean;
@@ -25,7 +31,7 @@ export interface Step extends Cancellation {
   readonly canceled: CanceledElement;
   readonly element: ExecutableProcess | FlowNode;
   readonly children: readonly CanceledElement[];
-  /** Whether its scope has another active instance of the same element. */
+  /** Whether the element's scope has another active instance of the same element. */
   readonly hasSibling: boolean;
   readonly runs: SourceRuns;
 }

@@ -1,11 +1,8 @@
 /**
- * Commands that a busy partition has refused wait here for capacity, in the order in which they came.
- *
- * Capacity is freed when the partition answers a command. It may also be freed without an answer, for an instance whose result is
- * awaited is answered late: so now and then some try, twice as many each time, until one is refused.
- *
- * A burst may wait long, for it will pass. Once a command has waited that long in vain, more come than the partition can do,
- * and all are refused soon: waiting would only make everything slow ("controlled delay", ACM Queue 13/8, Fail at Scale).
+ * A FIFO queue for commands that a busy partition has refused. Each response from the partition wakes a command. Capacity can
+ * also free up without a response, so a timer probes with twice as many commands each time until one is refused.
+ * During a burst, commands may wait long. Once one has waited that long in vain, the overload counts as sustained, and commands
+ * are rejected early ("controlled delay", Fail at Scale, ACM Queue 13/8).
  */
 import type { Runtime } from '@grevy/protocol';
 import { tooManyWaitingCommands } from '../errors.js';
@@ -18,46 +15,56 @@ import {
   MIN_OVERLOAD_QUEUE,
 } from '../limits.js';
 
-/** Hears once whether there may be capacity; false when it has waited long enough. */
+/** Wakes a waiting command, once: with true if there may be capacity, or with false if it has waited too long. */
 type Wake = (mayHaveCapacity: boolean) => void;
 
 /** A command that has been refused at least once. */
 export interface RefusedCommand {
-  /** Resolves to true when it may be tried again, to false when it is to be given up. `refusalMs` is how long its attempt took. */
+  /**
+   * Resolves to true when the command may be retried, or to false when it must be given up. `refusalMs` is how long its refused
+   * attempt took.
+   */
   waitForCapacity(refusalMs?: number): Promise<boolean>;
 }
 
-/** A command that would only time out is rejected at once, so that it holds no memory or connection that workers need. */
+/**
+ * Stands for a command that is rejected at once because it would only time out in the queue, holding memory and a connection that
+ * workers need.
+ */
 const WITHOUT_TURN: RefusedCommand = { waitForCapacity: () => Promise.resolve(false) };
 
 export class BackpressureQueue {
-  /** Those that were refused again, which came before all others. Both maps have the time of the first refusal. */
+  /**
+   * The commands that were refused more than once, which are served before `#fresh`. Both maps hold the time of the first
+   * refusal.
+   */
   readonly #again = new Map<Wake, number>();
   readonly #fresh = new Map<Wake, number>();
   #isProbeScheduled = false;
-  /** When a command last got no turn although the partition was answering. */
+  /** When a command was last rejected for the length of the queue or of its wait, although the partition was responding. */
   #overflowAtMs = -Infinity;
   #expiredAtMs = -Infinity;
-  /** When the partition last had capacity for one of these. */
+  /** When the partition last had capacity for a waiting command. */
   #movedAtMs = -Infinity;
   #probes = 1;
   #areProbesTaken = false;
   #refusalMs = 0;
-  /** Until then, the refusal of the last probes may still be on its way. */
+  /** The earliest time for the next round of probes. Before it, a refusal of the previous probes may still be in transit. */
   #nextRoundAtMs = -Infinity;
-  /** About how many commands the partition answers while one may wait: a sum in which older answers fade. */
+  /** A decaying count that estimates how many commands the partition answers during one command's maximum wait. */
   #recentAnswers = 0;
   #lastError: GrpcError | undefined;
 
-  /** @param maxWaitMs what the gateway's settings allow a command to take */
+  /** @param maxWaitMs the gateway's request timeout, which caps the wait */
   constructor(
     private readonly runtime: Runtime,
     private readonly maxWaitMs: number,
   ) {}
 
   /**
-   * While others wait, and during an overload, a new command waits without an attempt of its own, which would cost the partition time.
-   * @throws GrpcError the last one that the partition has caused, if the command does not get its turn
+   * Queues a new command without sending it first, which spares the partition a refusal. Returns undefined if nothing waits and
+   * there is no overload.
+   * @throws GrpcError the partition's last error, if the command times out in the queue
    */
   join(): Promise<RefusedCommand> | undefined {
     const error = this.#lastError;
@@ -69,17 +76,23 @@ export class BackpressureQueue {
     });
   }
 
-  /** Whether commands have lately been given up. Their partition cannot tell that from a delay. */
+  /**
+   * Whether the queue has recently given up commands. The partition has to be told, because it cannot distinguish that from a
+   * delay.
+   */
   get isRejecting(): boolean {
     return !this.#isBurst || this.runtime.monotonicMs() - this.#expiredAtMs < MAX_BURST_WAIT_MS;
   }
 
-  /** The error of a command that would get no turn; undefined if the queue has room. */
+  /** Returns the error with which a new command would be rejected, or undefined if the queue has space. */
   rejection(): GrpcError | undefined {
     return this.#overflows() ? this.#lastError : undefined;
   }
 
-  /** @param error for the commands that join the queue behind this one */
+  /**
+   * Registers a command that the partition has refused.
+   * @param error the error to give to later commands that join the queue and time out
+   */
   refused(error?: GrpcError): RefusedCommand {
     this.#lastError = error;
     const sinceMs = this.runtime.monotonicMs();
@@ -98,16 +111,16 @@ export class BackpressureQueue {
     };
   }
 
-  /** The partition has answered a command, so may take another one. */
+  /** Wakes a waiting command, because the partition has answered another one and may have capacity again. */
   answered(): void {
     if (this.#size === 0) return;
     this.#movedAtMs = this.runtime.monotonicMs();
     this.#recentAnswers += 1;
-    // While nothing is rejected again, the capacity may have grown.
+    // Wake two commands as long as none is refused again, because the capacity may have grown.
     this.#wake(this.#areProbesTaken ? 2 : 1);
   }
 
-  /** Nothing waits any longer. */
+  /** Gives up all waiting commands. */
   close(): void {
     for (const wake of [...this.#again.keys(), ...this.#fresh.keys()]) wake(false);
   }
@@ -165,7 +178,7 @@ export class BackpressureQueue {
   }
 
   #expires(sinceMs: number, nowMs: number): boolean {
-    // A partition that answers nothing will have no capacity soon.
+    // Give up early if the partition responds to nothing, because it will not have capacity soon.
     if (nowMs - Math.max(sinceMs, this.#movedAtMs) >= MAX_BACKPRESSURE_WAIT_MS) return true;
     const timeoutMs = Math.min(this.#isBurst ? MAX_BURST_WAIT_MS : MAX_BACKPRESSURE_WAIT_MS, this.maxWaitMs);
     if (nowMs - sinceMs < timeoutMs) return false;

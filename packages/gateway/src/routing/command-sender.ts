@@ -1,8 +1,7 @@
 /**
  * Sends commands to the leaders of partitions (spec 01 §3).
- *
- * Invariant: a command that may be on a log is not sent a second time: only an outcome that says that no log holds it leads
- * to another attempt, a time-out never does.
+ * Invariant: a command that may already be on a log is never sent again. It is retried only after an outcome that proves that it
+ * was not written, and never after a timeout.
  */
 import {
   type Bus,
@@ -38,7 +37,7 @@ import { FIRST_PARTITION, RoundRobin } from './round-robin.js';
 import type { RefusedCommand } from './backpressure-queue.js';
 import { ANY_PARTITION, type Flow, WaitingCommands } from './waiting-commands.js';
 
-/** A command, without where it goes. */
+/** A command without its target partition. */
 export interface RecordCommand<V extends ValueType> {
   readonly valueType: V;
   readonly intent: CommandIntentOf<V>;
@@ -47,19 +46,19 @@ export interface RecordCommand<V extends ValueType> {
   readonly operationReference?: bigint | undefined;
 }
 
-/** A command about the entity with a key that the client gave. */
+/** A command for an entity whose key the client has supplied. */
 export interface KeyedCommand<V extends ValueType> {
   readonly valueType: V;
   readonly intent: CommandIntentOf<V>;
-  /** Whether the record gets the key too, or only the partition is chosen by it. */
+  /** `entity` if the key becomes the record's key, or `none` if it only selects the partition. */
   readonly keyOfRecord: 'entity' | 'none';
   readonly operationReference?: bigint | undefined;
   valueFor(key: Key): ValueOf<V>;
-  /** How the engine rejects a key that no entity has. */
+  /** Returns the rejection that the engine would give for a key that does not exist. */
   unknownKey(keyText: string): { readonly rejectionType: RejectionType; readonly reason: string };
 }
 
-/** The answer to a command, if it has this value type. */
+/** The response record of a command with this value type. */
 export type AnswerOf<V extends ValueType> = Extract<ResponseRecord, { readonly valueType: V }>;
 
 type CreationTarget = Pick<
@@ -83,7 +82,7 @@ export class CommandSender {
     this.#waiting = new WaitingCommands(bus, requestTimeoutMs, runtime);
   }
 
-  /** Waits for nothing any more. */
+  /** Wakes all commands that are waiting for a leader or for capacity. */
   close(): void {
     this.#waiting.close();
   }
@@ -109,7 +108,9 @@ export class CommandSender {
     return this.#rejectUnknownKey(command, key, caller);
   }
 
-  /** Not a key of ours. If its partition bits name a partition, the engine there would not know it either. */
+  /**
+   * Rejects a key outside the valid range as the engine would reject an unknown key, after checking that its partition exists.
+   */
   async #rejectUnknownKey<V extends ValueType>(
     command: KeyedCommand<V>,
     key: GivenKey,
@@ -121,9 +122,9 @@ export class CommandSender {
   }
 
   /**
-   * Sends to the leader of a partition. While it has none, or the one tried is none any more, it is sent again until
-   * the request timeout elapses; while it is busy, for a moment.
-   * @throws GrpcError if the command fails or is rejected.
+   * Sends a command to the leader of a partition. It retries until the request timeout while there is no leader or the leader has
+   * changed, and briefly while the partition is busy.
+   * @throws GrpcError if the command fails or is rejected
    */
   async sendTo<V extends ValueType>(
     partitionId: number,
@@ -155,8 +156,8 @@ export class CommandSender {
   }
 
   /**
-   * Sends to one partition after the other, and to the first partition last: if the first has applied the command, all have.
-   * @throws GrpcError if the command fails or is rejected on one of them
+   * Sends a command to each partition in turn, with partition 1 last, so that all have applied it once partition 1 has.
+   * @throws GrpcError if the command fails or is rejected on any partition
    */
   async sendToEveryPartition<V extends ValueType>(command: RecordCommand<V>, caller: Caller): Promise<void> {
     await this.#leaderOf(FIRST_PARTITION, command, this.#deadline(), caller);
@@ -164,14 +165,17 @@ export class CommandSender {
     for (const id of [...ids].reverse()) await this.sendTo(id, command, caller);
   }
 
-  /** @throws GrpcError while the number of partitions is unknown */
+  /**
+   * Returns the partition that owns a correlation key.
+   * @throws GrpcError while the number of partitions is unknown
+   */
   partitionOfMessage(correlationKey: string): number {
     const table = this.partitions.current();
     if (table === undefined) throw noTopologyForMessage(correlationKey);
     return table.ownerOf(correlationKey);
   }
 
-  /** The next partition for commands that any partition can handle (decisions and signals share the counter). */
+  /** Returns the next partition, round-robin, for a command that any partition can handle, such as a decision or a signal. */
   async nextPartition(caller: Caller): Promise<number> {
     const deadline = this.#deadline();
     for (;;) {
@@ -181,7 +185,7 @@ export class CommandSender {
     }
   }
 
-  /** The error that `create` would throw at once under overload. A caller that asks first need not parse the variables. */
+  /** Returns the error that `create` would throw at once under overload. Checking it first saves parsing the variables. */
   rejectionOfCreation(value: CreationTarget): GrpcError | undefined {
     const routingKey = routingKeyOfStart(value);
     const owner = routingKey === undefined ? undefined : this.partitions.current()?.ownerOf(routingKey);
@@ -191,10 +195,9 @@ export class CommandSender {
   }
 
   /**
-   * Creates a process instance on the next partition, or on the first one after it that takes the command; if all are
-   * busy or without leader, on the first that has capacity or a leader in time. With a business id or an idempotency key,
-   * only the partition of its hash is tried, since no other knows whether it is taken. `answer` is the value type of the response.
-   * @throws GrpcError if the command is rejected, times out, or every partition refuses it.
+   * Creates a process instance on the next partition that accepts the command, and waits if all are busy or leaderless. With a
+   * business id or an idempotency key, only the partition that owns it is tried. `answer` is the value type of the response.
+   * @throws GrpcError if the command is rejected, times out, or every partition refuses it
    */
   async create<V extends ValueType>(
     answer: V,
@@ -245,7 +248,7 @@ export class CommandSender {
           .refused(allPartitionsFailed(attempts.map(failed)));
         if ((await refused.waitForCapacity(this.runtime.monotonicMs() - sentMs)) && !caller.gone) continue;
       } else if (attempts.every(isUnhandled) && !caller.gone && this.runtime.monotonicMs() < deadline) {
-        // The leaders were lost: others take their places in a moment.
+        // No partition had a leader, so wait for the failover and try again.
         await this.#waiting.leaderNews(Math.min(deadline - this.runtime.monotonicMs(), pauseMs));
         pauseMs *= 2;
         continue;
@@ -254,7 +257,7 @@ export class CommandSender {
     }
   }
 
-  /** Sends a creation again while its partition does not know the process, for a limited time. */
+  /** Resends a creation command for a limited time while its partition has not received the process's deployment yet. */
   async #retryUntilDistributed(
     partitionId: number,
     first: CommandOutcome,
@@ -275,7 +278,10 @@ export class CommandSender {
     return outcome;
   }
 
-  /** The caller passes the outcome to `#ended`, because an `async` function that did both would slow every command down. */
+  /**
+   * Sends a command once. The caller must pass the outcome to `#ended`, because an `async` function that did both would slow down
+   * every command.
+   */
   #attempt<V extends ValueType>(
     partitionId: number,
     { valueType, intent, key, value, operationReference }: RecordCommand<V>,
@@ -305,7 +311,7 @@ export class CommandSender {
     }
   }
 
-  /** Returns when the partition has a leader. */
+  /** Waits until the partition has a leader. */
   async #leaderOf(
     partitionId: number,
     command: CommandKind,
@@ -336,7 +342,10 @@ export class CommandSender {
     return this.runtime.monotonicMs() + this.requestTimeoutMs;
   }
 
-  /** Returns when there are news, or after `maxMs`. @throws GrpcError when the deadline passes meanwhile */
+  /**
+   * Waits for a topology change, or at most `maxMs`.
+   * @throws GrpcError if the deadline passes meanwhile
+   */
   async #leaderNews(deadline: number, caller: Caller, maxMs = Infinity): Promise<void> {
     const restMs = deadline - this.runtime.monotonicMs();
     if (restMs > 0) await this.#waiting.leaderNews(Math.min(restMs, maxMs));
@@ -350,7 +359,7 @@ interface CommandKind {
   readonly intent: string;
 }
 
-/** None was chosen yet. */
+/** The partition id that metrics get when no partition has been chosen yet. */
 const NO_PARTITION = 0;
 
 type Failed = Extract<CommandOutcome, { readonly kind: 'failed' }>;
@@ -362,7 +371,9 @@ function isUnhandled(outcome: CommandOutcome): outcome is Failed {
   );
 }
 
-/** Whether the process may just have been deployed: the first partition has it at once, the others a little later. */
+/**
+ * Whether a NOT_FOUND may only mean that a new deployment has not reached this partition yet. Partition 1 always has it first.
+ */
 function mayNotKnowYet(outcome: CommandOutcome, partitionId: number): boolean {
   return (
     outcome.kind === 'rejected' && outcome.rejectionType === 'NOT_FOUND' && partitionId !== FIRST_PARTITION
@@ -377,7 +388,10 @@ function mayHaveCapacitySoon(outcome: CommandOutcome): boolean {
   return isExhausted(outcome) && outcome.isFinal !== true;
 }
 
-/** @throws GrpcError unless the outcome is an answer with this value type. */
+/**
+ * Returns the response record of an outcome.
+ * @throws GrpcError if the command failed or was rejected, or the record has another value type
+ */
 function answerOf<V extends ValueType>(
   valueType: V,
   outcome: CommandOutcome,

@@ -5,12 +5,15 @@ export interface PartitionTable {
   /** Partition ids 1 … n, ascending. Never empty. */
   readonly ids: readonly number[];
   hasLeader(partitionId: number): boolean;
-  /** Whether the partition gets the commands that any partition could take. It needs a leader, and a healthy one if any partition has one. */
+  /**
+   * Whether the partition is used for commands that any partition could take. It must have a healthy leader, or any leader if no
+   * partition has a healthy one.
+   */
   isEligible(partitionId: number): boolean;
 }
 
 export interface RoutingTable extends PartitionTable {
-  /** The partitions that take new instances, signals and decisions: those that are still being added do not. */
+  /** The partitions that accept new instances, signals and decisions, which excludes partitions that are still being added. */
   readonly forRequests: PartitionTable;
   /** The partition of a correlation key, a business id or an idempotency key. It stays the same when partitions are added (ADR 165). */
   ownerOf(hashedKey: string): number;
@@ -22,7 +25,7 @@ export class Partitions {
 
   constructor(private readonly bus: Bus) {}
 
-  /** Undefined while the cluster, or its number of partitions, is unknown. */
+  /** Returns the current routing table, or undefined while the cluster or its number of partitions is unknown. */
   current(): RoutingTable | undefined {
     const topology = this.bus.topology();
     if (topology !== this.#topology) {
@@ -51,7 +54,7 @@ function tableOf(partitionsCount: number, brokers: ClusterTopology['brokers']): 
     led.add(partitionId);
     if (health === 'HEALTHY') healthy.add(partitionId);
   }
-  // A leader whose log does not answer would keep a command until the request times out.
+  // Prefer healthy leaders, because a leader whose log does not respond would hold a command until the request times out.
   const eligible = healthy.size > 0 ? healthy : led;
   return {
     ids: Array.from({ length: partitionsCount }, (_, index) => index + 1),

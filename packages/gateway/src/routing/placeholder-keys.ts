@@ -1,16 +1,16 @@
 /**
- * Keys for integers that no entity can have, in commands whose checks belong to the engine: it must see them, to refuse
- * the command at its turn, and the client must read the integer that it sent.
+ * Replaces out-of-range keys in a command with valid keys that no entity has. The engine can then reject the command in its usual
+ * order of checks, and the client's integers are put back into the error message.
  */
 import { type Key, MAX_KEY_COUNTER, MAX_PARTITIONS, keyToText, makeKey } from '@grevy/protocol';
 import type { GivenKey } from '../given-key.js';
 import { GrpcError } from '../grpc/status.js';
 
 export class PlaceholderKeys {
-  /** The integers of the client, by the text of the keys that stand for them. */
+  /** The client's original integers, keyed by the text of their placeholder keys. */
   readonly #texts = new Map<string, string>();
 
-  /** The key itself if an entity may have it, else one that no entity will ever have. */
+  /** Returns the key itself if it is in range, or else a placeholder key that no entity will ever have. */
   keyOf(key: GivenKey): Key {
     if (typeof key !== 'bigint') return key;
     const placeholder = makeKey(MAX_PARTITIONS, MAX_KEY_COUNTER - this.#texts.size);
@@ -18,7 +18,7 @@ export class PlaceholderKeys {
     return placeholder;
   }
 
-  /** The error with the integers of the client. */
+  /** Returns the error with each placeholder key in its message replaced by the client's original integer. */
   named(error: unknown): unknown {
     if (!(error instanceof GrpcError) || this.#texts.size === 0) return error;
     let { message } = error;

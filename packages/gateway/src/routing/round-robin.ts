@@ -1,7 +1,7 @@
 /** Round robin over the partitions (spec 01 §3.2). */
 import type { PartitionTable } from './partitions.js';
 
-/** Where deployments go, and everything else while no partition has a leader. */
+/** The partition that receives deployments. It is also the fallback while no partition has a leader. */
 export const FIRST_PARTITION = 1;
 
 export class RoundRobin {

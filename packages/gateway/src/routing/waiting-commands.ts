@@ -1,8 +1,7 @@
 /**
- * Commands that cannot be sent yet. Instead of polling, they wait for a notification of a leader, or of
- * capacity at a busy partition.
- *
- * Invariant: at most `MAX_WAITING_COMMANDS` wait for one thing; their bytes are bounded with those of all requests.
+ * Holds the commands that cannot be sent yet, until a partition gets a leader or a busy partition has capacity.
+ * Invariant: at most `MAX_WAITING_COMMANDS` wait for a leader, and as many in each capacity queue. Their memory counts against
+ * the budget of all requests.
  */
 import type { Bus, Runtime, ValueOf, ValueType } from '@grevy/protocol';
 import { BoundedMap } from '@grevy/runtime';
@@ -12,10 +11,13 @@ import { BackpressureQueue } from './backpressure-queue.js';
 
 type Wake = () => void;
 
-/** For commands that any partition may take. */
+/** The pseudo partition id of the queues for commands that any partition may take. */
 export const ANY_PARTITION = 0;
 
-/** Each process, message and signal of a tenant has its own queue, so that nothing waits behind another's flood. */
+/**
+ * The fields that select a command's queue. Each process, message and signal of a tenant has its own, so that a flood of one does
+ * not delay the others.
+ */
 const FLOW_FIELDS: { readonly [V in ValueType]?: readonly (keyof ValueOf<V>)[] } = {
   PROCESS_INSTANCE_CREATION: ['tenantId', 'bpmnProcessId', 'processDefinitionKey'],
   CONDITIONAL_EVALUATION: ['tenantId', 'processDefinitionKey'],
@@ -24,7 +26,7 @@ const FLOW_FIELDS: { readonly [V in ValueType]?: readonly (keyof ValueOf<V>)[] }
   SIGNAL: ['tenantId', 'signalName'],
 };
 
-/** A command, of whose value only the fields above are needed. */
+/** The parts of a command that select its queue. Only the `FLOW_FIELDS` of its value are read. */
 export interface Flow {
   readonly valueType: ValueType;
   readonly value: object;
@@ -35,7 +37,7 @@ export class WaitingCommands {
   readonly #forCapacity = new BoundedMap<string, BackpressureQueue>(MAX_BACKPRESSURE_QUEUES);
   readonly #unsubscribe: () => void;
 
-  /** @param maxBackpressureWaitMs what the gateway's settings allow a command to take */
+  /** @param maxBackpressureWaitMs the gateway's request timeout, which caps the wait for capacity */
   constructor(
     bus: Bus,
     private readonly maxBackpressureWaitMs: number,
@@ -46,7 +48,10 @@ export class WaitingCommands {
     });
   }
 
-  /** Resolves when the topology has changed, or after the time. @throws GrpcError when too many wait already */
+  /**
+   * Resolves when the topology has changed, or after `maxMs`.
+   * @throws GrpcError if too many commands are waiting already
+   */
   async leaderNews(maxMs: number): Promise<void> {
     if (this.#forLeaders.size >= MAX_WAITING_COMMANDS) throw tooManyWaitingCommands();
     await new Promise<void>((resolve) => {
@@ -60,7 +65,7 @@ export class WaitingCommands {
     });
   }
 
-  /** Undefined if no command of the flow has had to wait for capacity at the partition. */
+  /** Returns the queue for this kind of command at the partition, or undefined if no such command has had to wait there. */
   find(partitionId: number, flow: Flow): BackpressureQueue | undefined {
     return this.#forCapacity.size === 0 ? undefined : this.#forCapacity.get(idOf(partitionId, flow));
   }
@@ -79,7 +84,7 @@ export class WaitingCommands {
     );
   }
 
-  /** A partition has answered a command, and so may take another one of its flow. */
+  /** Wakes a waiting command of the same kind, because the partition has answered one and may have capacity again. */
   answered(partitionId: number, flow: Flow): void {
     this.find(partitionId, flow)?.answered();
     if (flow.valueType === 'PROCESS_INSTANCE_CREATION') this.find(ANY_PARTITION, flow)?.answered();

@@ -1,4 +1,4 @@
-/** ActivateJobs. */
+/** Translates the gRPC call ActivateJobs into its gateway command. */
 import { activateJobs } from '../commands/activate-jobs.js';
 import { durationMs } from '../grpc/int64.js';
 import type { ActivateJobsResponse } from '../grpc/messages.js';
@@ -29,7 +29,10 @@ export const activateJobsRpc: ServerStreamingRpc<'ActivateJobs'> = {
   },
 };
 
-/** A class, because thousands of polls wait at the same time. */
+/**
+ * Adapts a gRPC response stream to a poll. It is a class instead of closures to save memory, because thousands of polls wait at
+ * once.
+ */
 class GrpcPollClient implements PollClient {
   constructor(private readonly responses: Responses<ActivateJobsResponse>) {}
 

@@ -1,4 +1,4 @@
-/** CancelProcessInstance. */
+/** Translates the gRPC call CancelProcessInstance into its gateway command. */
 import { cancelProcessInstance } from '../commands/cancel-process-instance.js';
 import { givenKeyOf, operationReferenceOf } from '../grpc/int64.js';
 import { commandRpc } from './unary-rpc.js';

@@ -1,4 +1,4 @@
-/** CompleteJob. */
+/** Translates the gRPC call CompleteJob into its gateway command. */
 import type { GivenUserTaskAttributes } from '@grevy/protocol';
 import { completeJob } from '../commands/complete-job.js';
 import { givenKeyOf } from '../grpc/int64.js';
@@ -18,7 +18,7 @@ export const completeJobRpc = commandRpc('CompleteJob', completeJob, {
   response: () => ({}),
 });
 
-/** A field that is absent keeps the attribute; one that is present and empty clears it. */
+/** Converts the corrections of a task listener. An absent field keeps the attribute, and an empty field clears it. */
 function correctionsOf(corrections: JobResultCorrections): GivenUserTaskAttributes {
   const { assignee, dueDate, followUpDate, candidateGroups, candidateUsers, priority } = corrections;
   return {

@@ -1,4 +1,4 @@
-/** CreateProcessInstance and CreateProcessInstanceWithResult. */
+/** Translates the gRPC calls CreateProcessInstance and CreateProcessInstanceWithResult into their gateway commands. */
 import type { ValueOf } from '@grevy/protocol';
 import { isRepetition, markRepetition } from '@grevy/protocol/idempotency-header';
 import {
@@ -11,7 +11,7 @@ import { durationMs, givenKeyOf, int64OfKey, operationReferenceOf } from '../grp
 import type { CreateProcessInstanceRequest, CreateProcessInstanceResponse } from '../grpc/messages.js';
 import { commandRpc } from './unary-rpc.js';
 
-/** What an absent inner request means: every field has its default. */
+/** The creation request to use if CreateProcessInstanceWithResult has no inner request. Every field has its protobuf default. */
 const EMPTY_CREATION: CreateProcessInstance = {
   processDefinitionKey: givenKey(0n),
   bpmnProcessId: '',

@@ -1,4 +1,4 @@
-/** DeleteResource. */
+/** Translates the gRPC call DeleteResource into its gateway command. */
 import { keyToText } from '@grevy/protocol';
 import { deleteResource } from '../commands/delete-resource.js';
 import { givenKeyOf, operationReferenceOf } from '../grpc/int64.js';

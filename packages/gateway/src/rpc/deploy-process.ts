@@ -1,4 +1,7 @@
-/** DeployProcess (deprecated): as DeployResource, for the default tenant; answers with the processes only. */
+/**
+ * The deprecated gRPC call DeployProcess. It works like DeployResource for the default tenant, but its response lists only
+ * processes.
+ */
 import { deployResources } from '../commands/deploy-resources.js';
 import { int64OfKey } from '../grpc/int64.js';
 import { processMetadata } from './deployment-metadata.js';

@@ -1,4 +1,4 @@
-/** DeployResource. */
+/** Translates the gRPC call DeployResource into its gateway command. */
 import { deployResources } from '../commands/deploy-resources.js';
 import { int64OfKey } from '../grpc/int64.js';
 import { deploymentsOf } from './deployment-metadata.js';

@@ -1,4 +1,4 @@
-/** What a deployment made of its resources, as the messages of DeployResource and DeployProcess. */
+/** Converts the metadata of a deployment record into the response messages of DeployResource and DeployProcess. */
 import type { DecisionValue, DeploymentValue } from '@grevy/protocol';
 import { int64OfKey } from '../grpc/int64.js';
 import type {

@@ -1,4 +1,4 @@
-/** EvaluateConditional. */
+/** Translates the gRPC call EvaluateConditional into its gateway command. */
 import { evaluateConditional } from '../commands/evaluate-conditional.js';
 import { type GivenKey, givenKeyText } from '../given-key.js';
 import { givenKeyOf, int64OfKey } from '../grpc/int64.js';

@@ -1,4 +1,4 @@
-/** EvaluateDecision. */
+/** Translates the gRPC call EvaluateDecision into its gateway command. */
 import type { DecisionEvaluationValue } from '@grevy/protocol';
 import { evaluateDecision, evaluationInstanceKey } from '../commands/evaluate-decision.js';
 import { givenKeyOf, int64OfKey } from '../grpc/int64.js';

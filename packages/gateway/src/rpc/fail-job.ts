@@ -1,4 +1,4 @@
-/** FailJob. */
+/** Translates the gRPC call FailJob into its gateway command. */
 import { failJob } from '../commands/fail-job.js';
 import { durationMs, givenKeyOf } from '../grpc/int64.js';
 import { commandRpc } from './unary-rpc.js';

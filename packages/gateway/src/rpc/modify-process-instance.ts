@@ -1,4 +1,4 @@
-/** ModifyProcessInstance. */
+/** Translates the gRPC call ModifyProcessInstance into its gateway command. */
 import { modifyProcessInstance } from '../commands/modify-process-instance.js';
 import { givenKeyOf, operationReferenceOf } from '../grpc/int64.js';
 import { commandRpc } from './unary-rpc.js';

@@ -1,4 +1,4 @@
-/** PublishMessage. */
+/** Translates the gRPC call PublishMessage into its gateway command. */
 import { publishMessage } from '../commands/publish-message.js';
 import { durationMs, int64OfKey } from '../grpc/int64.js';
 import { commandRpc } from './unary-rpc.js';

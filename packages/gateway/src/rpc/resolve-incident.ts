@@ -1,4 +1,4 @@
-/** ResolveIncident. */
+/** Translates the gRPC call ResolveIncident into its gateway command. */
 import { resolveIncident } from '../commands/resolve-incident.js';
 import { givenKeyOf, operationReferenceOf } from '../grpc/int64.js';
 import { commandRpc } from './unary-rpc.js';

@@ -1,4 +1,4 @@
-/** What every server-streaming call of the gateway is made of. */
+/** The interfaces that every server-streaming RPC of the gateway implements and uses. */
 import type { RequiredAccess } from '../auth/role-permissions.js';
 import type { Caller, Peer } from '../caller.js';
 import type { CommandServices } from '../command.js';
@@ -7,7 +7,7 @@ import type { GrpcError } from '../grpc/status.js';
 
 /** The client's end of a stream of responses. */
 export interface Responses<Response> {
-  /** Undefined for a client in the same process. */
+  /** The client's address and connection; undefined for a client in the same process. */
   readonly peer?: Peer | undefined;
   /** Whether the client has gone away. */
   readonly gone: boolean;
@@ -19,21 +19,24 @@ export interface Responses<Response> {
   onGone(listener: () => void): void;
 }
 
-/** Responses that tell whether they arrive. */
+/** A stream of responses that can also confirm that a response has arrived. */
 export interface Deliveries<Response> extends Responses<Response> {
-  /** Whether the client's side is a proxy. */
+  /** Whether the connection ends at a proxy and not at the client. */
   readonly isProxied: boolean;
-  /** Sends, and resolves to false when the connection ended before the client's side had it. */
+  /** Sends a response, and resolves to whether the client received it before the call or the connection ended. */
   deliver(response: Response): Promise<boolean>;
 }
 
-/** @typeParam R what the call needs of its responses */
+/**
+ * A server-streaming RPC with its required access and its handler.
+ * @typeParam R the kind of response stream that the handler needs
+ */
 export interface ServerStreamingRpc<
   N extends keyof ServerStreamingCalls,
   R = Responses<ServerStreamingCalls[N]['response']>,
 > extends RequiredAccess {
   readonly name: N;
-  /** Serves the stream. May throw a `GrpcError` before it has begun. */
+  /** Serves the stream. It may throw a `GrpcError` before the stream has begun. */
   readonly handle: (
     request: ServerStreamingCalls[N]['request'],
     responses: R,

@@ -1,4 +1,4 @@
-/** SetVariables. */
+/** Translates the gRPC call SetVariables into its gateway command. */
 import { setVariables } from '../commands/set-variables.js';
 import { givenKeyOf, int64OfKey, operationReferenceOf } from '../grpc/int64.js';
 import { commandRpc } from './unary-rpc.js';

@@ -1,4 +1,7 @@
-/** The responses of a server-streaming call, in the form of what carries them. A class, because thousands of calls wait at the same time. */
+/**
+ * Encodes the responses of a server-streaming call for its transport. It is a class instead of closures to save memory, because
+ * thousands of calls wait at once.
+ */
 import type { Peer } from '../caller.js';
 import type { GrpcError } from '../grpc/status.js';
 import type { ResponseStream } from '../grpc/transport.js';

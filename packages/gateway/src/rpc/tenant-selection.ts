@@ -1,9 +1,9 @@
-/** The tenants of ActivateJobs and StreamActivatedJobs. */
+/** Reads which tenants an ActivateJobs or StreamActivatedJobs request selects. */
 import { invalidArgument } from '../errors.js';
 import { TenantFilter } from '../grpc/messages.js';
 import type { TenantSelection } from '../tenants.js';
 
-/** @throws GrpcError for a filter of a later version: the wire can carry any number */
+/** @throws GrpcError if `tenantFilter` has an unknown value, which a newer client can send */
 export function tenantSelectionOf(request: {
   readonly tenantFilter: number;
   readonly tenantIds: readonly string[];

@@ -1,4 +1,4 @@
-/** ThrowError. */
+/** Translates the gRPC call ThrowError into its gateway command. */
 import { throwError } from '../commands/throw-error.js';
 import { givenKeyOf } from '../grpc/int64.js';
 import { commandRpc } from './unary-rpc.js';

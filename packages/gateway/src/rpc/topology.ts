@@ -36,7 +36,7 @@ function toPartition({ partitionId, leader, health }: PartitionTopology): Partit
   };
 }
 
-/** A partition that was shut down after an error takes part in nothing any more. */
+/** Returns a broker's role for a partition. A partition that was shut down after an error (DEAD) is INACTIVE. */
 function roleOf(leader: boolean, health: PartitionTopology['health']): keyof typeof PartitionBrokerRole {
   if (leader) return 'LEADER';
   return health === 'DEAD' ? 'INACTIVE' : 'FOLLOWER';

@@ -1,11 +1,11 @@
-/** What every unary call of the gateway is made of: one function from request to response. */
+/** Defines a unary RPC of the gateway as one function from request to response. */
 import type { DeploymentWarnings } from '@grevy/protocol';
 import type { RequiredAccess } from '../auth/role-permissions.js';
 import type { Caller } from '../caller.js';
 import type { CommandServices, UnaryCommand } from '../command.js';
 import type { UnaryCalls } from '../grpc/messages.js';
 
-/** The response of a call. That of a deployment may have warnings, which are no part of its protobuf message. */
+/** The response of a unary call. A deployment's response may also have warnings, which are not part of its protobuf message. */
 export type UnaryAnswer<N extends keyof UnaryCalls> = UnaryCalls[N]['response'] & DeploymentWarnings;
 
 export interface UnaryRpc<N extends keyof UnaryCalls> extends RequiredAccess {
@@ -23,7 +23,7 @@ interface Translation<N extends keyof UnaryCalls, Request, Result> {
   readonly response: (result: Result) => UnaryAnswer<N>;
 }
 
-/** A call that is a command: it only translates the request and the result. */
+/** Builds an RPC from a gateway command and the functions that translate its request and result. */
 export function commandRpc<N extends keyof UnaryCalls, Request, Result>(
   name: N,
   { execute, ...access }: UnaryCommand<Request, Result>,

@@ -1,4 +1,4 @@
-/** UpdateJobPriority. */
+/** Translates the gRPC call UpdateJobPriority into its gateway command. */
 import { updateJob } from '../commands/update-job.js';
 import { invalidArgument } from '../errors.js';
 import { givenKeyOf, operationReferenceOf } from '../grpc/int64.js';

@@ -1,4 +1,4 @@
-/** UpdateJobRetries. */
+/** Translates the gRPC call UpdateJobRetries into its gateway command. */
 import { updateJobRetries } from '../commands/update-job-retries.js';
 import { givenKeyOf, operationReferenceOf } from '../grpc/int64.js';
 import { commandRpc } from './unary-rpc.js';

@@ -1,4 +1,4 @@
-/** UpdateJobTimeout. */
+/** Translates the gRPC call UpdateJobTimeout into its gateway command. */
 import { updateJobTimeout } from '../commands/update-job-timeout.js';
 import { durationMs, givenKeyOf, operationReferenceOf } from '../grpc/int64.js';
 import { commandRpc } from './unary-rpc.js';

@@ -1,7 +1,7 @@
 /**
- * Puts the values of secrets into a job on its way to a worker (spec 36 §7, ADR 225). No partition ever has them.
- *
- * Invariant: a job either gets all its secrets, or reaches no worker and is given back to its partition.
+ * Injects the values of secrets into a job just before it goes to a worker, so that no partition ever sees them (spec 36 §7, ADR
+ * 225).
+ * Invariant: a job either gets all its secrets, or reaches no worker and is returned to its partition.
  */
 import {
   documentEntries,
@@ -27,7 +27,7 @@ import { NO_MASK, ReportMask } from './report-mask.js';
 import type { NamedValue } from './secret-source.js';
 import type { SecretStore } from './secret-store.js';
 
-/** By the name of the secret. */
+/** The values of secrets, by name. */
 type Values = ReadonlyMap<string, string>;
 
 export function needsSecrets({ job }: PushedJob): boolean {
@@ -36,7 +36,10 @@ export function needsSecrets({ job }: PushedJob): boolean {
 
 export class JobSecrets {
   readonly #given = new BoundedMap<Key, readonly NamedValue[]>(MAX_JOBS_WITH_SECRETS);
-  /** Two generations, because dropping the older one at once costs a job less than a `BoundedMap` does. */
+  /**
+   * The keys of recent jobs without secrets, in two generations. Dropping a whole generation is cheaper per job than a
+   * `BoundedMap`.
+   */
   #withoutSecrets = { newer: new Set<Key>(), older: new Set<Key>() };
   readonly #store: SecretStore;
   readonly #undelivered: UndeliveredJobs;
@@ -48,7 +51,7 @@ export class JobSecrets {
     this.#maxMessageBytes = maxMessageBytes;
   }
 
-  /** Takes note of an activated job, so that the report on one without secrets needs no query. */
+  /** Remembers that an activated job has no secrets, so that its worker's report needs no query to the partition. */
   activated(job: PushedJob): void {
     if (!this.#store.isInUse || needsSecrets(job)) return;
     const { newer } = this.#withoutSecrets;
@@ -56,7 +59,10 @@ export class JobSecrets {
       this.#withoutSecrets = { newer: new Set(), older: newer };
   }
 
-  /** The job with the values; undefined if it has been given back. Never rejects. */
+  /**
+   * Returns the job with its secrets injected, or undefined if that failed and the job was yielded or got an incident. Never
+   * rejects.
+   */
   async inject<Job extends PushedJob>(activated: Job): Promise<Job | undefined> {
     if (!needsSecrets(activated)) return activated;
     const { key, job } = activated;
@@ -70,13 +76,16 @@ export class JobSecrets {
       const message = `With the values of ${references}, the job is larger than the message size of ${this.#maxMessageBytes} bytes.`;
       return this.#raiseIncident(activated, message);
     }
-    // The worker of an earlier activation may still report, with the values of then.
+    // Keep the older values too, because the worker of an earlier activation may still send a report that contains them.
     const earlier = this.#given.get(key)?.filter(([name, value]) => values.get(name) !== value) ?? [];
     this.#given.set(key, [...values, ...earlier]);
     return injected;
   }
 
-  /** Masks the values that this gateway has given to the job. Undefined if it does not remember the job. */
+  /**
+   * Returns the mask for the secret values that this gateway has injected into a job, or undefined if it does not remember the
+   * job.
+   */
   maskOf(jobKey: Key): ReportMask | undefined {
     const values = this.#given.get(jobKey);
     if (values !== undefined) return new ReportMask(values);

@@ -1,4 +1,4 @@
-/** The secrets in the files and the environment of the gateway's own machine, in the layout that the connectors have too. */
+/** Reads secrets from files and environment variables on the gateway's machine, using the same layout as the connectors. */
 import { readdir, readFile, realpath, stat } from 'node:fs/promises';
 import { join, sep } from 'node:path';
 import { DEFAULT_TENANT_ID } from '@grevy/protocol';
@@ -77,7 +77,7 @@ export class LocalSecrets implements SecretSource {
   }
 }
 
-/** Undefined if there is no such file. */
+/** Reads the file of a secret. Returns undefined if there is no such file. */
 async function readSecretFile(
   directory: string,
   path: readonly string[],
@@ -99,7 +99,7 @@ async function readSecretFile(
   } catch (error) {
     if (isNoSuchFile(error)) return undefined;
     if (error instanceof UndecodableText) return unreadable(error.message);
-    // The message of the platform would tell clients the path on the server.
+    // Report only the error code, because the message from Node.js would reveal the path on the server to clients.
     return unreadable(error instanceof Error && 'code' in error ? String(error.code) : 'an unknown error');
   }
 }

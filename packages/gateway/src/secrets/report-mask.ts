@@ -1,5 +1,5 @@
 /**
- * Puts the references back where a worker repeats the values of its job's secrets, as one does that returns its variables or
+ * Replaces secret values in a worker's report with their references, for example when the worker returns its input variables or
  * quotes a request in an error (ADR 225).
  */
 import { type JobResultValue, type JsonDocument, NO_JOB_RESULT, secretReferenceOf } from '@grevy/protocol';
@@ -15,7 +15,7 @@ import {
 import { parseVariables } from '../variables.js';
 import type { NamedValue } from './secret-source.js';
 
-/** A string of canonical JSON text, be it a key or a value, or a number. */
+/** Matches a string (key or value) or a number in canonical JSON text. */
 const JSON_SCALAR = /"[^"\\]*(?:\\.[^"\\]*)*"|-?\d[\d.eE+-]*/g;
 
 export type Mask = Pick<ReportMask, 'message' | 'string' | 'variables' | 'result'>;
@@ -23,7 +23,10 @@ export type Mask = Pick<ReportMask, 'message' | 'string' | 'variables' | 'result
 export class ReportMask {
   readonly #secrets: readonly MaskedSecret[];
 
-  /** The gateway cannot see how a worker uses a secret, so each is a credential unless its name or value says otherwise. */
+  /**
+   * The gateway cannot see how a worker uses a secret, so it treats each as a credential unless its name or value marks it as a
+   * plain setting.
+   */
   constructor(values: Iterable<NamedValue>) {
     this.#secrets = [...values]
       .filter(([, value]) => value.length >= MIN_MASKED_PART_CHARACTERS)

@@ -1,6 +1,6 @@
 /**
- * Finds the mask for a worker's report (ADR 225). A gateway knows the secrets of the jobs that it has delivered, and asks the
- * partition about any other job, which another gateway may have delivered, or this one before a restart.
+ * Finds the secrets to mask in a worker's report on a job (ADR 225). A gateway knows them for the jobs that it has delivered
+ * since its start, and asks the partition about all other jobs.
  */
 import {
   EMPTY_DOCUMENT,
@@ -25,7 +25,10 @@ interface MaskedReport {
   readonly ignoresLease?: boolean | undefined;
 }
 
-/** Nobody knows the secrets of a job that has ended. The partition rejects the report, but writes it to the log first. */
+/**
+ * A mask that removes all text, for a job that has ended and whose secrets are unknown. The partition rejects such a report, but
+ * logs it first.
+ */
 const WITHOUT_TEXT: Mask = {
   message: () => '',
   string: () => '',
@@ -42,8 +45,8 @@ export class ReportMasks {
   ) {}
 
   /**
-   * Calls `send` with the mask, and does so at once unless the partition has to be asked.
-   * @param hasText whether the report has anything in which a value could be
+   * Calls `send` with the mask for a report, synchronously unless the partition has to be asked.
+   * @param hasText whether the report has any text that could contain a secret
    */
   withMask<Result>(
     report: MaskedReport,
@@ -80,13 +83,16 @@ export class ReportMasks {
     const secrets = await Promise.all(
       value.secretNames.map((name) => this.store.recentValues(name, value.tenantId)),
     );
-    // An operator has never been given the values, and must be able to end a job whose secret is missing.
+    // An unreadable secret does not block an operator, who never received the values and must be able to end such a job.
     const mayHaveValues = value.wasJobActivated && ignoresLease !== true;
     if (mayHaveValues && secrets.some((values) => values.length === 0)) throw secretOfJobUnreadable();
     return new ReportMask(secrets.flat());
   }
 
-  /** For a leader that is older than 1.5, or has never seen the job. A short secret of another job could occur in the report by chance. */
+  /**
+   * Masks all secrets of the caller's tenants, for a leader that is older than 1.5 or has never seen the job. Short secrets are
+   * skipped, because they could match by chance.
+   */
   async #maskOfTenants({ access }: Caller): Promise<Mask> {
     const secrets = await Promise.all(
       this.tenants.authorizedFor(access).map((tenantId) => this.store.allValues(tenantId)),

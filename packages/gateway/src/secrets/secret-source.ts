@@ -1,9 +1,12 @@
 /** Where a gateway finds the values of secrets (spec 36 §7). */
 
 export interface SecretSettings {
-  /** Has a file for each secret of the default tenant, and a directory for each other tenant. */
+  /** The directory with one file for each secret of the default tenant, and a subdirectory for each other tenant. */
   readonly directory?: string | undefined;
-  /** Whether the variables `SECRET_NAME` count too, which the connectors read. They win over files. */
+  /**
+   * Whether secrets are also read from the environment variables `SECRET_<NAME>`, as in the connectors. They take precedence over
+   * files.
+   */
   readonly readsEnvironment?: boolean | undefined;
   /** How long a value is used before it is read again; 20 s by default. */
   readonly cacheTtlMs?: number | undefined;
@@ -11,7 +14,10 @@ export interface SecretSettings {
   readonly allowsUnprotectedApi?: boolean | undefined;
 }
 
-/** A `reason` completes the sentence "Failed to resolve secret …: ", and never has a value. */
+/**
+ * The result of reading a secret. A `reason` completes the sentence "Failed to resolve secret …: ", and never contains a secret's
+ * value.
+ */
 export type SecretOutcome =
   | { readonly kind: 'value'; readonly value: string }
   | { readonly kind: 'NOT_FOUND' | 'UNREADABLE' | 'ACCESS_DENIED'; readonly reason: string };
@@ -19,10 +25,13 @@ export type SecretOutcome =
 export type NamedValue = readonly [name: string, value: string];
 
 export interface SecretSource {
-  /** True if it can never have a secret, as when no directory is configured. */
+  /** Whether the source can never have a secret, as when no directory is configured. */
   readonly isEmpty?: boolean;
-  /** Never rejects. */
+  /** Reads one secret. Never rejects. */
   read(name: string, tenantId: string): Promise<SecretOutcome>;
-  /** It may include names that no reference can have. @throws Error if they cannot be listed */
+  /**
+   * Lists the names of a tenant's secrets, possibly including names that are not valid in a reference.
+   * @throws Error if the secrets cannot be listed
+   */
   names(tenantId: string): Promise<readonly string[]>;
 }

@@ -28,9 +28,9 @@ const TIMED_OUT: SecretOutcome = {
 interface Reading {
   readonly startedMs: number;
   readonly outcome: Promise<SecretOutcome>;
-  /** Set when the reading has ended. */
+  /** When the cached outcome expires; undefined while the secret is still being read. */
   validUntilMs: number | undefined;
-  /** The last two values that the secret has had. A job that is still at work may have been given the older one. */
+  /** The secret's last two values. A job that is still running may have been given the older one. */
   values: readonly string[];
 }
 
@@ -40,7 +40,7 @@ interface Listing {
 }
 
 export class SecretStore {
-  /** Why this server resolves no secret at all; undefined if it does. */
+  /** The reason why this server refuses to resolve any secret; undefined if it resolves secrets. */
   readonly denial: string | undefined;
   /** Whether a job can be given any secret. */
   readonly isInUse: boolean;
@@ -63,13 +63,16 @@ export class SecretStore {
     this.isInUse = this.denial === undefined && source.isEmpty !== true;
   }
 
-  /** Never rejects. */
+  /** Resolves a secret, from the cache if possible. Never rejects. */
   async resolve(name: string, tenantId: string): Promise<SecretOutcome> {
     if (this.denial !== undefined) return { kind: 'ACCESS_DENIED', reason: this.denial };
     return (await this.#within(this.#readingOf(name, tenantId), MAX_SECRET_READ_MS)) ?? TIMED_OUT;
   }
 
-  /** As `resolve`, but undefined while the store is slow. Only the first callers of a reading wait for it at all. */
+  /**
+   * Like `resolve`, but returns undefined if the source is slow. Callers wait only during the first `MAX_SECRET_WAIT_MS` of a
+   * read.
+   */
   async resolveIfLoaded(name: string, tenantId: string): Promise<SecretOutcome | undefined> {
     if (this.denial !== undefined) return { kind: 'ACCESS_DENIED', reason: this.denial };
     const reading = this.#readingOf(name, tenantId);
@@ -77,19 +80,28 @@ export class SecretStore {
     return outcome ?? (this.#ageMs(reading) >= MAX_SECRET_READ_MS ? TIMED_OUT : undefined);
   }
 
-  /** @throws Error if the store cannot be read */
+  /**
+   * Returns the sorted names of a tenant's secrets.
+   * @throws Error if the source cannot be read
+   */
   async names(tenantId: string): Promise<readonly string[]> {
     return this.denial === undefined ? [...new Set(await this.#source.names(tenantId))].sort() : [];
   }
 
-  /** The values to mask, or none if the secret cannot be read. It is read anew, since another gateway may know a newer value. */
+  /**
+   * Returns a secret's last two values for masking, or none if it cannot be read. It bypasses the cache, because another gateway
+   * may have delivered a newer value.
+   */
   async recentValues(name: string, tenantId: string): Promise<readonly NamedValue[]> {
     const reading = this.#readingOf(name, tenantId, { usesCache: false });
     await this.#within(reading, MAX_SECRET_READ_MS);
     return reading.values.map((value) => [name, value]);
   }
 
-  /** The `recentValues` of all secrets of a tenant, which are cached. @throws Error if they cannot be listed */
+  /**
+   * Returns the `recentValues` of all secrets of a tenant, and caches them briefly.
+   * @throws Error if the secrets cannot be listed
+   */
   allValues(tenantId: string): Promise<readonly NamedValue[]> {
     const nowMs = this.#runtime.monotonicMs();
     const known = this.#listings.get(tenantId);
@@ -101,7 +113,10 @@ export class SecretStore {
     return values;
   }
 
-  /** A reading that hangs is not repeated, because each would block another thread of the platform. */
+  /**
+   * Returns the cached or running read of a secret, or starts one. A read that hangs is not repeated, because each would block
+   * another thread of the pool.
+   */
   #readingOf(name: string, tenantId: string, { usesCache = true } = {}): Reading {
     const id = JSON.stringify([tenantId, name]);
     const startedMs = this.#runtime.monotonicMs();
@@ -109,7 +124,7 @@ export class SecretStore {
     if (known !== undefined && known.validUntilMs === undefined) return known;
     if (known?.validUntilMs !== undefined && usesCache && startedMs < known.validUntilMs) return known;
     const outcome = this.#source.read(name, tenantId).then((read) => {
-      // An outcome that was slow to come stays until the jobs that were put off for it are back.
+      // Cache a slow result for a minimum time, so that it is still there when the jobs that were postponed for it return.
       const leastMs = this.#ageMs(reading) > MAX_SECRET_WAIT_MS ? DEFAULT_SECRET_CACHE_TTL_MS : 0;
       const ttlMs = read.kind === 'value' ? Math.max(this.#cacheTtlMs, leastMs) : leastMs;
       reading.validUntilMs = this.#runtime.monotonicMs() + ttlMs;
@@ -125,7 +140,7 @@ export class SecretStore {
     return this.#runtime.monotonicMs() - startedMs;
   }
 
-  /** @param maxAgeMs counts from the start of the reading */
+  /** Waits for the outcome of a read until the read is `maxAgeMs` old, and resolves to undefined after that. */
   #within(reading: Reading, maxAgeMs: number): Promise<SecretOutcome | undefined> {
     if (reading.validUntilMs !== undefined) return reading.outcome;
     const leftMs = maxAgeMs - this.#ageMs(reading);

@@ -13,10 +13,10 @@ import { OpenModels } from './open-models.js';
 import { loadOpenFiles, stateOf, type RunningServer } from './running-server.js';
 
 export interface ReleaseFinding extends Finding, Pick<RunningVersion, 'processDefinitionId' | 'version'> {
-  /** The instances that can still meet it. */
+  /** The number of running instances that the finding can still affect. */
   readonly count: number;
   readonly processInstanceKey?: string;
-  /** The further steps that a migration of these instances needs, because of their open tasks and called instances. */
+  /** The additional steps that a migration of the affected instances needs, because of their open tasks and called instances. */
   readonly migrationAdvice?: readonly string[];
   readonly missingVariable?: string;
 }
@@ -36,7 +36,8 @@ export async function checkRelease(
   server: RunningServer,
 ): Promise<readonly ReleaseFinding[]> {
   const release = new Release(modelDataOf(files, contract));
-  // Without a contract, a process that is left out may only be missing from this one call.
+  // A process that the release omits counts as removed only if there is a contract. Otherwise it may just not have been passed to
+  // this command.
   const removed = versions
     .filter(({ deployedWith }) => contract && deployedWith.some((id) => release.hasProcess(id)))
     .flatMap(({ deployedWith }) => deployedWith);
@@ -65,7 +66,8 @@ export async function checkRelease(
       },
     );
   const findings: ReleaseFinding[] = [];
-  // Concurrent queries would interrupt each other on the server, and start again on a new thread.
+  // Check the versions one at a time, because on the server, concurrent queries would interrupt each other and restart on a new
+  // thread.
   for (const version of versions) findings.push(...(await check(version)));
   return findings;
 }
@@ -142,7 +144,7 @@ async function changesOf(
   const [current, next] = [follow(deployed), follow(deployed, released)];
   const { process, sources, usesRelease, unfollowed } = next;
   const declared = release.models.contract;
-  // Another application may give one of its user tasks the same ID.
+  // Ignore the contract's user tasks for another application's process, whose user tasks may happen to have the same IDs.
   const contract = declared && !isOwn(process.id) ? { ...declared, userTasks: new Map() } : declared;
   const after = readModelData(sources, contract);
   const before = usesRelease ? readModelData(current.sources, contract) : after;

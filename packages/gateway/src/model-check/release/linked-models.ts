@@ -1,4 +1,7 @@
-/** Follows the links of a deployed process to its forms, decisions and called processes, with or without a release. */
+/**
+ * Resolves the forms, decisions and called processes that a deployed process links to, either as deployed or as they would be
+ * after a release.
+ */
 import type { BoundModel } from '@grevy/api';
 import {
   readDeployedBpmn,
@@ -21,16 +24,16 @@ export interface Link extends Pick<BoundModel, 'kind' | 'id'> {
 export interface LinkedModel extends Pick<BoundModel, 'id' | 'base64'> {
   readonly name: string;
   readonly source: ModelSource;
-  /** Only of a deployed model. */
+  /** The resolved links of the model. Only set for a deployed model. */
   readonly links?: BoundModel['links'];
-  /** Only of a model in the release. */
+  /** The model's version tag. Only set for a model in the release. */
   readonly versionTag?: string;
 }
 
 export interface Linked {
   readonly process: ExecutableProcess;
   readonly sources: readonly ModelSource[];
-  /** The model that each element links to, by `PROCESS ELEMENT`. It is unknown if an expression selects it. */
+  /** The model that each element links to, keyed by `<process id> <element id>`; `unknown` if an expression selects it. */
   readonly targets: ReadonlyMap<string, LinkedModel | 'unknown'>;
   /** The contents of all linked files, in base64. */
   readonly files: ReadonlySet<string>;
@@ -43,7 +46,7 @@ export interface Linked {
   }[];
 }
 
-/** The links whose targets the model names, each once. */
+/** Returns the distinct links of a process whose targets are given statically and not by an expression. */
 export function findLinks(model: Pick<BoundModel, 'id' | 'base64'>): readonly Link[] {
   const links = new Map<string, Link>();
   for (const { kind, targetId: id, binding, elementId } of linksOf(processOf(model))) {
@@ -59,7 +62,7 @@ export function findLinks(model: Pick<BoundModel, 'id' | 'base64'>): readonly Li
   return [...links.values()];
 }
 
-/** The models by their keys, in the given order. */
+/** Parses deployed models, and returns them by key in the given order. */
 export function readBound(models: readonly BoundModel[]): ReadonlyMap<string, LinkedModel> {
   return new Map(
     models.map((model) => [
@@ -86,7 +89,10 @@ export function modelsOfRelease(files: readonly ReadModel[]): readonly LinkedMod
   });
 }
 
-/** @param deployed begins with the process */
+/**
+ * Follows the links of a deployed process transitively, preferring the release's models where a binding would select them.
+ * @param deployed the deployed models, with the process first
+ */
 export function follow(
   deployed: ReadonlyMap<string, LinkedModel>,
   release: readonly LinkedModel[] = [],
@@ -94,7 +100,7 @@ export function follow(
   const [root] = deployed.values();
   const process = root && processIn(root);
   if (root === undefined || process === undefined) throw new Error('The server has no file of this version.');
-  // The data flow knows one version of each model.
+  // Keep one version of each model, because the data-flow analysis cannot handle several.
   const found = new Map([[root.name, root]]);
   const unfollowed: Linked['unfollowed'][number][] = [];
   const targets = new Map<string, LinkedModel | 'unknown'>();
@@ -114,7 +120,7 @@ export function follow(
         if (mayChange) unfollowed.push({ ...place, message, isExpression: true });
         continue;
       }
-      // A running instance has passed its start form.
+      // A running instance is past its start form, so a new version of that form does not affect it.
       const isStart = elementId === owner.noneStartEvent?.id;
       const name = nameOf(kind, targetId);
       const target =
@@ -148,7 +154,10 @@ function selects({ binding }: Reference, owner: LinkedModel, released: LinkedMod
   return binding.type === 'latest' || binding.versionTag === released.versionTag;
 }
 
-/** A process of the release gets what its deployed predecessor links to. */
+/**
+ * Returns the deployed model that an element links to. A process from the release has no links yet, so its target is looked up by
+ * name.
+ */
 function deployedTarget(
   name: string,
   elementId: string,

@@ -1,4 +1,7 @@
-/** Analyses the target of a migration, for the variables, forms and called instances in its dry run. */
+/**
+ * Analyses the target process of a migration, so that a dry run can report missing variables and the forms and called instances
+ * that stay on old versions.
+ */
 import type { BoundModel, KeptModel, OpenLink } from '@grevy/api';
 import {
   readModelData,
@@ -67,7 +70,7 @@ export class MigrationTarget {
     const keptModels = this.#open.keptAgainst(this.#linked, links).flatMap((link) => {
       const { calledProcessId, elementId, kind, id } = link;
       const misfits = this.#skipped.misfitsOf(link, state);
-      // The links inside a called instance are its own concern, unless they reach this instance.
+      // Report a link inside a called instance only if it causes a mismatch with the migrated instance.
       return calledProcessId !== null && misfits.length === 0
         ? []
         : { calledProcessId, elementId, kind, id, misfits };
@@ -75,7 +78,10 @@ export class MigrationTarget {
     return { missingVariables: this.#skipped.of(this.#beforeInputs(state)), keptModels };
   }
 
-  /** A job that is created anew and a task that is updated read their inputs again. */
+  /**
+   * Marks the tokens whose jobs are recreated or whose tasks are updated as repeated, because those elements read their inputs
+   * again.
+   */
   #beforeInputs(state: InstanceState): InstanceState {
     const { recreateJobElementIds = [], updateTaskElementIds = [] } = this.plan;
     const ids = new Set([...recreateJobElementIds, ...updateTaskElementIds]);
@@ -86,7 +92,7 @@ export class MigrationTarget {
   }
 }
 
-/** One result for each instance. */
+/** Checks the data of instances against the target of their migration, and returns one result per instance. */
 export function checkMigratedData({
   target,
   plan,

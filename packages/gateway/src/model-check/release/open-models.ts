@@ -1,4 +1,4 @@
-/** The forms that open tasks really have, and the versions that called instances really run. */
+/** Analyses the form versions that open user tasks use, and the process versions that called instances run. */
 import type { BoundModel, OpenLink } from '@grevy/api';
 import {
   readKeptModel,
@@ -19,8 +19,8 @@ export class OpenModels {
   ) {}
 
   /**
-   * The links whose files differ from those that their elements would get now. Keys would not tell, because a deployment
-   * binding renews unchanged files too.
+   * Returns the open links whose files differ from what their elements would get now. It compares contents and not keys, because
+   * a deployment binding gives unchanged files new keys too.
    * @throws Error if a kept model cannot be analysed
    */
   keptAgainst({ process, targets, files: current }: Linked, links: readonly OpenLink[]): readonly KeptLink[] {

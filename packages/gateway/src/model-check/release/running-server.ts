@@ -4,7 +4,7 @@ import type { InstanceState } from '@grevy/bpmn/data-flow';
 
 export interface RunningServer {
   versions(): Promise<readonly RunningVersion[]>;
-  /** The process comes first. */
+  /** Returns a deployed process, followed by the models that it links to. */
   modelsOf(processDefinitionKey: string): Promise<readonly BoundModel[]>;
   formOf(formKey: string): Promise<BoundModel>;
   scheduleOf(processDefinitionId: string): Promise<ScheduleState>;
@@ -21,10 +21,16 @@ export function stateOf(group: InstanceGroup): InstanceState {
   return { ...group, variables: group.values.flatMap(({ path }) => (path.length === 1 ? path : [])) };
 }
 
-/** By the key of an open link: a form, or a process with the models that it links to. */
+/**
+ * The files of open tasks and called instances, by form key or process definition key: a form, or a process with the models that
+ * it links to.
+ */
 export type OpenFiles = Map<string, readonly BoundModel[]>;
 
-/** Adds the missing files. A form among the `bound` models needs no request, and so no further permission. */
+/**
+ * Loads the files of the links that `files` lacks. A form that is among the `bound` models is reused, which saves a request and
+ * its permission.
+ */
 export async function loadOpenFiles(
   files: OpenFiles,
   links: readonly OpenLink[],

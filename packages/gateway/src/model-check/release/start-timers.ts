@@ -97,7 +97,10 @@ function changeOf(
   return effects.length === 0 ? undefined : changed(effects.join(', and '));
 }
 
-/** A cron expression and a future date give the same runs whenever they are deployed. */
+/**
+ * Checks a start timer when the deployed timer cannot be read. A cron expression or a future date needs no finding, because its
+ * runs do not depend on the time of deployment.
+ */
 function withoutState({ definition }: StartTimer, cause: string, runtime: FeelRuntime): Finding | undefined {
   const timer = evaluate(definition, runtime);
   if (timer?.kind === 'cron' || (timer?.kind === 'date' && timer.dueDateMs > runtime.nowMs)) return undefined;
@@ -108,7 +111,9 @@ function withoutState({ definition }: StartTimer, cause: string, runtime: FeelRu
   };
 }
 
-/** Undefined if the timer reads cluster variables. Any other failure has rejected the file already. */
+/**
+ * Evaluates a timer definition. Returns undefined if it reads cluster variables; any other failure has already rejected the file.
+ */
 function evaluate({ kind, expression }: TimerDefinition, runtime: FeelRuntime): Timer | undefined {
   if (readsClusterVariables(expression)) return undefined;
   const evaluation = evaluateConstant(expression, { runtime });
