@@ -45,17 +45,20 @@ export interface SignIn {
 
 export interface CallOrigin extends AccessLifetime {
   readonly access: Access;
-  /** @throws Problem if the caller has a lesser role */
+  /**
+   * Checks the caller's role.
+   * @throws Problem if the role is lower than `needed`
+   */
   readonly checkRole: (needed: Role) => void;
   /** The caller's authentication, or undefined if the caller has not signed in. */
   readonly signIn: SignIn | undefined;
-  /** The positions of the records that the request wants the read model to show. */
+  /** The log positions that the read model must reach before this request reads it, from the header `Grevy-Position`. */
   readonly asked: Positions;
   /** The positions that the earlier commands of the same client have reached. */
   readonly followed: Positions;
   /** The number of the last change notification that the client has received, or undefined if the request names none. */
   readonly heard: number | undefined;
-  /** The positions that the request's own commands reach. */
+  /** The log positions of the commands that this request has sent. */
   readonly reached: Positions;
   readonly idempotencyHeader: string | undefined;
   /** The URL at which the caller reaches this server, without a trailing slash. */
@@ -124,7 +127,10 @@ export class Call implements Caller {
     return this.origin.idempotencyHeader;
   }
 
-  /** An MCP tool gets its idempotency key as an argument, and passes it on with this method. */
+  /**
+   * Returns a copy of this call with the given idempotency key. An MCP tool needs this, because it gets the key as an argument
+   * and not as a header.
+   */
   withIdempotencyHeader(idempotencyHeader: string): Call {
     return new Call(this.services, { ...this.origin, idempotencyHeader });
   }
@@ -158,7 +164,10 @@ export class Call implements Caller {
     return this.origin.sessionCookiesAfter(change);
   }
 
-  /** @throws GrpcError if the open requests of the caller would take too much memory */
+  /**
+   * Reserves more memory for this request.
+   * @throws GrpcError if the caller's open requests would then take too much memory
+   */
   holdMemory(bytes: number): void {
     if (!this.origin.memory.grow(bytes)) throw requestMemoryExhausted();
   }
@@ -206,7 +215,10 @@ export class Call implements Caller {
     return responseCache.to(name, heard, (allGone) => answered(this.until(allGone)), signal);
   }
 
-  /** @throws Problem if the caller has a lesser role */
+  /**
+   * Checks the caller's role.
+   * @throws Problem if the role is lower than `needed`
+   */
   checkRole(needed: Role): void {
     this.origin.checkRole(needed);
   }

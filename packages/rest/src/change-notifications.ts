@@ -18,7 +18,7 @@ interface Listener {
   readonly sink: EventSink;
   /** Whether the caller may see everything. Other callers are only notified that something has changed. */
   readonly seesEverything: boolean;
-  /** Whether the listener has missed changes, as a new listener has. */
+  /** Whether the listener has missed changes. This is true for a new listener. */
   isBehind: boolean;
 }
 

@@ -80,8 +80,8 @@ function partitionOf(
     };
   });
   const exporters = (ofLeader?.exporters ?? []).map(({ unresolvedRecords = 0, ...exporter }) => {
-    // Former leaders keep the files of records that were refused while they led. The leader's count also includes records on a
-    // lost disk.
+    // Take the larger of two counts of refused records: the files on all brokers include those of former leaders, and the
+    // leader's own count includes records whose disk was lost.
     const inFiles = reports
       .flatMap(({ refusedRecords }) => refusedRecords)
       .filter((each) => isThis(each) && each.exporterId === exporter.exporterId)

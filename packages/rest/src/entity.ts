@@ -5,7 +5,10 @@ import type { EntityKind } from '@grevy/read-model';
 import type { Call } from './call.js';
 import { notFound, type Problem } from './problem.js';
 
-/** @throws Problem (NOT_FOUND) */
+/**
+ * Returns the entity of this kind with the given key.
+ * @throws Problem (NOT_FOUND) if there is none
+ */
 export async function entity<Kind extends EntityKind>(
   kind: Kind,
   key: string,

@@ -23,7 +23,7 @@ export async function recentJobActivity(call: Call): Promise<readonly JobActivit
     return entry;
   };
   for (const row of rows) entryOf(row.type).rows.push(row);
-  // Idle workers would disclose the job types of other people's processes.
+  // Only a caller who may read all instances sees the types of idle workers, which could belong to other people's processes.
   const seesAllTypes = isPermitted(access.permissions, 'PROCESS_DEFINITION.READ_PROCESS_INSTANCE');
   for (const worker of workers) {
     const { jobType, tenantIds, isPolling, isStream } = worker;

@@ -11,7 +11,8 @@ export async function visibleJobPolicies(call: Call): Promise<readonly JobPolicy
     isPermitted(access.permissions, 'PROCESS_DEFINITION.READ_PROCESS_INSTANCE') ||
     isPermitted(access.permissions, 'PROCESS_DEFINITION.SUSPEND_PROCESS_INSTANCE');
   if (hasAllProcesses || policies.every(isNarrowed)) return policies;
-  // The policies for whole types would disclose the job types of other people's processes.
+  // Show a policy for a whole job type only if the caller can see jobs of that type, or it would disclose the job types of other
+  // people's processes.
   const ownTypes = new Set((await readModel.ask('job-types', {}, access)).map(({ type }) => type));
   return policies.filter((policy) => isNarrowed(policy) || ownTypes.has(policy.jobType));
 }

@@ -62,8 +62,8 @@ function workerOf({ worker, lastAskedMs, waitsUntilMs }: SeenWorker): JobType['w
 }
 
 /**
- * Returns the other job types that workers have polled instead of this one, or none while it is served. A worker that has not
- * polled since the oldest job arrived may have been restarted with a typo.
+ * Returns the other job types that workers have polled for since this type was last polled, or none while this type is served.
+ * One of them may be a typo for this type.
  */
 export function askedInsteadOf(
   { type, activated, oldestWaitingDate }: JobTypeStatus,

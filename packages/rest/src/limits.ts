@@ -6,13 +6,13 @@ export const MAX_UPLOAD_OVERHEAD_BYTES = 256 * 1024;
 /** The maximum number of parts in one upload. */
 export const MAX_UPLOAD_PARTS = 10_000;
 
-/** Memory of request bodies that are held at the same time; further requests get RESOURCE_EXHAUSTED. */
+/** The maximum total size of the request bodies that are in memory at once. Further requests get RESOURCE_EXHAUSTED. */
 export const MAX_HELD_BODY_BYTES = 256 * 1024 * 1024;
 
 /** The heap that an item of a request's list takes after parsing, besides its text. */
 export const PARSED_ITEM_BYTES = 100;
 
-/** Memory of the responses to reads that clients have not taken yet; further reads get RESOURCE_EXHAUSTED. */
+/** The maximum total size of the responses to reads that clients have not received yet. Further reads get RESOURCE_EXHAUSTED. */
 export const MAX_UNREAD_RESPONSE_BYTES = 256 * 1024 * 1024;
 
 /** The maximum length of a request, including the caller's permissions, whose response may be cached. */
@@ -24,7 +24,7 @@ export const WHOLE_VALUES_PER_READ = 8;
 /** The share of the heap that open requests may take for their objects and headers. */
 export const OPEN_REQUESTS_HEAP_SHARE = 1 / 8;
 
-/** Line and headers of a request, in bytes. Tokens with many claims take a few thousand. */
+/** The maximum size of a request's line and headers, in bytes. A token with many claims takes a few thousand. */
 export const MAX_HEADER_BYTES = 32 * 1024;
 
 /** Time for a request to arrive completely, in ms. */
@@ -71,7 +71,7 @@ export const MAX_QUERIES_PER_REQUEST = 50;
  */
 export const MAX_WAIT_FOR_RESPONSES_MS = 250;
 
-/** How long a stream of events may be silent, in ms. */
+/** The longest time without a message on an event stream, in ms. */
 export const EVENT_SILENCE_MS = 15_000;
 
 /** The maximum number of keys in one event. Beyond that, the event only says that much has changed. */
@@ -80,7 +80,7 @@ export const MAX_KEYS_OF_EVENT = 2_000;
 /** The maximum bytes of events that a client may leave unread. Further events are merged into one until it reads again. */
 export const MAX_UNREAD_EVENT_BYTES = 64 * 1024;
 
-/** Sessions whose renewal a gateway remembers. */
+/** The maximum number of sessions whose renewed tokens a gateway caches. */
 export const MAX_SESSIONS = 10_000;
 
 /** How long a session lasts after a sign-in with a password, in ms. */
@@ -89,16 +89,18 @@ export const PASSWORD_SESSION_MS = 12 * 3_600_000;
 /** A session is no longer renewed once its tokens have been expired for this long, in ms. */
 export const TOKEN_SESSION_IDLE_MS = 7 * 86_400_000;
 
-/** The body of a sign-in with a password, in bytes. */
+/** The maximum size of the body of a sign-in with a password, in bytes. */
 export const MAX_SIGN_IN_FORM_BYTES = 8 * 1024;
 
-/** Characters of one cookie's value. Browsers keep 4,096 bytes, including its name. */
+/** The maximum length of one cookie's value. Browsers store 4,096 bytes per cookie, including its name. */
 export const COOKIE_PART_LENGTH = 3_900;
 
-/** Cookies over which a session or a token is split. Together they must fit into `MAX_HEADER_BYTES`. */
+/** The maximum number of cookies over which a session or a token is split. Together they must fit into `MAX_HEADER_BYTES`. */
 export const MAX_COOKIE_PARTS = 7;
 
-/** A longer ID token is left out of the URL for signing out. Servers commonly take URLs of 8 KB. */
+/**
+ * The maximum length of an ID token in the sign-out URL. A longer one is left out, because servers commonly limit URLs to 8 KB.
+ */
 export const MAX_ID_TOKEN_HINT_LENGTH = 6_000;
 
 /** The minimum and maximum backoff after a failed renewal of a session, in ms. `Retry-After` selects a value between them. */
@@ -120,7 +122,9 @@ export const USER_INFO_TIMEOUT_S = 3;
 /** How long renewals of a session keep a claim while its source does not respond, in ms. */
 export const MAX_UNCONFIRMED_CLAIM_AGE_MS = 12 * 3_600_000;
 
-/** Characters in the cookies of a browser's unfinished sign-ins, of which each takes about 300. The oldest ones are dropped. */
+/**
+ * The maximum total length of a browser's cookies for unfinished sign-ins, at about 300 characters each. The oldest are dropped.
+ */
 export const MAX_BEGUN_SIGN_INS_LENGTH = 3_000;
 
 /** How long before its expiry a token is renewed, in ms, so that it stays valid throughout the current request. */
@@ -129,10 +133,10 @@ export const TOKEN_RENEWAL_MS = 10_000;
 /** A browser reopens an event stream this soon after its token has expired, so that its page does not look offline. */
 export const EVENT_RECONNECT_MS = 500;
 
-/** Instances that one dry run of a migration checks; its result says if there are more. */
+/** The maximum number of instances that one dry run of a migration checks. Its result says if there are more. */
 export const MAX_DRY_RUN_INSTANCES = 10_000;
 
-/** Instances that are checked before a batch migration starts, so that its response can name changed events. */
+/** The number of instances that are checked before a batch migration starts, so that its response can list changed events. */
 export const SAMPLED_INSTANCES_OF_MIGRATION = 200;
 
 /** The maximum number of concurrent commands of one migration dry run. */
@@ -145,40 +149,40 @@ export const MIN_CHARGED_DOCUMENT_BYTES = 16 * 1024;
 /** A quota check reuses a listing of the store for 100 ms for each full 1,000 names, so that listing takes a bounded share of the time. */
 export const QUOTA_LISTING_REUSE = { ms: 100, perNames: 1_000 } as const;
 
-/** The metadata of one upload of documents, with the headers of its parts, in bytes. */
+/** The maximum size of the metadata in one upload of documents, including the headers of its parts, in bytes. */
 export const MAX_DOCUMENT_METADATA_BYTES = 512 * 1024;
 
-/** Files in one upload of documents. */
+/** The maximum number of files in one upload of documents. */
 export const MAX_DOCUMENTS_PER_BATCH = 1_000;
 
-/** Characters of a document id that a client chooses. */
+/** The maximum length of a document id that a client chooses. */
 export const MAX_DOCUMENT_ID_LENGTH = 1_024;
 
 /** The longest life of a link to a document, in ms: ten years. */
 export const MAX_DOCUMENT_LINK_MS = 3_650 * 86_400_000;
 
-/** Bytes of all documents of a server that keeps them in memory. */
+/** The maximum total size of the documents of a server that keeps them in memory. */
 export const MAX_EPHEMERAL_DOCUMENT_BYTES = 512 * 1024 * 1024;
 
-/** Characters of a file name in the header of a download. The end is kept, because it has the extension. */
+/** The maximum length of a file name in the header of a download. A longer name keeps its end, which has the extension. */
 export const MAX_DOWNLOAD_NAME_LENGTH = 255;
 
 /** A download that transfers no byte for this long is closed, in ms. */
 export const DOWNLOAD_SILENCE_TIMEOUT_MS = 60_000;
 
-/** Tasks on one page of an inbox. */
+/** The maximum number of tasks on one page of an inbox. */
 export const MAX_INBOX_ITEMS = 1_000;
 
 /** The maximum number of tasks that an inbox counts for each view. The response says if there are more. */
 export const MAX_INBOX_COUNT = 999;
 
-/** Process instances that a search by words finds, the newest first. */
+/** The maximum number of process instances that a search by words finds, newest first. */
 export const MAX_FOUND_CASES = 1_000;
 
-/** Characters of a variable that a list of process instances shows as a column. */
+/** The maximum length of a variable's value in a column of a list of process instances. */
 export const MAX_LISTED_VALUE_LENGTH = 200;
 
-/** User tasks that the search line of an inbox finds. */
+/** The maximum number of user tasks that the text search of an inbox finds. */
 export const MAX_FOUND_TASKS = 10_000;
 
 /**
@@ -195,19 +199,19 @@ export const MAX_SEARCHED_REQUESTS = 2_000;
 /** The number of a person's own requests that a text search reads in one query. */
 export const SEARCHED_REQUESTS_PER_QUERY = 250;
 
-/** Users and groups that one search for recipients returns. */
+/** The maximum number of users and groups that one search for recipients returns. */
 export const MAX_RECIPIENTS = 20;
 
-/** The newest tasks whose assignees and candidates are offered as recipients where users are not stored. */
+/** If users are not stored, the assignees and candidates of this many of the newest tasks are offered as recipients. */
 export const MAX_TASKS_FOR_RECIPIENTS = 500;
 
-/** Days in the period of one request about the performance of a process. */
+/** The maximum number of days that one request about the performance of a process may cover. */
 export const MAX_PERFORMANCE_DAYS = 400;
 
 /** The maximum number of paths in the response about a process's most common paths. */
 export const MAX_COMMON_PATHS = 10;
 
-/** Characters of the result of an MCP tool. That is about 100,000 tokens, half the context of many language models. */
+/** The maximum length of an MCP tool's result. That is about 100,000 tokens, half the context of many language models. */
 export const MAX_TOOL_RESULT_LENGTH = 400_000;
 
 /**
@@ -216,16 +220,22 @@ export const MAX_TOOL_RESULT_LENGTH = 400_000;
  */
 export const MAX_TOOL_NAME_LENGTH = 100;
 
-/** Items that a search by an MCP tool returns unless it names a limit. */
+/** The number of items that a search by an MCP tool returns if it sets no limit. */
 export const DEFAULT_TOOL_PAGE_ITEMS = 20;
 
-/** Waiting reasons of one instance that an MCP tool lists, incidents first; it says how many there are. */
+/**
+ * The maximum number of waiting reasons that an MCP tool lists for one instance, incidents first. The result also has their
+ * total.
+ */
 export const MAX_TOOL_WAITING_REASONS = 100;
 
-/** Files that an MCP tool checks at once. */
+/** The maximum number of files that an MCP tool checks in one call. */
 export const MAX_CHECKED_FILES = 100;
 
-/** Keys of process instances that one group of the audit log lists; its count covers all of them. */
+/**
+ * The maximum number of process instance keys that one group of the audit log lists. The group's count still covers all
+ * instances.
+ */
 export const MAX_INSTANCE_KEYS_OF_GROUP = 100;
 
 /**
@@ -241,21 +251,24 @@ export const CONNECTOR_REPORT_RETENTION_MS = 60 * 60_000;
 /** The maximum number of connector runtimes whose reports are kept, and the maximum bytes of all those reports as JSON. */
 export const MAX_CONNECTOR_RUNTIMES = 200;
 export const MAX_CONNECTOR_REPORT_BYTES = 8 * 1024 * 1024;
-/** The last events that are shown of one inbound connector. */
+/** The number of most recent events that are shown for one inbound connector. */
 export const MAX_SHOWN_INBOUND_EVENTS = 10;
 
 /**
- * Process instances that an export of the history finds with one search. Some filters have a fixed cost for each search, so the
- * pages are large.
+ * The number of process instances that an export of the history reads per search. It is large because some filters have a fixed
+ * cost per search.
  */
 export const EXPORTED_INSTANCES_PER_SEARCH = 5_000;
-/** Process instances whose variables, tasks or elements an export reads together. */
+/** The number of process instances whose variables, tasks or elements an export reads together. */
 export const EXPORTED_INSTANCES_PER_GROUP = 500;
-/** Tasks, elements or jobs that an export reads with one search. */
+/** The number of tasks, elements or jobs that an export reads per search. */
 export const EXPORTED_ROWS_PER_SEARCH = 5_000;
-/** Variables that an export holds, each with up to `MAX_SHOWN_VALUE_LENGTH` characters. Longer values are read one at a time. */
+/**
+ * The maximum number of variables that an export holds in memory, each with up to `MAX_SHOWN_VALUE_LENGTH` characters. Longer
+ * values are read one at a time.
+ */
 export const MAX_HELD_EXPORTED_VARIABLES = 2_000;
-/** Characters that an export collects before it sends them. */
+/** The number of characters that an export collects before it sends them. */
 export const EXPORTED_CHUNK_LENGTH = 64 * 1024;
 
 /** The entries that one page of a list of documents reads, and how many at a time. That takes a few seconds on S3. */

@@ -1,4 +1,4 @@
-/** Pages of statistics are found by their offset only. */
+/** Reads the paging of statistics requests, which support only an offset and no cursors. */
 import type { PageRequest } from '@grevy/read-model';
 import { badRequest } from './problem.js';
 

@@ -8,7 +8,10 @@ const problemDetail = named(
   object({ type: text, title: text, status: integer, detail: text, instance: text }),
 );
 
-/** @param basePath the prefix of the server's own paths */
+/**
+ * Builds the OpenAPI document of the operations.
+ * @param basePath the prefix of the server's own paths
+ */
 export function openApi(operations: readonly Operation[], version: string, basePath: string): Shape {
   const components: Components = new Map();
   const paths = new Map<string, Record<string, Shape>>();

@@ -103,7 +103,10 @@ export interface Operation {
     actor: Actor,
     audit: AuditReporter,
   ): Promise<void>;
-  /** @throws Problem, GrpcError or QueryError */
+  /**
+   * Validates and executes a request.
+   * @throws Problem, GrpcError or QueryError
+   */
   serve(request: RawRequest, call: Call): Promise<RestResponse>;
 }
 

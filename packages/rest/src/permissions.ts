@@ -25,7 +25,10 @@ interface Permitted {
   readonly permission: RequiredPermission;
 }
 
-/** @throws Problem or GrpcError if the operation must not begin */
+/**
+ * Checks the caller's permission before an operation begins.
+ * @throws Problem or GrpcError if the caller lacks it
+ */
 export function checkPermission(
   operation: Permitted & { readonly writes: boolean },
   call: Call,

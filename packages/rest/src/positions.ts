@@ -12,7 +12,10 @@ const ENTRY = /^(\d{1,4}):(\d{1,16})$/;
 export class Positions {
   readonly #byPartition = new Map<number, number>();
 
-  /** @throws Problem unless the header is a list like `1:4711, 2:17` */
+  /**
+   * Parses the header `Grevy-Position`.
+   * @throws Problem unless it is a list like `1:4711, 2:17`
+   */
   static ofHeader(header: string | readonly string[] | undefined): Positions {
     const positions = new Positions();
     if (header === undefined) return positions;

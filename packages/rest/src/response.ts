@@ -98,7 +98,7 @@ export class CookieResponse {
 export interface EventSink {
   /** Bytes that the client has not read yet. */
   readonly unreadBytes: number;
-  /** @param event `data` is one line */
+  /** Sends one event, whose `data` must be a single line. */
   send(event: { readonly id: string; readonly name: string; readonly data: string }): void;
   /** Sends a keep-alive message, because proxies close idle connections. */
   keepOpen(): void;

@@ -34,7 +34,10 @@ export interface RestApi {
   close(graceMs: number): Promise<void>;
 }
 
-/** @throws Error when the address cannot be bound */
+/**
+ * Starts the REST API on its port.
+ * @throws Error if the address cannot be bound
+ */
 export async function startRestApi(options: RestApiOptions): Promise<RestApi> {
   const http = await RestServer.start(servicesOf(options), options, OPERATIONS);
   return {

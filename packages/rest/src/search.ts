@@ -77,7 +77,10 @@ export function searchResult<Item>({ items, unsearchedMs, ...page }: Page<Item>)
 /** The query parameter that limits a search without an index to its newest rows. */
 export const SEARCH_DEPTH = { searchDepth: optional(integer) };
 
-/** @throws Problem if the depth would leave out every row */
+/**
+ * Returns the `searchDepth` of a request.
+ * @throws Problem if it is less than 1
+ */
 export function searchDepthOf({ searchDepth }: Pick<Query, 'searchDepth'>): number | undefined {
   if (searchDepth === undefined || searchDepth >= 1) return searchDepth;
   throw badRequest(`searchDepth must be at least 1, but is ${searchDepth}.`);

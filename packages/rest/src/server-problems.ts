@@ -4,7 +4,10 @@ import { exporterName, HISTORY_EXPORTER } from '@grevy/api/problem-words';
 import { NO_BROKER_CAUSES } from '@grevy/protocol/outage';
 import type { ServerProblem } from './rest-services.js';
 
-/** @param reported the problems that the brokers have detected themselves */
+/**
+ * Lists the problems of the cluster's brokers and partitions, the most urgent first.
+ * @param reported the problems that the brokers have detected themselves
+ */
 export function serverProblemsOf(
   { brokers, partitions }: Pick<ClusterStatus, 'brokers' | 'partitions'>,
   reported: readonly ServerProblem[],

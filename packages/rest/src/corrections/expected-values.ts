@@ -1,7 +1,7 @@
 /**
- * Translates the expected values of edits for the engine. A caller may have seen a masked value, whereas the engine compares
- * unmasked ones, so it gets the stored value whose masked form matches. A correct guess of a masked value is thus rejected like a
- * wrong one (ADR 312).
+ * Translates the expected values of edits for the engine, which compares unmasked values. If an expected value matches the masked
+ * form of the stored value, the stored value is sent instead. Otherwise the edit is rejected, even if it guessed the real value
+ * (ADR 312).
  */
 import { isDeepStrictEqual } from 'node:util';
 import type { Read, variableEdits } from '@grevy/api';
@@ -60,7 +60,8 @@ export async function editsForEngine(
       throw new CorrectionError(intent, 'INVALID_STATE', {
         kind: 'UNEXPECTED_VALUE',
         path,
-        // A caller that expects the placeholder already knows of the mask, so the mismatch is in another part of the value.
+        // Do not blame the mask if the caller expects the placeholder, because the mismatch must then be in another part of the
+        // value.
         ...(!expected.includes(PLACEHOLDER) && { isMasked: true }),
       });
     return { ...edit, expected: masked.value.real?.at(masked.path)?.text };

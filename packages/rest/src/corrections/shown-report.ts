@@ -19,7 +19,7 @@ export async function shownReport(
     if (isDryRun) throw error;
     return [];
   });
-  // If a value that equals the stored one were reported as no change, a dry run would confirm guesses.
+  // Report guesses of hidden values as changes even if they are correct, or else a dry run would confirm a guess.
   const guessed = seesAllValues(call) ? [] : guessedVariables(report, variables, request);
   const hidesEquality = guessed.length > 0;
   const changes: CorrectedVariable[] = [];

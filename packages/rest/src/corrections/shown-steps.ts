@@ -20,8 +20,8 @@ const CREDENTIAL =
 const URL_OR_SECRET = /^"(?:[a-z][a-z\d+.:-]*:\/\/|.*(?:camunda\.secrets\.|\{\{\s*secrets\.))/is;
 
 /**
- * @param hidesEquality whether a masked input is reported as changed whenever the request touches it, even if its value stays
- * equal
+ * Builds the inputs, fields and copies of one failed step, as the caller may see them.
+ * @param hidesEquality whether a masked input counts as changed whenever the request touches it, even if its value stays equal
  */
 export function shownStep(
   step: ReportedStep,
@@ -123,7 +123,10 @@ function isAddress({ variable, path }: Leaf): boolean {
   );
 }
 
-/** The single values of an input. An object or a list that is created, removed or hidden is one value. */
+/**
+ * Yields the path of each single value within an input. An object or a list that is created, removed or hidden counts as one
+ * value.
+ */
 function* inputPaths(
   variable: ShownVariable,
   path: Path,
@@ -182,8 +185,8 @@ function inputAt(leaf: Leaf, hidesEquality: boolean): StepInput {
 }
 
 /**
- * Returns the lists of which the step reads one row as its loop item. Their other rows are not offered just because the step can
- * see the whole variable.
+ * Returns the paths of the lists from which the step reads one row as its loop item. The other rows of such a list are not
+ * offered for editing, although the step can see them.
  */
 function listsWithRow(fields: readonly ReportedField[], field: ReportedField): readonly Path[] {
   if (field.input.length > 0) return [];

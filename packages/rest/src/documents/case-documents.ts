@@ -23,7 +23,7 @@ export interface StoredDocument {
 
 export interface FoundDocuments {
   readonly own: readonly StoredDocument[];
-  /** The number of documents that are damaged, or that a reference names without having a right to them. */
+  /** The number of other referenced documents: those that are damaged, and those that the reference does not own. */
   readonly otherCount: number;
 }
 
@@ -103,7 +103,7 @@ export class CaseDocuments {
     });
   }
 
-  /** @returns how many documents were deleted */
+  /** Deletes those of the documents to which nothing refers, and returns their number. */
   async deleteUnreferenced(documents: readonly StoredDocument[]): Promise<number> {
     const unreferenced = await this.unreferenced(documents);
     for (const { store, entry } of unreferenced) await store.remove(entry);
@@ -119,9 +119,9 @@ function belongsTo(
   entry: DocumentEntry,
   { holder, document, proof, tenantId, releasedMs, isErased }: DocumentReference,
 ): boolean {
-  // The document was uploaded after the holder was removed, so it only reuses the ID.
+  // A document that was uploaded after the referring instance or message was removed is a different one that reuses the ID.
   if (releasedMs !== null && partsOfName(entry.uploadName).timeMs > releasedMs) return false;
-  // Only an erasure overrides the expiry that a document was given.
+  // A document with its own expiry date outlives its case, unless the case is erased.
   if (releasedMs !== null && isErased === 0 && entry.metadata.expiresAt !== null) return false;
   if (document === UPLOADED_FOR_HOLDER) return instanceOf(entry) === holder;
   return proof === digestOf(entry.contentHash) && entry.tenantIds?.includes(tenantId) !== false;

@@ -106,7 +106,7 @@ export function chargeOfName(name: string): { owner: string; bytes: number; uplo
   return owner === undefined ? undefined : { owner, bytes: Number(bytes), uploadedMs: Number(uploadedMs) };
 }
 
-/** Reads the name of a chunk or of an expiry. */
+/** Splits the name of a chunk or an expiry marker into the document's key, the time and the upload's name. */
 export function partsOfName(name: string): { key: string; timeMs: number; uploadName: string } {
   const [key = '', time] = name.split('-');
   return { key, timeMs: Number(time), uploadName: name.slice(0, name.lastIndexOf('-')) };

@@ -46,7 +46,7 @@ export function chargeOf(
 }
 
 export class QuotaUsage {
-  /** The names of expiries by their owners. Concurrent uploads share one listing, and each adds its own name. */
+  /** The names of the expiry markers, by owner. Concurrent uploads share this listing, and each adds its own marker to it. */
   #listing: Promise<Map<string, Set<string>>> | undefined;
   #reusableUntilMs = 0;
 

@@ -76,7 +76,10 @@ export class DocumentStore {
     return repeatedBy(upload, winner);
   }
 
-  /** @throws Problem (404) if there is no such document, or it has expired */
+  /**
+   * Returns the entry of a document.
+   * @throws Problem (404) if there is no such document, or it has expired
+   */
   async get(documentId: string): Promise<DocumentEntry> {
     const entry = await this.#find(documentId);
     if (entry === undefined) throw documentNotFound(documentId);

@@ -15,7 +15,10 @@ export interface DocumentStores extends DocumentLimits {
   readonly defaultStoreId: string;
 }
 
-/** @throws Problem (400) for an id that no store has */
+/**
+ * Returns the store with the given ID, or the default store.
+ * @throws Problem (400) if no store has that ID
+ */
 export function storeOf({ stores, defaultStoreId }: DocumentStores, storeId?: string): DocumentStore {
   const wanted = storeId === undefined || storeId === '' ? defaultStoreId : storeId.toLowerCase();
   const store = stores.find(({ id }) => id === wanted);
@@ -24,7 +27,7 @@ export function storeOf({ stores, defaultStoreId }: DocumentStores, storeId?: st
   throw invalidArgument(`Document store with id '${storeId ?? ''}' does not exist; known are: ${known}`);
 }
 
-/** The first store of each storage, because several ids may name the same one. */
+/** Returns one store for each distinct storage. Several store IDs may share a storage. */
 export function distinctStores({ stores }: DocumentStores): readonly DocumentStore[] {
   return stores.filter((store) => stores.find(({ storage }) => storage === store.storage) === store);
 }

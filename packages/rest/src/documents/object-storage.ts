@@ -3,17 +3,23 @@
 export const OBJECT_FOLDERS = ['entries', 'chunks', 'expiries'] as const;
 export type ObjectFolder = (typeof OBJECT_FOLDERS)[number];
 
-/** Names are made by the store, never by a client, so they are safe in paths, URLs and subjects. */
+/**
+ * The pattern of object names. The store generates them and a client never does, so they are safe in paths, URLs and NATS
+ * subjects.
+ */
 export const OBJECT_NAME = /^[0-9a-f-]{1,100}$/;
 
-/** Every method may throw `StorageError`. */
+/** A storage of immutable objects in folders. Every method may throw `StorageError`. */
 export interface ObjectStorage {
   /**
    * Whether the storage must not be changed, because a restored copy shares it with its original. Sweeps, erasures and purges
    * skip it.
    */
   readonly isReadOnly?: boolean;
-  /** The object is durable when this resolves. @returns false if the name is taken, and then nothing has changed */
+  /**
+   * Writes a new object, which is durable when the promise resolves.
+   * @returns false, without changing anything, if the name is already taken
+   */
   create(folder: ObjectFolder, name: string, bytes: Uint8Array): Promise<boolean>;
   /** Returns the object's bytes, or undefined if there is no such object. */
   read(folder: ObjectFolder, name: string): Promise<Uint8Array | undefined>;

@@ -23,7 +23,10 @@ interface EntryName {
   readonly cursor: string;
 }
 
-/** @throws Problem (400) for a cursor of another kind of search */
+/**
+ * Returns one page of the documents that match the selection.
+ * @throws Problem (400) if the cursor belongs to another kind of search
+ */
 export async function selectDocuments(
   { filter, page }: DocumentSelection,
   call: Call,

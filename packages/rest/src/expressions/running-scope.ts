@@ -11,7 +11,10 @@ export interface RunningScope {
   readonly instance: ProcessInstance;
 }
 
-/** @throws Problem if no such scope runs, or the caller may not read its process instance */
+/**
+ * Finds the running process instance or element instance with the given key.
+ * @throws Problem if there is none, or the caller may not read its process instance
+ */
 export async function runningScope(scopeKey: string, call: Call): Promise<RunningScope> {
   const readModel = await call.currentReadModel(scopeKey);
   return readOrRefuse(READS_INSTANCES, call, async ({ access }) => {

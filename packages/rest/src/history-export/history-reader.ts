@@ -45,7 +45,8 @@ export class HistoryReader {
         newestDate = (await search('DESC', { kind: 'offset', from: 0, limit: 1 })).items[0]?.[field] ?? '';
       yield items;
       if (last === undefined || endCursor === null) return;
-      // An instance that started before the kept history reports a later start than its sort key, so it cannot mark the end.
+      // Do not end the export at an instance whose real start is unknown, because it reports a later start date than the one that
+      // it is sorted by.
       if (hasKnownStart(last) && (last[field] ?? '') > (newestDate ?? '')) return;
       page = { kind: 'after', cursor: endCursor, limit };
     }

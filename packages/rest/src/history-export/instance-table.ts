@@ -33,8 +33,8 @@ export const INSTANCE_TABLE: Table = {
 };
 
 /**
- * Returns the state, or UNKNOWN if the outcome fell into a gap of the history. An analyst would take the search's placeholder for
- * a fact.
+ * Returns the instance's state, or UNKNOWN if it ended during a gap in the history. Searches report TERMINATED in that case,
+ * which an analyst would take for a fact.
  */
 export function stateOf({ state, isOutcomeUnknown }: ProcessInstance): string {
   return isOutcomeUnknown ? 'UNKNOWN' : state;

@@ -7,8 +7,9 @@ export interface LineFormat {
   readonly header: string;
   beginLine(cells: readonly Cell[]): string;
   /**
+   * Formats one variable of a line.
    * @param json undefined for a missing variable
-   * @param isFirst whether no variable before it in the line has a value
+   * @param isFirst whether no earlier variable in the line has a value
    */
   variable(name: string, json: string | undefined, isFirst: boolean): string;
   endLine(trailingCells: readonly Cell[]): string;

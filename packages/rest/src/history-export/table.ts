@@ -15,7 +15,7 @@ export interface ExportedRow {
 
 export interface Table {
   readonly summary: string;
-  /** The caller needs one permission of each list, for at least one resource. */
+  /** The permissions that the export needs. The caller must have one from each inner list, on at least one resource. */
   readonly needs: readonly (readonly [Permission, ...Permission[]])[];
   readonly columns: readonly string[];
   /** The columns that follow the variables, so that the columns of earlier releases keep their positions. */

@@ -55,7 +55,7 @@ export class Admission {
     return { identified, signIn: hasSignedIn ? signInOf(credentials, this.settings) : undefined };
   }
 
-  /** The response to an error. A 401 says how to sign in. */
+  /** Converts an error into a problem response, and adds to a 401 the challenge that tells the client how to sign in. */
   problemOf(error: unknown, headers: IncomingHttpHeaders): Problem {
     const problem = problemOf(error);
     if (problem.status !== 401 || this.gateway.passwordSignIn === undefined) return problem;

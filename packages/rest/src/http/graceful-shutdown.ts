@@ -32,7 +32,7 @@ export class GracefulShutdown {
     this.#responses.set(socket, response);
     response.on('close', () => {
       if (this.#responses.get(socket) === response) this.#responses.set(socket, undefined);
-      // A download or an event stream may have promised to keep its connection before the shutdown began.
+      // A response that began before the shutdown was sent with keep-alive, so close its connection now that it is idle.
       if (this.isClosing) this.runtime.defer(() => this.server.closeIdleConnections());
     });
   }

@@ -23,10 +23,11 @@ export function isFromThisMachine(
   { serverAddress }: PublicAddressSettings,
   proxies: TrustedProxies,
 ): boolean {
-  // A page of another site can reach this machine under a name of its own (DNS rebinding).
+  // Check the host name, because a page of another site can reach this machine under its own name (DNS rebinding).
   const hostName = hostNameOf(headers.host);
   if (hostName === undefined || !isOwnHostName(hostName, [])) return false;
-  // By default nginx adds no proxy header, but it speaks HTTP/1.0. An untrusted proxy may or may not add such a header.
+  // Assume a proxy for HTTP/1.0, which nginx speaks by default without adding a header, and if a public address is configured
+  // without trusted proxies.
   if (httpVersion === '1.0' || (serverAddress !== undefined && proxies.isEmpty)) return false;
   return LOOPBACK.test(socket.remoteAddress ?? '') && !hasProxyHeader((name) => headers[name]);
 }

@@ -5,7 +5,10 @@ import { notFound } from '../problem.js';
 
 const PREFIX = /^\/physical-tenants\/([^/]+)/;
 
-/** @throws Problem (NOT_FOUND) if the request is meant for another physical tenant than the default one */
+/**
+ * Removes the prefix that names a physical tenant from a path.
+ * @throws Problem (NOT_FOUND) if the path or the header names a physical tenant other than the default one
+ */
 export function withoutPhysicalTenant(pathname: string, headers: IncomingHttpHeaders): string {
   const [prefix = '', name] = PREFIX.exec(pathname) ?? [];
   const unknown =

@@ -1,4 +1,7 @@
-/** The server as a browser sees it. Every URL, redirect and cookie that the server makes for itself starts here (ADR 156). */
+/**
+ * Determines the address under which a browser reaches the server. All of the server's own URLs, redirects and cookies are built
+ * from it (ADR 156).
+ */
 import type { IncomingMessage } from 'node:http';
 import type { TrustedProxies } from '@grevy/gateway';
 import { isPathPrefix, rememberLast } from '@grevy/runtime';

@@ -34,7 +34,7 @@ export interface Exchange {
   readonly unread: Reservation | undefined;
 }
 
-/** Returns a promise if sending takes longer than this call. */
+/** Sends a response. Returns a promise only if sending continues after this function returns. */
 export function sendResponse(
   exchange: Exchange,
   status: number,

@@ -130,7 +130,10 @@ export class RestServer {
     this.#server.maxConnections = MAX_CONNECTIONS;
   }
 
-  /** @throws Error when the address cannot be bound */
+  /**
+   * Starts a server that listens on its port.
+   * @throws Error if the address cannot be bound
+   */
   static async start(
     services: RestServices,
     settings: RestServerSettings,
@@ -141,7 +144,7 @@ export class RestServer {
     return server;
   }
 
-  /** A server without a port, which gets its connections through `accept`. */
+  /** Creates a server without a port, which gets its connections through `accept`. */
   static async open(
     services: RestServices,
     settings: RestServerSettings,
@@ -272,8 +275,8 @@ export class RestServer {
         onAccessChange: identified.onAccessChange,
         signIn,
         asked: Positions.ofHeader(request.headers[POSITION_HEADER]),
-        // A client that names its last event only wants the changes since then, so the query does not wait for that client's
-        // commands.
+        // A client that sends its last event number is only refreshing a page, so its query does not wait for that client's
+        // earlier commands.
         followed: heard === undefined ? this.#recentCommands.of(peer.address) : new Positions(),
         heard,
         reached,
@@ -320,7 +323,10 @@ export class RestServer {
     }
   }
 
-  /** @throws Problem if there is no such operation, or if the role of the caller is not enough for it */
+  /**
+   * Finds the operation of a request.
+   * @throws Problem if there is no such operation, or if the caller's role is too low for it
+   */
   async #permittedRoute(request: BrowserRequest, access: Access, checkRoleOfCaller: (needed: Role) => void) {
     let route;
     try {

@@ -60,7 +60,10 @@ function branch(): Branch {
   return { literals: new Map(), parameter: undefined, operations: new Map() };
 }
 
-/** @param depth how many of the parts have led to this branch */
+/**
+ * Adds to `matches` the routes below a branch that match the rest of the path.
+ * @param depth the number of path segments that have led to this branch
+ */
 function collectMatches(
   matches: Match[],
   at: Branch,

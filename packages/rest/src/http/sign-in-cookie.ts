@@ -10,7 +10,7 @@ import type { PublicAddress } from './public-address.js';
 const NAME = 'grevy-token';
 
 /**
- * @param token the token to store; an empty token deletes the cookies
+ * Returns the cookies that store a token in the browser. An empty token deletes them.
  * @throws Problem if a browser could not store the token
  */
 export function tokenCookies(token: string, headers: IncomingHttpHeaders, address: PublicAddress): string[] {

@@ -55,7 +55,10 @@ export function signInOf(
   };
 }
 
-/** @param startedAtMs the start of the session; it is given only if the session has just begun */
+/**
+ * Records the caller's sign-in in the directory of people.
+ * @param startedAtMs the start of the session; it is given only if the session has just begun
+ */
 export function rememberPerson(
   credentials: Credentials,
   gateway: Pick<GatewayServices, 'people' | 'settings'>,

@@ -13,7 +13,10 @@ export interface Row {
 
 type SortValues = readonly (string | number | null)[];
 
-/** @throws QueryError for the cursor of another search */
+/**
+ * Returns one page of the rows that match a search request.
+ * @throws QueryError if the cursor belongs to another search
+ */
 export function searchInMemory(
   rows: readonly Row[],
   { filter, sort, page }: SearchRequest,

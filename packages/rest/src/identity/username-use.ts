@@ -18,7 +18,8 @@ export async function useOfUsername(username: string, call: Call): Promise<Usern
     if ((await readModel.ask('requests', query, FULL_ACCESS)).length > 0) return 'REQUESTS';
     return (await hasTasks(username, readModel)) ? 'TASKS' : 'NONE';
   } catch {
-    // If the check fails because a partition is down, assume tasks. That blocks only the name of a deleted user.
+    // If the check fails because a partition is down, assume that the username has tasks. At worst, this blocks reusing the name
+    // of a deleted user.
     return 'TASKS';
   }
 }

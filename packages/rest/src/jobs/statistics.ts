@@ -25,7 +25,10 @@ export class JobCounts {
   }
 }
 
-/** @param nameOf the name of the group that a count belongs to */
+/**
+ * Counts the job events of a period, by group.
+ * @param nameOf returns the name of the group that a count belongs to
+ */
 export async function jobStatistics(
   { from, to, jobType }: Pick<JobStatisticsQuery, 'from' | 'to'> & { readonly jobType?: string | undefined },
   grouping: JobStatisticsQuery['grouping'],

@@ -16,8 +16,8 @@ export function operationAt(method: Method, path: string): Operation {
 }
 
 /**
- * Arguments with the name of a path or query parameter become that parameter, and all others the body.
- * @throws as the operation does
+ * Calls an operation with a tool's arguments. An argument with the name of a path or query parameter becomes that parameter, and
+ * all others form the body. Throws the operation's errors.
  */
 export async function callOperation(
   operation: Operation,

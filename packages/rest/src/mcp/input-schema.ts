@@ -25,7 +25,7 @@ const OMITTED_KEYWORDS = [
   'additionalProperties',
 ];
 
-/** Properties that are the same in all searches. */
+/** Short schemas for the properties that all searches share. */
 const SHORT_FORMS: Readonly<Record<string, Structure>> = {
   $or: { type: 'array', items: { type: 'object' }, description: 'Filters of which one must match' },
   page: {

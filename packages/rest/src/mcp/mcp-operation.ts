@@ -8,7 +8,10 @@ import { type Operation, operation } from '../operation.js';
 import { forbidden, notFound, Problem } from '../problem.js';
 import type { McpPath } from './mcp-path.js';
 
-/** @throws Problem if the endpoint is disabled, or does not take this request */
+/**
+ * Returns the operation that serves a request to an MCP endpoint.
+ * @throws Problem if the endpoint is disabled, or does not accept this request
+ */
 export function mcpOperation(
   path: McpPath,
   { method, headers }: IncomingMessage,

@@ -40,7 +40,10 @@ export interface Tool {
   readonly writes: boolean;
   readonly ifTooLarge: string;
   isListedFor(call: Call): boolean;
-  /** @param message the whole request `tools/call` */
+  /**
+   * Runs the tool.
+   * @param message the whole `tools/call` request
+   */
   run(message: Uint8Array, call: Call): Promise<RestResponse>;
 }
 

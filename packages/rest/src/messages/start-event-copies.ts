@@ -15,7 +15,10 @@ const IS_NO_COPY = anyOf(
   where('messageSubscriptionKey', { operator: '$lt', value: keyToText(makeKey(2, 0)) }),
 );
 
-/** @param isAlways whether the compatibility setting asks for the results of 8.10 */
+/**
+ * Restricts a filter to one subscription per start event if it comes from a client of 8.10.
+ * @param isAlways whether the compatibility setting demands this for all clients
+ */
 export function withoutStartEventCopies(filter: Filter, isAlways: boolean): Filter {
   return isAlways || asksForKindOfEvent(filter) ? withStartEventsOnce(filter) : filter;
 }
@@ -25,7 +28,7 @@ function asksForKindOfEvent(filter: Filter): boolean {
   return 'filters' in filter && filter.filters.some(asksForKindOfEvent);
 }
 
-/** Keeps the subscriptions of the first partition for start events. */
+/** Restricts a filter so that, for start events, it matches only the subscriptions of partition 1. */
 export function withStartEventsOnce(filter: Filter): Filter {
   return allOf(filter, IS_NO_COPY);
 }

@@ -34,7 +34,10 @@ export const EXPRESSION_OPERATIONS = [
   }),
 ];
 
-/** @throws Problem if the request names another tenant than that of its scope */
+/**
+ * Returns the tenant for which an expression is evaluated.
+ * @throws Problem if the request names a tenant other than its scope's
+ */
 function tenantOf(requested: string, scope: RunningScope | undefined): string {
   if (scope === undefined) return requested || DEFAULT_TENANT_ID;
   const { tenantId } = scope.instance;

@@ -4,7 +4,7 @@ import { ok } from '../response.js';
 import { openApi } from '../open-api.js';
 import { type Operation, operation } from '../operation.js';
 
-/** @param operations the operations to describe; the returned operation also describes itself */
+/** Builds the operation that serves the OpenAPI document, which describes the given operations and this one. */
 export function openApiOperation(operations: readonly Operation[]): Operation {
   const own: Operation = operation({
     method: 'GET',

@@ -128,7 +128,10 @@ export const PROCESS_DEFINITION_OPERATIONS = [
   }),
 ];
 
-/** @throws Problem (NOT_FOUND) */
+/**
+ * Returns the XML of a process, a decision or a decision requirements graph.
+ * @throws Problem (NOT_FOUND)
+ */
 export async function xmlOf(
   kind: 'process-definitions' | 'decision-definitions' | 'decision-requirements',
   key: string,

@@ -119,7 +119,10 @@ export const RESOURCE_OPERATIONS = [
   }),
 ];
 
-/** @throws Problem (INVALID_ARGUMENT) if there is no file, or a part that would not be deployed */
+/**
+ * Returns the files of an upload that are to be deployed.
+ * @throws Problem (INVALID_ARGUMENT) if there is no file, or a part that would not be deployed
+ */
 function filesToDeploy({ files, texts }: Upload): readonly UploadedFile[] {
   const resources = files.filter(({ field }) => field === 'resources');
   if (texts.has('resources') || resources.some(({ fileName }) => fileName === '')) {

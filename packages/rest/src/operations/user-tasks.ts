@@ -174,7 +174,10 @@ async function formOfTask(userTaskKey: string, call: Call) {
   return readModel.ask('embedded-form', { processDefinitionKey, reference: externalFormReference }, access);
 }
 
-/** @param field the field of the variable filter that receives the key of the task's element instance */
+/**
+ * Builds an operation that searches the variables of a user task.
+ * @param field the field of the variable filter that receives the key of the task's element instance
+ */
 function variables(name: string, field: 'visibleFrom' | 'effectiveIn', summary: string): Operation {
   return operation({
     method: 'POST',

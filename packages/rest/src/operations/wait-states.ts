@@ -14,7 +14,9 @@ import { operation } from '../operation.js';
 import { searchResult } from '../search.js';
 import { READS_INSTANCES } from '../permissions.js';
 
-/** The waiting reasons that are wait states in the contract. `/grevy` shows the others too. */
+/**
+ * The waiting reasons that the published API knows as wait states. The operations below `/grevy` also return the other reasons.
+ */
 const WAIT_STATE_REASONS: ReadonlySet<WaitingReason['kind']> = new Set([
   'JOB',
   'JOB_ACTIVATED',

@@ -23,7 +23,7 @@ export class TaskReaders {
   canOpenAll(type: PersonType, id: string, tasks: readonly UserTask[]): boolean | null {
     const { isComplete, remembered } = this.directory;
     if (isComplete) return this.#canOpenAll(type, id, tasks);
-    // Without stored permissions, a role in the token may decide.
+    // If stored permissions are not checked, the result is unknown, because a role in the person's token may decide.
     if (!this.checksPermissions) return null;
     return this.#canOpenAll(type, id, tasks) || (type === 'USER' && remembered.has(id) ? false : null);
   }
@@ -65,7 +65,7 @@ export class TaskReaders {
     return this.#remembered(`GROUP ${groupId}`, () => [['GROUP', groupId]]);
   }
 
-  /** @param wanted the ID of a resource, or a property of user tasks */
+  /** Returns the owners who have a permission on `wanted`, which is the ID of a resource or a property of user tasks. */
   #holdersOf(permission: Permission, wanted: string): ReadonlySet<string> {
     return this.#remembered(`${permission} ${wanted}`, () => {
       const [resourceType, permissionType] = partsOfPermission(permission);

@@ -10,7 +10,7 @@ export function withChangedFields({
   ...variable
 }: FoundVariable): readonly EventVariable[] {
   const { name, value, former, isRemoved } = variable;
-  // A removed variable gets null again, because masking hides even the null that marks a removal.
+  // Restore the null that marks a removed variable, because masking has replaced it with the placeholder.
   if (isRemoved === true) return [{ ...variable, value: JSON_NULL }];
   if (former === null || changedPaths.length === 0) return [variable];
   const [after, before] = [new JsonTree(value as JsonText), new JsonTree(former.value as JsonText)];

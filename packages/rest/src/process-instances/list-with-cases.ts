@@ -58,7 +58,8 @@ export async function listWithCases(
     items: items.map((item) => ({ ...item, caseName: names.get(item.processInstanceKey) ?? null })),
     page,
     ...(whole.searchedSince !== undefined && { searchedSince: whole.searchedSince }),
-    // The keys are returned because the filter also matches omitted instances, so changing only the listed ones requires them.
+    // Return the keys of the listed instances, so that a client can change exactly those. The filter alone also matches instances
+    // that the list omits.
     caseSearch:
       processInstanceKeys === undefined
         ? null

@@ -5,7 +5,10 @@ import { ChosenVariables, namesOnPaths, variablePathOf } from '../history-export
 import { HistoryReader } from '../history-export/history-reader.js';
 import { MAX_LISTED_VALUE_LENGTH } from '../limits.js';
 
-/** @param names the names of the instances' own variables, or paths of their fields such as `customer.city` */
+/**
+ * Reads the named variables of the instances, for display as columns.
+ * @param names the names of the instances' own variables, or paths of their fields such as `customer.city`
+ */
 export async function listedVariables(
   processInstanceKeys: readonly string[],
   names: readonly string[],

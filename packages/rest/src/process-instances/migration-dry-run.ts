@@ -55,7 +55,7 @@ export async function dryRunMigration(request: Request, call: Call): Promise<Mig
   };
 }
 
-/** The findings in the first instances of a batch. */
+/** Checks the first instances of a batch migration in a dry run, and returns their findings. */
 export async function sampleChanges(request: Request, call: Call): Promise<MigrationResult> {
   const selected = await selectedKeys(request, SAMPLED_INSTANCES_OF_MIGRATION, call);
   return groupedByChange(await checkAll(selected.slice(0, SAMPLED_INSTANCES_OF_MIGRATION), request, call));

@@ -17,7 +17,10 @@ type Plan = Omit<Read<typeof automaticBatchMigration>, 'filter'>;
 
 const READ_INSTANCES = 'PROCESS_DEFINITION.READ_PROCESS_INSTANCE';
 
-/** @param keys the keys of the instances that the engine would migrate */
+/**
+ * Finds the missing variables and the kept models of a migration.
+ * @param keys the keys of the instances that the engine would migrate
+ */
 export async function checkVariables(
   keys: readonly string[],
   plan: Plan,

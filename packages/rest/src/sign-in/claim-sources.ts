@@ -136,7 +136,10 @@ export class ClaimSources {
       .find((each) => each.path === path && sources[each.source] === undefined);
   }
 
-  /** One source is enough to mark the session's address as unverified, and the mark stays until a source verifies the address. */
+  /**
+   * Adds `email_verified: false` to the claims if any source marks the session's address as unverified. The mark stays until a
+   * source verifies the address.
+   */
   #withUnverifiedMark(
     own: object,
     added: readonly AddedClaim[],

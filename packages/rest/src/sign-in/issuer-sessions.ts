@@ -167,7 +167,7 @@ export class IssuerSessions implements SignInMethod {
   async #finish(request: BrowserRequest): Promise<void> {
     const { url, address } = request;
     if (!url.searchParams.has('code') && !url.searchParams.has('error')) {
-      // The browser has signed out at the issuer.
+      // Without a code or an error, the browser is returning from a sign-out at the issuer.
       redirect(request, address.basePath + pageOf(url.searchParams.get('state')), []);
       return;
     }

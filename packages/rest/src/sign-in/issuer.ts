@@ -264,7 +264,10 @@ export class Issuer {
     return this.#clientAuthentication ?? suggested;
   }
 
-  /** @param claimedName the value to expect in `iss`, provided that it is one of the issuer's names */
+  /**
+   * Returns the OpenID client's configuration for this issuer.
+   * @param claimedName the value to expect in `iss`, provided that it is one of the issuer's names
+   */
   async #configuration(claimedName?: string, authentication?: ClientAuthentication): Promise<Configuration> {
     const client = await library();
     const { url, clientId, clientSecret } = this.settings;

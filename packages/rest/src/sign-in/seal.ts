@@ -21,7 +21,10 @@ export function sessionIdOf(sealed: string): string {
   return sealed.split('.', 1)[0] ?? '';
 }
 
-/** @param keyId an unencrypted hint that identifies the secret needed for unsealing */
+/**
+ * Encrypts and authenticates the content with the secret.
+ * @param keyId an unencrypted hint that identifies the secret needed for unsealing
+ */
 export async function seal(id: string, content: object, secret: string, keyId?: string): Promise<string> {
   const { CompactEncrypt } = await jose();
   // Tokens are already base64, so they are compressed to keep a second encoding from growing them by another third.

@@ -48,7 +48,7 @@ export function sealedSessionOf(headers: IncomingHttpHeaders): string | undefine
   return joinedCookie(headers, SESSION);
 }
 
-/** @param sealed the sealed session; an empty string deletes the cookies */
+/** Returns the cookies that store a sealed session. An empty string deletes them. */
 export function sessionCookies(sealed: string, { incoming, address }: BrowserRequest): string[] {
   return splitCookie(SESSION, sealed, incoming.request.headers, address);
 }

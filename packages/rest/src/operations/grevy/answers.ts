@@ -17,7 +17,10 @@ import { invalidArgument, problemOf } from '../../problem.js';
 /** The result that tells the client to send a query separately, because it is still running or cannot be answered in a batch. */
 const ASK_ALONE = { status: 202 };
 
-/** @param operations the operations that a query may name; only the shareable ones are served */
+/**
+ * Builds the operation that answers a batch of queries.
+ * @param operations the operations that a query may name; only the shareable ones are served
+ */
 export function answersOperation(operations: readonly Operation[]): Operation {
   const router = new Router(
     operations.filter(({ isShared, leastRole }) => isShared && leastRole === 'viewer'),

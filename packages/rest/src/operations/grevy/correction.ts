@@ -88,7 +88,8 @@ async function correct(
     return { changes };
   };
   const isPlain = !(showsAll || force || refreshesCopies || requested.length > 0);
-  // The plain report omits a value that equals the stored one, which would confirm a guess of a masked value.
+  // The plain list of changes omits a value that equals the stored one, and so could confirm a guess. Return it only to callers
+  // who see all values.
   if (isPlain && (!reportChanges || seesAllValues(call))) return correctPlainly();
 
   // An empty dry run only lists the fields, so it is forced: outdated copies are then reported instead of causing a rejection.

@@ -117,9 +117,11 @@ export const INSTANCE_OPERATIONS = [
         reasons: listOf(firstWaitingReason),
         caseSearch: nullable(caseSearch),
         valueSearch: nullable(valueSearch),
-        /** The matches that `isOnePerCase` has left out. */
+        /** The number of matching instances that `isOnePerCase` has left out. */
         omittedInstances: integer,
-        /** Set only if `searchDepth` has excluded the tags of the instances that started before this time. */
+        /**
+         * The time before which the tags of instances were not searched. It is set only if `searchDepth` has limited the search.
+         */
         searchedSince: optional(text),
         variables: listOf(listedVariable),
       }),

@@ -1,4 +1,4 @@
-/** People change their own password (spec 32 §2, ADR 73). */
+/** The operation with which people change their own password (spec 32 §2, ADR 73). */
 import { passwordChange } from '@grevy/api';
 import { changeOwnPassword } from '@grevy/gateway/commands/change-own-password';
 import { jsonBody } from '../../http/request-body.js';

@@ -150,7 +150,10 @@ export const PEOPLE_OPERATIONS = [
   }),
 ];
 
-/** @throws Problem if the group does not exist; a group of another tenant gets the same message */
+/**
+ * Checks that a group exists.
+ * @throws Problem if it does not, with the same message for a group of another tenant
+ */
 async function checkGroupExists(groupId: string, call: Call): Promise<void> {
   const { people, settings } = call.services.gateway;
   // Only stored groups can be checked, because an identity provider may have groups of which no member has signed in yet.
@@ -163,7 +166,10 @@ async function checkGroupExists(groupId: string, call: Call): Promise<void> {
     );
 }
 
-/** @throws Problem unless the caller may update each of these tasks, and there is at least one */
+/**
+ * Returns the tasks with the given keys.
+ * @throws Problem if there are no keys, or the caller may not update one of the tasks
+ */
 async function updatableTasks(keys: readonly string[], call: Call): Promise<readonly UserTask[]> {
   if (keys.length === 0) throw invalidArgument('No userTaskKeys provided.');
   const items = await findUpdatable(keys, call, call.access);

@@ -144,7 +144,7 @@ async function versionsOf(
   return { processDefinitionKey, allVersions, process: { processDefinitionId, tenantId } };
 }
 
-/** The whole hours that cover the period. It ends with the current hour and is a day long, unless the request says otherwise. */
+/** Returns the requested period, widened to whole hours. By default it is one day long and ends with the current hour. */
 function periodOf({ from, to }: Record<'from' | 'to', string | undefined>, call: Call): Period {
   const toHour = Math.ceil((to === undefined ? call.services.runtime.now() + 1 : Date.parse(to)) / HOUR_MS);
   const fromHour = from === undefined ? toHour - DAY_HOURS : Math.floor(Date.parse(from) / HOUR_MS);
