@@ -1,4 +1,7 @@
-/** Rejects the bounds of `<` and `>` that are meant as a date or a number, but could only be compared as text. */
+/**
+ * Validates the operands of `<` and `>` in filters. It rejects one that looks like a date or a number, but could only be compared
+ * as text.
+ */
 import { writtenTimeOf } from './written-time.js';
 
 const MONTH = '(?:jan|feb|mar|apr|may|jun|jul|aug|sep|oct|nov|dec)[a-z]*';

@@ -3,7 +3,7 @@
 /** Whether the day that an ISO 8601 text begins with exists, and its hour is below 24. */
 export function isOnCalendar(text: string): boolean {
   const [, day, hour = '00'] = /^(\d{4}-\d\d-\d\d)(?:[Tt ](\d\d))?/.exec(text) ?? [];
-  // Only a year beyond 9999 or before 0 has a sign, as `toISOString` writes it.
+  // Accept a year with a sign, which `toISOString` writes for years beyond 9999 or before 0.
   if (day === undefined) return /^[+-]\d{6}-/.test(text);
   const epochMs = Date.parse(`${day}T${hour}:00Z`);
   return !Number.isNaN(epochMs) && new Date(epochMs).toISOString().startsWith(day);

@@ -11,7 +11,10 @@ export interface JsonCell {
 /** The value of one CSV field. Null stands for a missing value. */
 export type Cell = string | number | boolean | null | JsonCell;
 
-/** `raw` is for programs: it has no byte order mark, and adds nothing to a value. */
+/**
+ * The style of CSV. `spreadsheet` protects values from being evaluated or converted. `raw` is for programs: it has no byte order
+ * mark, and adds nothing to a value.
+ */
 export type CsvDialect = 'spreadsheet' | 'raw';
 
 /** Tells Excel that the file is UTF-8. */
@@ -21,12 +24,12 @@ export const CSV_LINE_END = '\r\n';
 /** Matches the strings that spreadsheets evaluate as formulas, including those with leading white space or full-width signs. */
 const FORMULA = /^(?:[\t\r\n]|\s*[=+\-@＝＋－＠])/;
 /**
- * Where the list separator is a semicolon or a tab, a cell begins after it, whatever the quotes say. The lookahead stops at the next
- * separator, so a long run of line breaks is read only once.
+ * Matches a separator that is followed by a formula. Spreadsheets that split at semicolons or tabs begin a cell there, even
+ * inside quotes. The lookahead stops at the next separator, to keep the time linear.
  */
 const FORMULA_AFTER_SEPARATOR = /[;\t\r\n](?=[ "\v\f\u00a0\u2000-\u200a\u202f\u3000]*[=+\-@＝＋－＠])/g;
 
-/** The letters that a number, a date or a time may have. */
+/** Matches the letters that can occur in a number, a date or a time, such as an exponent or the name of a month. */
 const NOTATION =
   /(?<=\d)[et](?=[+-]?\d)|jan(?:uary)?|feb(?:ruary)?|mar(?:ch)?|apr(?:il)?|may|june?|july?|aug(?:ust)?|sep(?:tember|t)?|oct(?:ober)?|(?:nov|dec)(?:ember)?|[ap]m/gi;
 const OTHER_THAN_NUMERIC = /[^\p{Nd}\p{Sc}\s.,:/()%+-]/u;
@@ -50,7 +53,10 @@ export function csvField(cell: Cell, dialect: CsvDialect): string {
   return dialect === 'spreadsheet' && wouldBeRounded(text) ? `"'${text}"` : text;
 }
 
-/** A string that begins with an apostrophe gets another one, so that a reader can always remove the first. */
+/**
+ * Formats a string as a CSV field, with a leading apostrophe if a spreadsheet would evaluate or convert it. A string that already
+ * begins with one gets another, so that a reader can always remove the first.
+ */
 function stringField(text: string, dialect: CsvDialect): string {
   if (dialect === 'raw') return quoted(text);
   const prefix = FORMULA.test(text) || wouldBeConverted(text) || text.startsWith("'") ? "'" : '';
@@ -61,7 +67,10 @@ function quoted(text: string): string {
   return `"${text.replaceAll('"', '""')}"`;
 }
 
-/** Quotes do not keep a spreadsheet from reading `007` as 7, `1-2` as a date, or a key as a rounded number. */
+/**
+ * Whether a spreadsheet would convert a string despite its quotes, such as `007` to 7, `1-2` to a date, or a key to a rounded
+ * number.
+ */
 function wouldBeConverted(text: string): boolean {
   return CONSTANT.test(text) || (DIGIT.test(text) && !OTHER_THAN_NUMERIC.test(text.replace(NOTATION, '')));
 }

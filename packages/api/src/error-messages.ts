@@ -8,11 +8,11 @@ export interface MessageLine {
   readonly isFrame: boolean;
 }
 
-/** Frames of Java, JavaScript and .NET, then of Python, Ruby, PHP and Go. */
+/** Matches a stack frame of Java, JavaScript, .NET, Python, Ruby, PHP or Go. */
 const FRAME =
   /^\s+(?:at |\.\.\. \d+ )|^at \S+ ?\(|^\s*--- End of |^\s+File "|^\s+from \S+:\d|^#\d+ \S|^Stack trace:$|^goroutine \d+ \[/;
 const PYTHON_TRACEBACK = /Traceback \(most recent call last\):\s*$/;
-/** A worker that passes a stack trace through JSON leaves its line breaks escaped. */
+/** Matches a line break, including an escaped one, which remains when a worker has passed a stack trace through JSON. */
 const LINE_BREAK = /\r\n?|\n|(?:\\r)?\\n(?=\\t| {2}|Caused by: )/;
 
 export function linesOf(message: string): readonly MessageLine[] {
@@ -37,7 +37,10 @@ export function summaryOf(message: string): string {
     : line;
 }
 
-/** The lines without the stack frames. Of a chain of exceptions, only the outermost and the root cause count. */
+/**
+ * Returns the lines of a message without its stack frames. From a chain of exceptions, it keeps only the outermost one and the
+ * root cause.
+ */
 function statementsOf(message: string): readonly string[] {
   const lines = linesOf(message);
   const textsOf = (some: readonly MessageLine[]) =>
@@ -110,7 +113,7 @@ function outlineOf(quoted: string): string {
   const [status] = STATUS_CODE.exec(text) ?? [];
   if (status === undefined) return withPlaceholders(text);
   const cause = withPlaceholders(text.replace(STATUS_CODE, STATUS_PLACE));
-  // The status code may have been part of a quoted text.
+  // If the status code was inside quoted text that has been replaced, append it.
   return cause.includes(STATUS_PLACE) ? cause.replace(STATUS_PLACE, status) : `${cause} (${status})`;
 }
 

@@ -151,7 +151,7 @@ export function sentenceOf(event: InstanceEvent, names = IDS): EventSentence {
   }
 }
 
-/** Clients that do not sign in have no name. */
+/** Formats an actor for a sentence. A client that has not signed in has no name, and becomes "A client". */
 function formatActor({ kind, name }: Actor, names: PeopleNames): string {
   if (name === null) return 'A client';
   return kind === 'USER' ? names.user(name) : `The client ${name}`;

@@ -22,7 +22,7 @@ export function formatPolicyName({ jobType, processDefinitionId, elementId }: Po
   return `${jobType} in ${processDefinitionId}${elementId === null ? '' : `/${elementId}`}`;
 }
 
-/** An exact duration, as the command line and the settings take it. */
+/** Formats a duration without rounding, in the form that the command line and the settings accept. */
 export function formatPolicyDuration(ms: number): string {
   const [unit, unitMs] = UNITS.find(([, each]) => ms % each === 0) ?? ['ms', 1];
   return `${ms / unitMs}${unit}`;
@@ -55,7 +55,7 @@ export function citeLimits(governing: readonly JobPolicy[] = []): readonly strin
     .map((policy) => citePolicy(policy, { maxActive: policy.maxActive, rate: policy.rate }));
 }
 
-/** Cites the policy whose backoff applies unless the worker has named one. */
+/** Describes the policy that sets a job's backoff when the worker gives none, or returns undefined if no policy does. */
 export function citeBackoffPolicy(governing: readonly JobPolicy[] | undefined): string | undefined {
   const policy = governing?.find(({ backoff }) => backoff !== null);
   return policy && citePolicy(policy, { backoff: policy.backoff });

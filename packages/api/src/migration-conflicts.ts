@@ -19,8 +19,8 @@ import {
 } from './migration-words.js';
 
 /**
- * An ID names the kind of a finding and its place in the target. No key, version or value is in it, so it is the same in every run
- * and installation. It needs no quotes in a shell, and has no comma.
+ * Builds a conflict's ID from its kind and its place in the target. The ID contains no key, version or value, so it is the same
+ * in every run and installation. It needs no shell quoting, and has no comma.
  */
 function idOf(kind: string, ...names: readonly string[]): string {
   const escaped = (name: string) =>

@@ -102,7 +102,10 @@ export function listedProperties({
   );
 }
 
-/** @param instances the number of instances with its noun, such as `3 process instances` */
+/**
+ * Formats the note that headers, inputs and tasks were not compared.
+ * @param instances the number of instances with its noun, such as `3 process instances`
+ */
 export function formatPartlyCompared(instances: string): string {
   return `Headers, inputs and tasks were not compared in ${instances}, because the server is older or its upgrade has not finished.`;
 }
@@ -161,6 +164,7 @@ export function formatMissingVariable({
 }
 
 /**
+ * Formats the note that variables were not checked.
  * @param instances the number of instances with its noun, such as `3 process instances`
  * @param reasons why they were not checked; a server of 1.5 gives no reasons
  */
@@ -168,7 +172,10 @@ export function formatUncheckedVariables(instances: string, reasons: readonly st
   return [`The variables of ${instances} were not checked.`, ...reasons.map(withPermissionAdvice)].join(' ');
 }
 
-/** @param instances the number of instances with its noun, such as `3 process instances` */
+/**
+ * Formats the note that tokens were not checked.
+ * @param instances the number of instances with its noun, such as `3 process instances`
+ */
 export function formatUncheckedTokens(instances: string): string {
   return `The tokens of ${instances} were not compared with the gateways of the target, because the server is older or its upgrade has not finished.`;
 }

@@ -165,7 +165,7 @@ const JAVA_EXCEPTION: readonly Rule[] = [
 ];
 
 const FEEL_WARNING: readonly Rule[] = [
-  // This cannot match a user's string, which the message would put in double quotes.
+  // This rule cannot match a user's string, because the message would have that in double quotes.
   [
     /^(Can't subtract '.*' from )'ZonedTime\(([\d:.]+),([^(),]+),(?:None|Some\(([^()]+)\))\)'$/s,
     (start, time, offset, zone) => `${start}'${time}${zone === '' ? offset : `@${zone}`}'`,

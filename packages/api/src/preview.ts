@@ -48,7 +48,7 @@ export interface PreviewContent {
 }
 
 export interface PreviewSample {
-  /** The text of a JSON object. */
+  /** The sample variables, as the text of a JSON object. */
   readonly variables: string;
   /** Where the sample file is, or would be. */
   readonly path: string;

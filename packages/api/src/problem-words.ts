@@ -120,7 +120,10 @@ export function problemWordsOf(kind: ProblemKind): KindWords {
   }));
 }
 
-/** The problems of these kinds have no start time, count or instances. */
+/**
+ * Whether a kind of problem is an outage of the server, a connector or a schedule. Such a problem has no start time, count or
+ * instances.
+ */
 export function isOutage(kind: ProblemKind): boolean {
   return kind === 'server' || kind === 'inbound-connectors' || kind === 'stopped-schedules';
 }

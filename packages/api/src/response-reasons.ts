@@ -12,7 +12,7 @@ export interface Reasons {
  */
 const ENTRY =
   /(?<=[{[,])\s*(?:\\?["']?([\w@-]+)\\?["']?\s*[:=]\s*(?:\[\s*)?)?(?:(\\?["'])((?:(?!\2)(?:[^\\]|\\.))*)\2|(\d+))(?=\s*[,}\]])/g;
-/** A response that is one string of JSON. */
+/** Matches a status code whose response body is a single JSON string. */
 const WHOLE_RESPONSE = /\b[3-5]\d\d[ a-z]*: "([^"{]*[^"{…])"$/i;
 const CODE_KEY = /^(?:(?:err|error|fault|reason|result|decline|sub)[_-]?)?code$|^errno$/i;
 const CODE = /^[a-z_.-]*\d{1,5}$/i;

@@ -16,7 +16,10 @@ export interface WrittenTime {
 }
 
 const DATE = /^(\d{4})([-/.])(\d\d)(?:\2(\d\d)(?:[T ](.+))?)?$/i;
-/** FEEL writes the time zone as `@Europe/Berlin`, and Java as `[Europe/Berlin]`. */
+/**
+ * Matches a time of day with an optional offset and zone. FEEL writes the zone as `@Europe/Berlin`, and Java as
+ * `[Europe/Berlin]`.
+ */
 const TIME = /^(\d\d:\d\d)(?::(\d\d)(?:\.(\d+))?)?(Z|[+-]\d\d(?::?\d\d)?)?(?:[@[]([\w/+-]+)\]?)?$/i;
 
 const MILLISECOND = 1_000_000n;

@@ -1,4 +1,4 @@
-/** Equal changes by one actor that follow one another closely: one line of the audit log in the monitor. */
+/** A group of equal changes that one actor made in quick succession. The monitor shows it as one line of the audit log. */
 import { listOf, object } from '../schema/composites.js';
 import type { Result } from '../schema/result.js';
 import { date, flag, integer, key, text } from '../schema/scalars.js';
@@ -12,7 +12,7 @@ export const auditGroup = object({
   command: nullable(commandLogEntry),
   auditLogKey: key,
   count: integer,
-  /** The group may have earlier changes that were not counted. */
+  /** Whether the group may have earlier changes that were not counted. */
   isIncomplete: flag,
   processDefinitionId: nullable(text),
   processInstanceCount: integer,

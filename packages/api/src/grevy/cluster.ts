@@ -32,7 +32,7 @@ const partitionReplica = object({
   nodeId: integer,
   role: choice('LEADER', 'FOLLOWER'),
   health: text,
-  /** Records of the leader that this replica has yet to apply; null if either position is unknown. */
+  /** The number of the leader's records that this replica has not applied yet; null if either position is unknown. */
   lag: nullable(int64),
 });
 

@@ -74,7 +74,7 @@ const inboundConnector = object({
   /** `DEGRADED` means that the connector is up in only some of its runtimes. */
   state: choice('UP', 'DEGRADED', 'DOWN'),
   problems: listOf(object({ host: text, problem: text })),
-  /** Null if the caller may not read the instances of the process. */
+  /** The connector's recent events, or null if the caller may not read the instances of its process. */
   events: nullable(listOf(inboundEventEntry)),
 });
 

@@ -81,7 +81,7 @@ const correctedStep = object({
   inputs: listOf(stepInput),
   /** The case's own values that the step reads, traced through input mappings, loop items and call activities. */
   fields: listOf(editableField),
-  /** The copies that the step sees. Editing one does not correct the case. */
+  /** The copies of the case's values that the step sees. Editing a copy does not correct the original. */
   copies: listOf(editableField),
   /** Whether one of the three lists is cut off, or lacks values that the caller may not read. */
   isIncomplete: flag,

@@ -17,7 +17,7 @@ const filter = object(
 );
 const page = object({ limit: pageLimit, after: optional(text) }, 'refused');
 
-/** A search takes the same request as a deletion, so it is the deletion's preview. */
+/** The request that selects documents. Searches and deletions both take it, so a search previews a deletion. */
 export const documentSelection = withCompleteValues(
   object({ filter: optional(filter), page: optional(page) }, 'refused'),
   'filter',

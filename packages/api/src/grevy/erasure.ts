@@ -39,7 +39,7 @@ export type ErasurePreview = Result<typeof erasurePreview>;
 
 export const erasureResult = object({
   ...preview,
-  /** Null if there is nothing to erase. */
+  /** The key of the batch operation that performs the erasure, or null if there is nothing to erase. */
   batchOperationKey: nullable(key),
   /**
    * Whether everything that `erased` counts is confirmed to be deleted. If not, the server continues the erasure in the

@@ -87,7 +87,7 @@ const partitionImportStatus = object({
   resources: integer,
   hierarchies: integer,
   messages: integer,
-  /** Hierarchies of which the last part has not arrived. */
+  /** The number of instance hierarchies whose last part has not arrived yet. */
   incompleteHierarchies: integer,
   /** The number of unfinished batch operations, which an export does not include. */
   unfinishedBatchOperations: integer,
@@ -116,7 +116,9 @@ export const importBeginning = object(
   'refused',
 );
 
-/** With a bundle id, the request is rejected if another bundle is being imported. */
+/**
+ * The request that releases or aborts an import. If it has a bundle id, it is rejected while another bundle is being imported.
+ */
 export const importEnding = object({ bundleId: optional(text, '') }, 'refused');
 
 export function entryOf<V extends Variants>(entries: V): Schema<VariantOf<V>> {
@@ -184,7 +186,7 @@ export type ImportResults = Result<typeof importResults>;
 
 export const stateRequest = object(
   {
-    /** The resources are read from partition 1. */
+    /** The part of the state to read. RESOURCES are read from partition 1. */
     section: choice('RESOURCES', 'INSTANCES', 'MESSAGES'),
     partitionId: optional(integer, 1),
     /** The `endCursor` of the page before. */
@@ -213,7 +215,7 @@ export const statePage = object({
       isComplete: flag,
     }),
   ),
-  /** Null on the last page. */
+  /** The cursor of the next page, or null on the last page. */
   endCursor: nullable(text),
 });
 

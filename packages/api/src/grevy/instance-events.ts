@@ -12,7 +12,7 @@ const eventVariable = object({
    * `customer.country` or `items[2].qty`.
    */
   name: text,
-  /** JSON text. */
+  /** The variable's value as JSON text. */
   value: text,
   isTruncated: flag,
   /** True if the variable or the field was removed. Its `value` is then `null`. */
@@ -23,7 +23,7 @@ const eventVariable = object({
 
 export type EventVariable = Result<typeof eventVariable>;
 
-/** An item of a multi-instance activity, or a call activity. */
+/** A scope around an event: one item of a multi-instance activity, or a call activity. */
 const eventScope = object({ name: text, item: nullable(integer) });
 
 export type EventScope = Result<typeof eventScope>;
@@ -96,7 +96,10 @@ const instanceEvent = object({
   text: nullable(text),
   /** The number of the job's failures up to this event. */
   failures: nullable(integer),
-  /** The variables that have changed with the event. Only `allSteps` lists inputs, and the copies of a called instance. */
+  /**
+   * The variables that changed with the event. Input variables, and the copies in a called instance, are listed only with the
+   * option `allSteps`.
+   */
   variables: listOf(eventVariable),
   omittedVariables: integer,
 });

@@ -20,7 +20,7 @@ export const instanceStep = object({
   /** The date of the step, or null if only its order is known. */
   date: nullable(date),
   kind: typedAs<StepKind>(text),
-  /** Null if the step concerns the process instance itself. */
+  /** The key of the element instance, or null if the step concerns the process instance itself. */
   elementInstanceKey: nullable(key),
   elementId: nullable(text),
   /** Name of the element or of the variable, or the message of the incident or failure. */
@@ -52,7 +52,7 @@ export const historyEntry = object({
   /** Whether the element ended during a gap in the history. Its state is then reported as `TERMINATED`. */
   isOutcomeUnknown: flag,
   hasIncident: flag,
-  /** Null if the element started before the beginning of the retained history. */
+  /** When the element started, or null if that was before the beginning of the retained history. */
   startDate: nullable(date),
   endDate: nullable(date),
   /** Whether the element instance has child entries. */
@@ -85,9 +85,9 @@ export const instanceAt = object({
 export type InstanceAt = Result<typeof instanceAt>;
 
 export const variableChange = object({
-  /** JSON text. */
+  /** The variable's value as JSON text. */
   value: text,
-  /** Only the beginning of the value was kept, or is shown here. */
+  /** Whether `value` is only the beginning of the value, because no more was kept or is returned. */
   isTruncated: flag,
   date,
   /** The position of the record that set the value. */

@@ -5,7 +5,8 @@ import type { Result } from '../schema/result.js';
 import { decimal, flag, integer, text } from '../schema/scalars.js';
 import { nullable, optional } from '../schema/schema.js';
 
-// A misspelled field is refused even if it is empty, because leaving a field out widens or lifts the policy.
+// The fields that identify a job policy. A misspelled field is rejected even if it is empty, because ignoring it would widen or
+// lift the policy.
 export const jobPolicyScope = object(
   {
     tenantId: optional(text, ''),

@@ -6,7 +6,8 @@ import { optional } from '../schema/schema.js';
 
 const FILTER = { jobType: optional(text), processDefinitionId: optional(text), tenantId: optional(text) };
 
-// A misspelled field is refused even if it is empty, because leaving a field out selects more jobs.
+// The fields that select the jobs to retry. A misspelled field is rejected even if it is empty, because ignoring it would select
+// more jobs.
 const retryNowFields = object(
   { jobKey: optional(key), processInstanceKey: optional(key), ...FILTER },
   'refused',
@@ -18,7 +19,10 @@ const RETRY_NOW_FORMS = [
   object({ ...FILTER, jobType: text }),
 ];
 
-/** The command checks that a request has exactly one of the described forms. */
+/**
+ * The request to end the backoff of jobs. OpenAPI shows its alternative forms, and the gateway command checks that a request has
+ * exactly one.
+ */
 export const retryNowRequest: typeof retryNowFields = {
   ...retryNowFields,
   shape: (components) => ({ oneOf: RETRY_NOW_FORMS.map((form) => form.shape(components)) }),

@@ -10,7 +10,7 @@ export const jobTypeStatus = object({
   /** The number of jobs that are activatable or in a backoff. */
   waiting: int64,
   activated: int64,
-  /** Jobs without retries. */
+  /** The number of jobs that have no retries left. */
   failed: int64,
   /** The date since which the oldest waiting job has waited, or null if no job waits. */
   oldestWaitingDate: nullable(date),
@@ -31,7 +31,7 @@ export const jobTypeStatus = object({
 export type JobTypeStatus = Result<typeof jobTypeStatus>;
 
 export const jobBacklog = object({
-  /** WORKER means that a worker could activate the jobs now, and LIMIT stands for `maxActive`. */
+  /** Why the jobs wait. WORKER means that a worker could activate them now, and LIMIT that a policy's `maxActive` is reached. */
   reason: typedAs<'WORKER' | 'BACKOFF' | 'PAUSE' | 'LIMIT' | 'RATE'>(text),
   /** The policy with the pause, the limit or the rate. */
   policy: nullable(jobPolicy),
@@ -40,7 +40,10 @@ export const jobBacklog = object({
    */
   isExhausted: flag,
   count: int64,
-  /** Null for a backoff, and for jobs at the head of a queue whose age is caused by a policy. */
+  /**
+   * Since when the oldest of these jobs has waited. It is null for a backoff, and for jobs at the head of a queue that are old
+   * only because of a policy.
+   */
   oldestDate: nullable(date),
 });
 

@@ -18,7 +18,7 @@ const partitionStatus = object({
   backPressure: nullable(object({ inFlight: integer, limit: integer })),
 });
 
-/** `tasksOf` and `instancesOf` have the IDs of processes, or `*` for all. */
+/** The user tasks and instances that the user may update. `tasksOf` and `instancesOf` have process IDs, or `*` for all. */
 const updatePermissions = object({
   tasksOf: listOf(text),
   tasksNamingUserIn: listOf(choice('assignee', 'candidateUsers', 'candidateGroups')),

@@ -5,14 +5,14 @@ import { typedAs } from '../schema/result.js';
 import { date, document, flag, key, text } from '../schema/scalars.js';
 import { nullable, optional } from '../schema/schema.js';
 
-/** A message is `BUFFERED` or `EXPIRED` only if it has reached no instance. */
+/** The states of a message. `BUFFERED` and `EXPIRED` apply only to a message that has reached no instance. */
 export const MESSAGE_STATES = ['CORRELATED', 'BUFFERED', 'EXPIRED', 'REJECTED'] as const;
 export type MessageState = (typeof MESSAGE_STATES)[number];
 
 export interface ListedMessage extends SentMessage {
-  /** Null if the message was rejected. */
+  /** The key of the message, or null if it was rejected. */
   readonly messageKey: string | null;
-  /** Empty if the sender gave none. */
+  /** The ID that the sender gave the message, or empty if it has none. */
   readonly messageId: string;
   readonly state: MessageState;
 }

@@ -141,7 +141,7 @@ const reportFields = {
   keptProperties: listOf(keptProperty),
   /** The number of instances for which only events and job types were compared, which happens during a rolling upgrade. */
   partlyComparedInstances: integer,
-  /** During a rolling upgrade, this list is empty. */
+  /** The events that would fire at once after the migration. During a rolling upgrade, this list is empty. */
   immediateEvents: listOf(immediateEvent),
   /** `changedEvents` and `changedJobs` repeat the part of `keptProperties` that earlier releases reported. */
   changedEvents: listOf(changedEvent),
@@ -170,7 +170,7 @@ export const migrationDryRun = object({
   conflicts: listOf(conflict),
   /** The fingerprints of the migratable instances whose tokens were checked. */
   fingerprints: listOf(object({ processInstanceKey: key, fingerprint: text })),
-  /** The filter matches more instances than one request checks. */
+  /** Whether the filter matches more instances than one request checks. */
   isIncomplete: flag,
 });
 

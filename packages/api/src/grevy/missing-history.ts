@@ -6,7 +6,7 @@ import { nullable } from '../schema/schema.js';
 
 export const missingHistory = object({
   partitionId: integer,
-  /** Null if the period reaches back to the beginning. */
+  /** The start of the period, or null if the period reaches back to the beginning of the history. */
   from: nullable(date),
   until: date,
 });

@@ -1,4 +1,4 @@
-/** The wait for the next step of a process instance. */
+/** The request that waits for the next step of a process instance, and its response. */
 import { DEFAULT_STEP_WAIT_MS, MAX_NAMES_OF_STEP_WAIT } from '../limits.js';
 import { incidentResource } from '../resources/incidents.js';
 import { userTaskResource } from '../resources/user-tasks.js';
@@ -34,7 +34,7 @@ export const nextStep = object({
   userTasks: listOf(userTaskResource.searchResult),
   incidents: listOf(incidentResource.searchResult),
   elements: listOf(object({ elementId: text, elementInstanceKey: key, processInstanceKey: key })),
-  /** Empty unless the status is `TIMEOUT`. */
+  /** What the instance is waiting for. The list is empty unless the status is `TIMEOUT`. */
   waitingFor: listOf(waitState),
   /** Whether a limit has cut off one of the lists. */
   hasMoreItems: flag,

@@ -43,7 +43,7 @@ const person = object({
   username: text,
   name: nullable(text),
   email: nullable(text),
-  /** Only the groups and tenants that the caller may read. */
+  /** The person's groups. Like the tenants, they are limited to those that the caller may read. */
   groupIds: listOf(text),
   tenantIds: listOf(text),
   /**
@@ -51,7 +51,7 @@ const person = object({
    * recorded.
    */
   signInDate: nullable(date),
-  /** Null unless the person is marked as having left. */
+  /** When the person was marked as having left, or null if they have not left. */
   departureDate: nullable(date),
 });
 

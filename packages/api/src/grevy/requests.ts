@@ -42,7 +42,7 @@ const requestStep = object({
   /** Candidates are listed only while the task has no assignee. */
   candidateUsers: listOf(text),
   candidateGroups: listOf(text),
-  /** Null unless the task is assigned to the caller, or the caller has not signed in. */
+  /** The key of the step's user task. It is null unless the task is assigned to the caller, or the caller has not signed in. */
   userTaskKey: nullable(key),
 });
 
@@ -54,7 +54,7 @@ const REQUEST_FIELDS = {
   processName: nullable(text),
   tenantId: text,
   caseName: nullable(text),
-  /** Null if the instance started during a gap in the history. */
+  /** When the instance started, or null if that was during a gap in the history. */
   startDate: nullable(date),
   endDate: nullable(date),
   /** `DELAYED` means that the instance has an incident, and `ENDED` that it ended during a gap in the history. */
@@ -78,7 +78,7 @@ const pastStep = object({
   assignee: nullable(text),
   /** The signed-in user who has completed the task, if the audit log has that entry. */
   completedBy: nullable(text),
-  /** Null unless the task was assigned to the caller, or the caller has not signed in. */
+  /** The key of the step's user task. It is null unless the task was assigned to the caller, or the caller has not signed in. */
   userTaskKey: nullable(key),
 });
 
@@ -103,7 +103,10 @@ export type RequestWithHistory = Result<typeof requestWithHistory>;
 
 export const requestPage = object({
   items: listOf(ownRequest),
-  /** Null on the last page. A search may end a page early, so a page that is not full can have a cursor. */
+  /**
+   * The cursor of the next page, or null on the last page. A search may end a page early, so a page that is not full can have a
+   * cursor.
+   */
   nextCursor: nullable(text),
 });
 

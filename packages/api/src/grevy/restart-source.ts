@@ -5,7 +5,7 @@
 import type { BpmnElementType, ErrorType, JobKind, JobListenerEventType } from '@grevy/protocol';
 import type { RestartPoint } from './restart.js';
 
-/** The value is JSON text, or null if the history has kept only its beginning. */
+/** Variables as pairs of name and value. A value is JSON text, or null if the history has kept only its beginning. */
 export type SourceVariables = readonly (readonly [name: string, value: string | null])[];
 
 export interface RestartSource {
@@ -18,7 +18,7 @@ export interface RestartSource {
   readonly isMigrated: boolean;
   readonly wasSuspended: boolean;
   readonly hasRuntimeInstructions: boolean;
-  /** Null unless the source instance was itself restarted from the cancellation of another instance. */
+  /** Set only if the source instance was itself restarted from the cancellation of another instance. */
   readonly continuation: { readonly hasFirstVariables: boolean } | null;
   readonly firstVariables: SourceVariables;
   /**
@@ -46,7 +46,7 @@ export interface RestartSource {
   readonly flows: readonly { readonly elementId: string; readonly taken: number; readonly since: number }[];
   /** A JSON list of the values that masking needs to recognize copies of masked variables. */
   readonly repeatedValues: string;
-  /** Missing if a broker of 1.6 has read the source. */
+  /** Further facts about the source instance. They are missing if a broker of 1.6 has read it. */
   readonly details?: SourceDetails;
 }
 
@@ -105,7 +105,7 @@ export interface SinceCancellation {
 /** An element instance that was active when the cancellation began. */
 export interface CanceledElement {
   readonly key: number;
-  /** Null for the process. */
+  /** The key of the enclosing scope, or null for the process. */
   readonly scopeKey: number | null;
   readonly elementId: string;
   readonly type: BpmnElementType;
@@ -144,7 +144,7 @@ export interface ElementRuns {
   /** The key of the scope, or null if the scope is not among the canceled elements. */
   readonly scopeKey: number | null;
   readonly elementId: string;
-  /** False for elements that ended before a migration. */
+  /** Whether the element instances belong to the instance's last version. It is false for those that ended before a migration. */
   readonly isOfVersion: boolean;
   readonly activated: number;
   readonly completed: number;

@@ -84,7 +84,10 @@ export const variableEditsRequest = object(
 );
 
 export const correctedVariable = object({
-  /** REFRESHED is a copy that was computed again. For an edit, the kind is that of its path, so a new field is CREATED. */
+  /**
+   * The kind of change. REFRESHED means that a copy was recomputed. For an edit, the kind refers to the edited path, so a new
+   * field is CREATED.
+   */
   kind: choice('CREATED', 'REPLACED', 'REFRESHED', 'REMOVED'),
   name: text,
   /** The edited path. It is present only if the change came from an edit. */

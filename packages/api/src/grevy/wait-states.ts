@@ -7,7 +7,9 @@ import { nullable, optional } from '../schema/schema.js';
 import type { JobPolicy } from './job-policies.js';
 
 export const waitState = object({
-  /** Null for tokens that wait in front of a gateway: they have no element instance. */
+  /**
+   * The key of the waiting element instance. It is null for tokens that wait at a gateway, because they have no element instance.
+   */
   elementInstanceKey: nullable(key),
   elementId: text,
   elementName: text,

@@ -10,9 +10,9 @@ const assigneeWorkload = object({ assignee: text, ...figures });
 
 export type AssigneeWorkload = Result<typeof assigneeWorkload>;
 
-/** A task with several candidate groups counts for each of them. */
+/** The open tasks of one candidate group. A task with several candidate groups counts for each of them. */
 const groupWorkload = object({
-  /** Null for the tasks without a candidate group. */
+  /** The candidate group, or null for the tasks that have none. */
   candidateGroup: nullable(text),
   ...figures,
   unassigned: integer,
@@ -26,7 +26,7 @@ export type GroupWorkload = Result<typeof groupWorkload>;
 const taskWorkload = object({
   processDefinitionId: text,
   processName: nullable(text),
-  /** The ID of the element if the task has no name. */
+  /** The name of the task, or the ID of its element if it has no name. */
   taskName: text,
   open: integer,
 });

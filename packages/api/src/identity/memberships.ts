@@ -12,12 +12,12 @@ export function memberOf({ memberType, memberId }: Membership): Identity<OwnerTy
   return { type: memberType, id: memberId };
 }
 
-/** The default roles cannot leave the default tenant. */
+/** Whether a membership is built in and cannot be removed, like that of a default role in the default tenant. */
 export function isBuiltInMembership(container: Identity, member: Identity): boolean {
   return isBuiltIn(container) && isBuiltIn(member);
 }
 
-/** An entity that is deleted, or with `from` a member that is removed. */
+/** A deletion of the entity `removed` or, if `from` is set, its removal from that group, role or tenant. */
 export interface Removal {
   readonly removed: Identity;
   readonly from?: Identity;

@@ -7,7 +7,7 @@ import { formatUnknownKind } from '../unknown-kind.js';
 export interface MessageReceiver {
   readonly processDefinitionId: string;
   readonly processInstanceKey: string;
-  /** Null if the message started the instance. */
+  /** The element instance that received the message, or null if the message started the instance. */
   readonly elementInstanceKey: string | null;
 }
 
@@ -30,7 +30,7 @@ export interface SentMessage {
 
 export interface Subscription {
   readonly messageName: string;
-  /** Null for the subscription of a start event, whose instance keys are null as well. */
+  /** The correlation key. It is null for the subscription of a start event, whose instance keys are null as well. */
   readonly correlationKey: string | null;
   readonly tenantId: string;
   readonly processDefinitionId: string;

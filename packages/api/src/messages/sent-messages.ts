@@ -36,7 +36,7 @@ function rejectionOf(record: AnyRecord): SentMessage['rejection'] {
 
 export type ReceiverEvent = RecordOf<'MESSAGE_SUBSCRIPTION'> | RecordOf<'MESSAGE_START_EVENT_SUBSCRIPTION'>;
 
-/** The receivers of the message `event.value.messageKey` after an event of the message's own partition. */
+/** Applies an event from a message's own partition to that message's list of receivers, and returns the new list. */
 export function receiversAfter(
   receivers: readonly MessageReceiver[],
   event: ReceiverEvent,
@@ -50,6 +50,6 @@ export function receiversAfter(
     elementInstanceKey: isStart ? null : keyToText(event.value.elementInstanceKey),
   };
   if (isReceived) return [...receivers, receiver];
-  // The element had stopped waiting when the message reached its partition.
+  // Remove the receiver, because its element had stopped waiting by the time the message reached its partition.
   return receivers.filter(({ elementInstanceKey }) => elementInstanceKey !== receiver.elementInstanceKey);
 }

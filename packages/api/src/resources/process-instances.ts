@@ -81,7 +81,10 @@ export function isRunning({ state }: { readonly state: string }): boolean {
   return RUNNING_INSTANCE_STATES.some((running) => running === state);
 }
 
-/** The definition is given by the path, so this filter has no fields for it. */
+/**
+ * The filter fields for instances within one definition. The definition's own fields are omitted, because the path already
+ * selects it.
+ */
 const FIELDS_WITHIN_DEFINITION = Object.fromEntries(
   Object.entries(processInstanceResource.filterFields).filter(
     ([name]) => !name.startsWith('processDefinition'),

@@ -15,7 +15,7 @@ export function withCompleteValues<T>(
     ...request,
     read: (json, place) => {
       const value = request.read(json, place);
-      // The schema limits the depth and the size of a valid request.
+      // Skip an invalid request, because only a valid one is known to have a limited depth and size.
       if (place.validationErrors.length > 0) return value;
       for (const [name, each] of propertiesOf(json, place) ?? [])
         if (names.some((named) => named === name) && each !== '{}') checkComplete(each, place.property(name));
@@ -25,7 +25,7 @@ export function withCompleteValues<T>(
 }
 
 function checkComplete(json: JsonText, place: Place): void {
-  // Without another operator, an empty list is applied and matches nothing.
+  // An empty `$in` without another operator is allowed, because it is not ignored but matches nothing.
   if (json === '{"$in":[]}' || place.hasEnoughErrors) return;
   if (json === 'null' || json === '[]' || json === '{}') {
     place.invalid(`${place.path} is ${json}, so it would be ignored; give it a value, or leave it out`);

@@ -106,7 +106,7 @@ export function shapeOfFields(fields: Fields, unknownFields: UnknownFields, comp
   };
 }
 
-/** In a request, a list has at most `MAX_LIST_ITEMS` by default. Responses may have more. */
+/** Returns the schema of a list. In a request it has at most `maxItems`, by default `MAX_LIST_ITEMS`; responses may have more. */
 export function listOf<T>(item: Schema<T>, maxItems?: number): Schema<readonly T[]> {
   return {
     read: (json, place) => {

@@ -3,7 +3,7 @@ import type { JsonText } from '@grevy/protocol';
 
 const EMPTY_VALUES: ReadonlySet<string> = new Set(['null', 'false', '0', '""', '[]', '{}']);
 
-/** @param json JSON text in canonical form */
+/** Whether a JSON text, which must be in canonical form, is an empty value. */
 export function isEmptyJson(json: JsonText): boolean {
   return EMPTY_VALUES.has(json);
 }

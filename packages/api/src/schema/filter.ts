@@ -134,7 +134,7 @@ export const valueConditions = condition(
   }),
 );
 
-/** A list of comparisons, each of which must hold for an item of a list. */
+/** Returns the schema of a list of comparisons on a list field. Each comparison must match some item of that field. */
 export function itemConditions(field: string, comparisons: Schema<unknown>): Schema<FilterCondition> {
   return condition(listOf(comparisons, MAX_FILTER_CONDITIONS), (items) => ({
     kind: 'all',
@@ -142,7 +142,7 @@ export function itemConditions(field: string, comparisons: Schema<unknown>): Sch
   }));
 }
 
-/** At least one of these filters must hold. */
+/** Returns the schema of `$or`: a list of filters, of which at least one must match. */
 export function alternatives(schema: Schema<Filter>): Schema<unknown> {
   return condition(
     listOf(narrowing(schema, 'give it one, or leave it out'), MAX_FILTER_CONDITIONS),
@@ -206,7 +206,10 @@ export const tagConditions = condition(listOf(text, MAX_FILTER_CONDITIONS), (tag
   ),
 }));
 
-/** The field must have one of the listed values. Generated clients send an empty list for a condition that is not set. */
+/**
+ * Returns the schema of a list of allowed values for a field. An empty list matches everything, because generated clients send
+ * one for an unset condition.
+ */
 export function oneOfValues(field: string): Schema<FilterCondition> {
   return condition(listOf(text, MAX_FILTER_CONDITIONS), (value) =>
     value.length === 0 ? EVERYTHING : { kind: 'field', field, comparison: { operator: '$in', value } },

@@ -142,7 +142,7 @@ function formatDefault(value: unknown): unknown {
   return typeof value === 'bigint' ? Number(value) : value;
 }
 
-/** The property is always there, and null when it has no value. */
+/** Wraps the schema of a property that is always present, and is null when it has no value. */
 export function nullable<T>(schema: Schema<T>): Schema<T | null> {
   return {
     read: (json, place) => (json === 'null' ? null : schema.read(json, place)),

@@ -19,7 +19,7 @@ const NAMED_LIKE_IDENTIFIER = new RegExp(`^(.+?)_?(?:${IDENTIFIER_ENDINGS.join('
 
 export interface CaseVariable {
   readonly name: string;
-  /** JSON text. */
+  /** The variable's value as JSON text. */
   readonly value: string;
 }
 

@@ -10,7 +10,10 @@ export interface InstanceSearch {
   readonly contains?: string;
 }
 
-/** @throws SearchError */
+/**
+ * Converts the words of a search line into a search for instances.
+ * @throws SearchError if a term is invalid
+ */
 export function instanceSearchOf(words: readonly string[]): InstanceSearch {
   const { [CASE]: names, [CONTAINS]: parts, ...filter } = filterOf(words, INSTANCE_TERMS);
   return {

@@ -16,7 +16,10 @@ export interface InstanceOrder {
   readonly order: 'ASC' | 'DESC';
 }
 
-/** @throws SearchError */
+/**
+ * Parses a sort order such as `ended:desc`.
+ * @throws SearchError if it is invalid
+ */
 export function instanceOrderOf(text: string): InstanceOrder {
   const [, name, direction] = /^(\w+)(?::(asc|desc))?$/.exec(text) ?? [];
   const [, field] = Object.entries(INSTANCE_SORT_FIELDS).find(([each]) => each === name) ?? [];

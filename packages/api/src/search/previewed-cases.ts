@@ -4,8 +4,8 @@ import { RUNNING_INSTANCES } from './instance-terms.js';
 import type { Filter } from './terms.js';
 
 /**
- * The filter also matches the skipped cases, so that the server keeps their buffered messages. A skipped case that has ended since
- * the preview no longer matches.
+ * Returns the erasure request for the cases of a preview. Its filter also matches the skipped cases, so that the server keeps
+ * their buffered messages, but not a skipped case that has ended since the preview.
  */
 export function previewedCases({
   processInstanceKeys,

@@ -2,7 +2,7 @@
  * The web pages search unindexed rows in growing steps, newest rows first. This file defines the sizes of those steps (ADR 189).
  */
 
-/** The rows that the first step reads. Each number keeps that step below 3,000 requests to a cold disk. */
+/** The number of rows that the first step reads, by kind of search. Each keeps that step below 3,000 reads from a cold disk. */
 export const FIRST_SEARCH_DEPTHS = {
   decisions: 10_000,
   doneTasks: 300,

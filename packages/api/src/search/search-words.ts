@@ -29,7 +29,10 @@ const PATTERNS: Readonly<Record<string, string>> = {
 };
 const LETTER_OR_TRANSCRIPTION = /AA|[AOU]E|./gsu;
 
-/** Any other run than `AA` and `ÄÄ` could be divided into Å and AA in exponentially many ways, so each of its letters counts as one `a`. */
+/**
+ * Matches a run of A, Ä and Å other than `AA` or only Ä. Each letter in it counts as a plain `a`, because the run could otherwise
+ * be split into Å and AA in exponentially many ways.
+ */
 const RUN_OF_A = /(?!(?:AA|Ä+)(?![AÄÅ]))[AÄÅ]{2,}/g;
 
 /** Matches invisible characters, such as the direction marks in a name that was copied from a chat. */
@@ -54,8 +57,8 @@ function comparableText(text: string): string {
 }
 
 /**
- * Upper case joins `ß` with `ss` and `ς` with `σ`. The text is composed again, because the beginning of a Korean syllable or of a
- * voiced kana is another letter.
+ * Returns the form of non-ASCII text that is used for comparison. Upper-casing makes `ß` equal to `ss`, and `ς` to `σ`. The
+ * result is recomposed, so that a Korean syllable or a voiced kana does not match its first component.
  */
 function plainForm(text: string): string {
   const plain =
@@ -73,7 +76,7 @@ function plainForm(text: string): string {
 }
 
 export class SearchWord {
-  /** Every ASCII text with the word has these characters in this order, in some letter case. */
+  /** The characters that every matching ASCII text must contain in this order, ignoring case. */
   readonly characters: readonly string[];
   /**
    * Whether the word consists only of punctuation. Such a word is searched as typed, because removing its punctuation would leave

@@ -11,7 +11,7 @@ type Operand =
   /** A quoted string, an object or a list, which matches exactly this JSON text. */
   | { readonly kind: 'json'; readonly json: string }
   | { readonly kind: 'pattern'; readonly pattern: string }
-  /** Shells remove quotes, so each text may be meant as a string or as the number or boolean that it spells. */
+  /** Unquoted values. Shells remove quotes, so each may mean a string, or the number or boolean that it spells. */
   | { readonly kind: 'texts'; readonly texts: readonly string[] };
 
 /** Syntax of other search languages, which would otherwise be searched for as text and find nothing. */
@@ -75,7 +75,8 @@ export function variableFilter(name: string, operator: Operator | undefined, val
   const isPath = /\.|\[]/.test(name);
   if (operator === '!=') {
     checkNegated(operand, value);
-    // Only `values` looks into lists, but it cannot tell the string "1" from the number.
+    // Use the filter `values`, which also looks into lists, unless the type must match exactly: it cannot tell the string "1"
+    // from the number 1.
     const isExact = operand.kind === 'json' && !isPlainString(operand.json);
     if (isPath || !isExact) return inPath({ $notIn: textsOf(operand, value) }, hasDate);
   }
@@ -85,7 +86,7 @@ export function variableFilter(name: string, operator: Operator | undefined, val
   return { variables: [{ name, value: jsonCondition(operand, operator) }] };
 }
 
-/** Dates without an offset are local, as in `started:`. */
+/** Returns the local time zone, which applies to dates without an offset, as in the term `started:`. */
 function localZone(): string {
   // An invalid `TZ` leaves the time zone undefined.
   const options: Partial<Intl.ResolvedDateTimeFormatOptions> = new Intl.DateTimeFormat().resolvedOptions();
@@ -152,7 +153,7 @@ function boundOf(operand: Operand, typed: string): string {
 function jsonCondition(operand: Operand, operator: '=' | '!='): string | object {
   if (operand.kind === 'pattern') {
     if (operand.pattern === '*') return { $exists: true };
-    // Without the closing quote, a prefix is found in the index alone.
+    // Drop the closing quote after a trailing `*`, so that the index alone can answer the prefix search.
     return { $like: JSON.stringify(operand.pattern).replaceAll('\\', '\\\\').replace(/\*"$/, '*') };
   }
   const spellings =
