@@ -23,7 +23,10 @@ interface WaitingRequest {
 }
 
 export class ClientConnection extends Connection<ClientStream> {
-  /** The window is small, so that an unread stream soon blocks its sender, which then serves other streams. */
+  /**
+   * The receive window of each stream. It is small, so that the server soon stops sending on an unread stream and serves other
+   * streams.
+   */
   readonly receiveWindow = DEFAULT_WINDOW_BYTES;
   protected readonly mayPeerTakePushes = false;
   #waiting: WaitingRequest[] = [];
@@ -153,7 +156,7 @@ export class ClientConnection extends Connection<ClientStream> {
 
   protected remoteEnded(stream: ClientStream): void {
     stream.isRemoteEnded = true;
-    // The server has responded without reading the whole request.
+    // If the server has responded before the whole request was sent, reset the stream instead of sending the rest.
     if (!stream.isLocalEnded) this.writer.reset(stream.id, ErrorCode.NO_ERROR);
     this.forget(stream);
     stream.end({ errorCode: ErrorCode.NO_ERROR, isConnectionLost: false });

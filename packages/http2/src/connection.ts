@@ -155,7 +155,10 @@ export abstract class Connection<S extends Stream> implements StreamConnection {
   }
 
   protected abstract fieldsArrived(streamId: number, list: HeaderList, isEnd: boolean): void;
-  /** @throws ConnectionError or StreamError for a stream that does not take frames of this type now */
+  /**
+   * Returns the stream that a frame belongs to.
+   * @throws ConnectionError or StreamError if the stream cannot accept a frame of this type now
+   */
   protected abstract streamFor(type: number, streamId: number): S | undefined;
   /** Is called when the peer has sent END_STREAM on a stream. */
   protected abstract remoteEnded(stream: S): void;

@@ -1,4 +1,4 @@
-/** The numbers of HTTP/2: types of frames, their flags, settings and error codes (RFC 9113, sections 6, 7 and 11). */
+/** The constants of HTTP/2: frame types, flags, settings and error codes (RFC 9113, sections 6, 7 and 11). */
 
 export const FrameType = {
   DATA: 0,

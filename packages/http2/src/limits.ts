@@ -1,6 +1,9 @@
-/** Every bound of the framing, in one place. */
+/** All limits of the HTTP/2 implementation. */
 
-/** Largest payload of a frame that is read, in bytes: the least that HTTP/2 allows (RFC 9113, section 4.2). */
+/**
+ * The largest frame payload that this side accepts, in bytes. It is the smallest maximum that HTTP/2 allows (RFC 9113, section
+ * 4.2).
+ */
 export const MAX_FRAME_BYTES = 16_384;
 
 /** The initial flow-control window of a stream or connection, in bytes, until SETTINGS change it (section 6.9.2). */
@@ -34,7 +37,7 @@ export const MAX_LEFT_STREAMS = 256;
 /** A paused stream merges its DATA frames into pieces of at least this many bytes, since each piece has an object overhead. */
 export const MIN_WAITING_DATA_BYTES = 1_024;
 
-/** Buffers for frames that are kept for the next connection that writes. */
+/** The maximum number of unused frame buffers that are pooled for reuse by any connection. */
 export const MAX_SPARE_BUFFERS = 16;
 
 /** Frames are written to the socket at the end of the event loop's turn, or as soon as they reach this many bytes. */

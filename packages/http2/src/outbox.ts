@@ -65,7 +65,7 @@ export class Outbox {
     this.#isFlushing = true;
     setImmediate(() => {
       this.#isFlushing = false;
-      // Each write that waits at the socket costs objects, so small frames gather here until it has capacity.
+      // While the socket is blocked, let small frames accumulate in the writer, because each queued write costs memory.
       if (!this.#isBlocked) this.flush();
     });
   }
@@ -73,7 +73,7 @@ export class Outbox {
   flush(): void {
     if (this.writer.length === 0 || !this.socket.writable) return;
     const frames = this.writer.take();
-    // A slice that waits behind other writes would keep the whole buffer of the writer alive.
+    // Copy frames that must wait behind other writes, because a slice would keep the writer's whole buffer alive.
     if (this.socket.write(this.socket.writableLength > 0 ? compacted(frames) : frames) || this.#isBlocked)
       return;
     this.#isBlocked = true;

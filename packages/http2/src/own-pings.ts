@@ -10,7 +10,7 @@ export class OwnPings {
   readonly #listeners = new Map<number, PingListener>();
   #last = 0;
 
-  /** @returns the payload of the ping */
+  /** Registers a new ping with its callbacks, and returns the payload to send. */
   add(onAnswer: () => void, onLost: (() => void) | undefined): Buffer {
     const payload = Buffer.alloc(PING_BYTES);
     payload.writeUInt32BE((this.#last = (this.#last + 1) >>> 0), 4);

@@ -24,7 +24,7 @@ export interface ServerConnectionOptions {
   readonly onAgreed?: () => void;
   readonly onPing?: () => void;
   readonly onSettings?: () => void;
-  /** The client has reset a stream that was open. */
+  /** Is called when the client has reset an open stream. */
   readonly onReset?: () => void;
 }
 

@@ -11,7 +11,10 @@ export interface PeerSettings {
 
 const LARGEST_FRAME_BYTES = 2 ** 24 - 1;
 
-/** @throws ConnectionError for a value that is not allowed */
+/**
+ * Parses the payload of a SETTINGS frame.
+ * @throws ConnectionError if a value is not allowed
+ */
 export function readSettings(payload: Buffer, mayTakePushes: boolean): PeerSettings {
   if (payload.length % SETTING_BYTES !== 0) {
     throw new ConnectionError(ErrorCode.FRAME_SIZE_ERROR, 'A frame of SETTINGS has a wrong size');

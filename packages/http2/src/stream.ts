@@ -50,7 +50,7 @@ export abstract class Stream {
   id = 0;
   /** The bytes that this stream's own window allows to send. The connection's window applies in addition. */
   sendWindow = 0;
-  /** Fields that are still to be sent before everything else. */
+  /** The header fields that have not been sent yet. They go out before any data. */
   headers: HeaderFields | undefined;
   readonly unsent: Chunk[] = [];
   /** Bytes of the first chunk that have gone out. */

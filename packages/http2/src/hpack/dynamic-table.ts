@@ -31,7 +31,7 @@ export class DynamicTable {
     return this.#added;
   }
 
-  /** @param index 0 for the newest */
+  /** Returns the field at an index, where 0 is the newest field. */
   at(index: number): HeaderField | undefined {
     return index < this.length ? this.#fields[this.#fields.length - 1 - index] : undefined;
   }
