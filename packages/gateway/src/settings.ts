@@ -60,7 +60,7 @@ export function masksOfGateway(
 
 /**
  * Validates the gateway's settings.
- * @throws RangeError with Zeebe's message for the invalid setting
+ * @throws RangeError if a setting is invalid, with Zeebe's message where Zeebe has one
  */
 export function checkSettings(settings: GatewaySettings): void {
   if (!(settings.maxMessageSizeBytes > 0)) throw new RangeError('maxMessageSize must be positive');

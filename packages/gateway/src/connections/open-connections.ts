@@ -58,7 +58,7 @@ export class OpenConnections {
         timer.cancel();
         resolve();
       };
-      // `server.close` waits only for connections that the server accepted itself, so wait for the handed-over sockets too.
+      // `server.close` waits only for connections that the server accepted itself, so also wait for those that were passed to it.
       this.server.close(() => {
         if (this.#sockets.size === 0) ended();
         else this.#onEmpty = ended;

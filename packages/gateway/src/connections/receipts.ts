@@ -1,8 +1,7 @@
 /**
- * Confirms that a client has received a message by sending a ping after it. The client acknowledges a ping only after it has read
- * everything before it (RFC 9113 §6.7).
- * Invariants: each connection has at most one ping in flight, and messages sent meanwhile share the next ping. A message counts
- * as lost if the client cancelled its call before acknowledging the first ping that was answered after the message was sent.
+ * Confirms that a client has received a message by sending a ping after it, which the client acknowledges only after reading
+ * everything before it (RFC 9113 §6.7). Each connection has at most one ping in flight, and messages sent meanwhile share the
+ * next. A message counts as lost if the client cancels its call before the next acknowledgement arrives.
  */
 import type { CallConnection } from '../grpc/call-stream.js';
 

@@ -65,7 +65,10 @@ export class TaskReaders {
     return this.#remembered(`GROUP ${groupId}`, () => [['GROUP', groupId]]);
   }
 
-  /** Returns the owners who have a permission on `wanted`, which is the ID of a resource or a property of user tasks. */
+  /**
+   * Returns the usernames of everybody who has a permission on `wanted`, which is the ID of a resource or a property of user
+   * tasks.
+   */
   #holdersOf(permission: Permission, wanted: string): ReadonlySet<string> {
     return this.#remembered(`${permission} ${wanted}`, () => {
       const [resourceType, permissionType] = partsOfPermission(permission);
