@@ -39,7 +39,7 @@ export interface Health {
 }
 
 export function useHealth(): Health {
-  const [response, setQueryState] = useState<ServerHealth>();
+  const [response, setResponse] = useState<ServerHealth>();
   const [lostSince, setLostSince] = useState<Date>();
   const [rejection, setRejection] = useState<string>();
   const [outage, setOutage] = useState<string>();
@@ -61,7 +61,7 @@ export function useHealth(): Health {
           if (health.user?.name) noteSignedIn(health.user.name);
           noteMasks(health.hasMasks);
           connected();
-          setQueryState(health);
+          setResponse(health);
           setRejection(undefined);
           setOutage(health.partitionsCount === 0 ? 'No broker of the cluster is reachable.' : undefined);
         },

@@ -58,8 +58,8 @@ export function askTogether<Result>(work: () => Result): Result {
  * Sends a GET request and returns the response body.
  * @throws Rejection or Unreachable
  */
-export async function get<QueryState>(path: string, signal?: AbortSignal): Promise<QueryState> {
-  return (await answered('GET', path, undefined, signal)) as QueryState;
+export async function get<Body>(path: string, signal?: AbortSignal): Promise<Body> {
+  return (await answered('GET', path, undefined, signal)) as Body;
 }
 
 /**
@@ -74,12 +74,12 @@ export async function getText(path: string): Promise<string> {
  * Sends a POST request and returns the response body. Each `JsonText` in `body` is sent verbatim.
  * @throws Rejection or Unreachable
  */
-export async function post<QueryState = void>(
+export async function post<Body = void>(
   path: string,
   body?: unknown,
   signal?: AbortSignal,
-): Promise<QueryState> {
-  return (await answered('POST', path, body ?? {}, signal)) as QueryState;
+): Promise<Body> {
+  return (await answered('POST', path, body ?? {}, signal)) as Body;
 }
 
 /**

@@ -83,7 +83,7 @@ export function useQuery<Value>(
   ask: (signal: AbortSignal) => Promise<Value>,
   concerns: Concerns = anyChange,
 ): QueryState<Value> {
-  const [response, setQueryState] = useState<{
+  const [response, setResponse] = useState<{
     readonly query: string | undefined;
     readonly value?: Value;
     readonly rejection?: Rejection;
@@ -112,11 +112,11 @@ export function useQuery<Value>(
         // The first load is not batched, because the user is waiting for it.
         const value = await (isOpening ? ask() : askTogether(ask));
         isFirst = false;
-        if (!leave.signal.aborted) setQueryState({ query, value });
+        if (!leave.signal.aborted) setResponse({ query, value });
       } catch (error) {
         if (leave.signal.aborted) return;
         // If the server is unreachable, the last value stays on screen, and the banner reports the lost connection.
-        if (error instanceof Rejection) setQueryState({ query, rejection: error });
+        if (error instanceof Rejection) setResponse({ query, rejection: error });
         else isStale = true;
         minPauseMs = RETRY_MS;
       }
