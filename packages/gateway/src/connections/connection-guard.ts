@@ -50,7 +50,7 @@ export class ConnectionGuard {
   watchOne(connection: CallConnection, bytesSent: () => number): ConnectionMonitor {
     const { settings, runtime } = this;
     const handshake = runtime.after(settings.handshakeTimeoutMs, () => {
-      this.#sendAway(connection, ErrorCode.SETTINGS_TIMEOUT, 'settings_timeout');
+      this.#disconnect(connection, ErrorCode.SETTINGS_TIMEOUT, 'settings_timeout');
     });
     // A proxy carries the calls of many clients over one connection, so closing it would punish all of them for the behaviour of
     // a few.
@@ -64,7 +64,7 @@ export class ConnectionGuard {
       closed: () => handshake.cancel(),
       pinged: () => {
         if (isShared || connection.isOver || !pings.ping(runtime.monotonicMs(), bytesSent())) return;
-        this.#sendAway(connection, ErrorCode.ENHANCE_YOUR_CALM, 'too_many_pings');
+        this.#disconnect(connection, ErrorCode.ENHANCE_YOUR_CALM, 'too_many_pings');
       },
       callCancelled: () => {
         if (isShared) return;
@@ -73,17 +73,17 @@ export class ConnectionGuard {
         countedAtMs = nowMs;
         cancellationsLeft = Math.min(refilled, MAX_CANCELLED_CALLS) - 1;
         if (cancellationsLeft >= 0) return;
-        this.#sendAway(connection, ErrorCode.ENHANCE_YOUR_CALM, 'too_many_cancelled_calls');
+        this.#disconnect(connection, ErrorCode.ENHANCE_YOUR_CALM, 'too_many_cancelled_calls');
       },
       settingsCame: () => {
         settingsFrames += 1;
         if (settingsFrames !== MAX_SETTINGS_FRAMES + 1) return;
-        this.#sendAway(connection, ErrorCode.ENHANCE_YOUR_CALM, 'too_many_settings');
+        this.#disconnect(connection, ErrorCode.ENHANCE_YOUR_CALM, 'too_many_settings');
       },
     };
   }
 
-  #sendAway(connection: CallConnection, code: number, reason: string): void {
+  #disconnect(connection: CallConnection, code: number, reason: string): void {
     if (connection.isOver) return;
     this.#sentAway.refused({ reason, peer: connection.peer });
     connection.leave(code, reason);

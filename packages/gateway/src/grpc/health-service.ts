@@ -54,14 +54,14 @@ export class HealthService {
   serve(): void {
     if (this.#final) return;
     this.#status = ServingStatus.SERVING;
-    this.#tellWatchers();
+    this.#notifyWatchers();
   }
 
   /** Sets the status to NOT_SERVING for good, and ends all Watch streams. */
   close(): void {
     this.#final = true;
     this.#status = ServingStatus.NOT_SERVING;
-    this.#tellWatchers();
+    this.#notifyWatchers();
     for (const stream of [...this.#watchers, ...this.#strangers]) stream.end();
     this.#watchers.clear();
     this.#strangers.clear();
@@ -91,7 +91,7 @@ export class HealthService {
     stream.onCancelled(() => group.delete(stream));
   }
 
-  #tellWatchers(): void {
+  #notifyWatchers(): void {
     for (const stream of this.#watchers) stream.send(response(this.#status));
   }
 }

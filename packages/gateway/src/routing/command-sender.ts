@@ -143,7 +143,7 @@ export class CommandSender {
       const outcome = await this.#attempt(partitionId, command, caller, restMs);
       this.#ended(partitionId, command, outcome, caller);
       if (isUnhandled(outcome)) {
-        await this.#leaderNews(deadline, caller, pauseMs);
+        await this.#leaderChange(deadline, caller, pauseMs);
         pauseMs *= 2;
       } else {
         if (mayHaveCapacitySoon(outcome)) {
@@ -181,7 +181,7 @@ export class CommandSender {
     for (;;) {
       const table = this.partitions.current();
       if (table !== undefined) return this.#decisionsAndSignals.next(table.forRequests);
-      await this.#leaderNews(deadline, caller);
+      await this.#leaderChange(deadline, caller);
     }
   }
 
@@ -249,7 +249,7 @@ export class CommandSender {
         if ((await refused.waitForCapacity(this.runtime.monotonicMs() - sentMs)) && !caller.gone) continue;
       } else if (attempts.every(isUnhandled) && !caller.gone && this.runtime.monotonicMs() < deadline) {
         // No partition had a leader, so wait for the failover and try again.
-        await this.#waiting.leaderNews(Math.min(deadline - this.runtime.monotonicMs(), pauseMs));
+        await this.#waiting.leaderChange(Math.min(deadline - this.runtime.monotonicMs(), pauseMs));
         pauseMs *= 2;
         continue;
       }
@@ -270,7 +270,7 @@ export class CommandSender {
     for (let pauseMs = FIRST_RESEND_PAUSE_MS; mayNotKnowYet(outcome, partitionId); pauseMs *= 2) {
       const restMs = deadline - this.runtime.monotonicMs();
       if (restMs <= 0) break;
-      await this.#waiting.leaderNews(Math.min(pauseMs, restMs));
+      await this.#waiting.leaderChange(Math.min(pauseMs, restMs));
       if (caller.gone) break;
       outcome = await this.#attempt(partitionId, command, caller, timeoutMs);
       this.#ended(partitionId, command, outcome, caller);
@@ -327,7 +327,7 @@ export class CommandSender {
         }
         if (table.hasLeader(partitionId)) return;
       }
-      await this.#leaderNews(deadline, caller).catch((error: unknown) => {
+      await this.#leaderChange(deadline, caller).catch((error: unknown) => {
         this.#notSent(partitionId, command, 'TIMEOUT');
         throw error;
       });
@@ -346,9 +346,9 @@ export class CommandSender {
    * Waits for a topology change, or at most `maxMs`.
    * @throws GrpcError if the deadline passes meanwhile
    */
-  async #leaderNews(deadline: number, caller: Caller, maxMs = Infinity): Promise<void> {
+  async #leaderChange(deadline: number, caller: Caller, maxMs = Infinity): Promise<void> {
     const restMs = deadline - this.runtime.monotonicMs();
-    if (restMs > 0) await this.#waiting.leaderNews(Math.min(restMs, maxMs));
+    if (restMs > 0) await this.#waiting.leaderChange(Math.min(restMs, maxMs));
     if (caller.gone || this.runtime.monotonicMs() >= deadline) throw noAnswerWithin(this.requestTimeoutMs);
   }
 }

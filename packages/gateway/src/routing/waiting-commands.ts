@@ -52,7 +52,7 @@ export class WaitingCommands {
    * Resolves when the topology has changed, or after `maxMs`.
    * @throws GrpcError if too many commands are waiting already
    */
-  async leaderNews(maxMs: number): Promise<void> {
+  async leaderChange(maxMs: number): Promise<void> {
     if (this.#forLeaders.size >= MAX_WAITING_COMMANDS) throw tooManyWaitingCommands();
     await new Promise<void>((resolve) => {
       const wake = (): void => {
