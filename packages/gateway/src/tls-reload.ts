@@ -28,7 +28,7 @@ export function followTlsFiles(
       logger.info({ file: files.certificateChainPath }, 'The certificate was replaced');
     } catch (error) {
       const cause = messageOf(error);
-      logger.warn({ cause }, 'The files of TLS have changed but cannot be used; the keys before stay');
+      logger.warn({ cause }, 'The changed TLS files cannot be used, so the previous keys stay in use');
     }
   };
   let timer = runtime.after(intervalMs, poll);

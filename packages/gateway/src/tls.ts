@@ -50,12 +50,12 @@ export function readTlsKeys(settings: TlsSettings): TlsKeys | undefined {
     createSecureContext({ cert: certificateChain, key: privateKey }),
   );
   if (settings.clientCaPath === undefined) return { certificateChain, privateKey };
-  const clientCa = contentOf(settings.clientCaPath, 'client authority');
-  parsed(settings.clientCaPath, 'client authority', () => new X509Certificate(clientCa));
+  const clientCa = contentOf(settings.clientCaPath, 'client CA certificate');
+  parsed(settings.clientCaPath, 'client CA certificate', () => new X509Certificate(clientCa));
   return { certificateChain, privateKey, clientCa };
 }
 
-type What = 'certificate chain' | 'private key' | 'client authority';
+type What = 'certificate chain' | 'private key' | 'client CA certificate';
 
 function named(path: string | undefined, what: What): string {
   if (path !== undefined && path !== '') return path;

@@ -151,7 +151,7 @@ describe('when Identity does not tell them', () => {
     expect(bus.commands).toEqual([]);
     expect(warnings).toEqual([
       {
-        message: 'Identity did not tell the tenants of a caller',
+        message: 'Identity did not return the tenants of a caller',
         fields: { cause: expect.stringContaining(cause) as unknown, othersSinceLastLine: 0 },
       },
     ]);

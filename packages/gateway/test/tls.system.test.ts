@@ -129,7 +129,7 @@ describe.skipIf(!hasOpenssl)('with TLS', () => {
 
     copyFileSync(file('renewed.pem'), file('live.pem'));
     await until(() =>
-      lines.includes('The files of TLS have changed but cannot be used; the keys before stay'),
+      lines.includes('The changed TLS files cannot be used, so the previous keys stay in use'),
     );
     expect(replaced).toEqual([]);
     copyFileSync(file('renewed.key'), file('live.key'));
@@ -157,7 +157,7 @@ describe.skipIf(!hasOpenssl)('with TLS', () => {
     test.each([
       ['certificateChainPath', 'certificate chain'],
       ['privateKeyPath', 'private key'],
-      ['clientCaPath', 'client authority'],
+      ['clientCaPath', 'client CA certificate'],
     ])('%s of a file that is not there, is a directory, or is something else', (name, what) => {
       writeFileSync(file('text'), 'not PEM');
 

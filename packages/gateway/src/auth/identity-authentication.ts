@@ -29,7 +29,7 @@ export function identityAuthentication(
     settings.baseUrl === undefined
       ? undefined
       : new IdentityTenants(settings.baseUrl, settings.tenantLookupTimeoutMs, runtime);
-  const lookupLog = new RefusalLog(logger, 'Identity did not tell the tenants of a caller', runtime);
+  const lookupLog = new RefusalLog(logger, 'Identity did not return the tenants of a caller', runtime);
 
   const tenantsOf = async (token: string, claims: JWTPayload): Promise<readonly string[] | undefined> => {
     if (identity === undefined) return tenantsOfToken(claims, settings.tenants);
