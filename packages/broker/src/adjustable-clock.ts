@@ -73,7 +73,7 @@ export class AdjustableClock implements Runtime, ManagedClock {
       },
       CLOCK_CHANGE_TIMEOUT_MS,
     );
-    // A paused partition writes the command to its log, and applies it when it resumes.
+    // This does not wait for a paused partition, which writes the command to its log but applies it only when it resumes.
     if (
       partitions.some(
         ({ status }) =>

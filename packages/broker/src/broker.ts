@@ -36,10 +36,7 @@ export interface BrokerOptions {
    * configuration has been changed.
    */
   readonly partitionCount?: number | undefined;
-  /**
-   * The initial cluster ID of a broker that stores its own configuration. The value is ignored once that configuration has been
-   * changed.
-   */
+  /** The version that is written into records and shown in the topology, as `major.minor.patch`. */
   readonly clusterId?: string | undefined;
   /** See `ClusterTopology`. */
   readonly singleBrokerId?: string | undefined;
@@ -126,7 +123,7 @@ export class Broker {
     return this.options.cluster?.bus ?? this.#bus;
   }
 
-  /** Offers the bus to a gateway at the other end of a channel (`RemoteBus`), until that closes. */
+  /** Serves the bus to a gateway at the other end of a channel (`RemoteBus`), until the channel closes. */
   serve(channel: Channel): void {
     this.#bus.serve(channel);
   }
@@ -192,7 +189,9 @@ export class Broker {
     this.options.cluster?.rebalance?.();
   }
 
-  /** Takes no more commands, lets those in flight end, takes last checkpoints and releases the data directory. */
+  /**
+   * Stops accepting commands, lets the commands in flight finish, takes the final checkpoints and releases the data directory.
+   */
   async close(): Promise<void> {
     this.#bus.close();
     this.#diskSpace?.close();

@@ -1,4 +1,4 @@
-/** The runtime of partitions. */
+/** `@grevy/broker`: the broker, which runs partitions and their exporters. */
 export { ExporterDirector, type ExporterDirectorOptions } from './exporting/exporter-director.js';
 export { watchExporters } from './exporting/exporter-alarm.js';
 export type { ExporterSpec } from './exporting/exporter-spec.js';

@@ -1,6 +1,9 @@
 /** All limits of the broker, in one place. */
 
-/** Steps that other commands may take for each step of a postponed one: large chains get a quarter of a busy partition (ADR 266). */
+/**
+ * The number of steps that other commands may take for each step of a postponed command. Large chains of follow-up commands thus
+ * get a quarter of a busy partition's steps (ADR 266).
+ */
 export const STEPS_PER_POSTPONED_STEP = 3;
 
 /** After a large chain has filled a turn, the postponed commands rest for this share of the turn's time, up to the maximum. */
@@ -10,15 +13,18 @@ export const MAX_POSTPONED_REST_MS = 250;
 /** If a partition has more postponed commands than this, each loop that has multiplied its tokens is stopped early. */
 export const MAX_POSTPONED_COMMANDS = 100_000;
 
-/** Bytes that a partition writes for cancellations and suspensions while its disk is below the threshold. Then it refuses them too. */
+/**
+ * The bytes that a partition may still write for cancellations and suspensions while its disk is short of space. Beyond this
+ * limit, these commands are refused too.
+ */
 export const MAX_REMEDY_BYTES = 128 * 1024 * 1024;
 
 /** Bytes of records after which one turn of the partition's loop ends and is appended. */
 export const TURN_BYTES = 200 * 1024;
 
 /**
- * The size at which a turn ends if the values that its records only refer to are counted too, because readers expand those
- * references.
+ * The bytes after which a turn ends when each reference to an earlier value is counted at the value's full size. This limits the
+ * size of a batch for readers, which expand the references.
  */
 export const TURN_WHOLE_BYTES = 1024 * 1024;
 
@@ -28,7 +34,7 @@ export const TURN_WHOLE_BYTES = 1024 * 1024;
  */
 export const LARGE_VARIABLES_LENGTH = 1024;
 
-/** Bytes of records after which the buffer that a turn has written into is not used for the next one. */
+/** A write buffer that has grown beyond this many bytes is not reused for the next turn. */
 export const KEPT_WRITER_BYTES = 1024 * 1024;
 
 /** The milliseconds after which a turn ends even if it has written little, so that the process stays responsive. */
@@ -62,18 +68,24 @@ export const APPENDS_IN_FLIGHT = 2;
 export const LEADERSHIP_TIMEOUT_MS = 10_000;
 
 /**
- * A partition is congested once commands queue for this share of an interval. Decoding, responding and exporting take about
- * twice as long again.
+ * A partition is congested once commands queue for this share of an interval. The share is low because decoding, responding and
+ * exporting take about twice as much time on top of it.
  */
 export const CONGESTED_SHARE = 0.3;
 
-/** Congestion ends below this share. It is lower because shedding itself shortens the queue. */
+/**
+ * Congestion ends when commands queue for less than this share of an interval. It is below `CONGESTED_SHARE`, because shedding
+ * itself shortens the queue.
+ */
 export const RELIEVED_SHARE = 0.1;
 
 /** A job counts as quick if its worker completes it within this multiple of a command's latency. */
 export const QUICK_JOB_LATENCIES = 4;
 
-/** While congestion lasts, a quick job type stays quick up to this factor, because its jobs also wait in gateways and streams. */
+/**
+ * During congestion, a job of a quick type counts as slow only beyond this multiple of a command's latency, because jobs then
+ * also wait in gateways and streams.
+ */
 export const SLOW_JOB_LATENCIES = 50;
 
 /** The minimum number of recent job activations whose times back-pressure remembers. */
@@ -85,7 +97,10 @@ export const TOLERATED_BACKLOG = 300;
 /** Each interval without congestion multiplies the additional allowance for quick jobs by this factor. */
 export const BACKLOG_RELIEF_FACTOR = 4;
 
-/** A load that lasts longer, or has more starts on all partitions together, is a bulk load (spec 15 §7). */
+/**
+ * The limits of a burst. A load that lasts longer, or has more starts on all partitions together, counts as a bulk load (spec 15
+ * §7).
+ */
 export const BURST = { durationMs: 5_000, starts: 5_000 } as const;
 
 /** The thresholds at which the read model's lag counts as congestion (spec 15 §7). */
@@ -94,7 +109,7 @@ export const HISTORY_LAG = {
   targetMs: 1_000,
   /** Above the target, the partition writes this share of the read model's rate, so that the lag shrinks. */
   admittedShare: 0.5,
-  /** Heavy processes also wait while this many long loops are unfinished. */
+  /** While the read model lags, the starts of heavy processes also wait if at least this many long loops are unfinished. */
   postponedChains: 8,
 } as const;
 
@@ -136,7 +151,10 @@ export const RECORDS_PER_CHECKPOINT = 1_000_000;
 /** The state in memory may grow by this much, or by its budget if that is more, before processing waits for the running checkpoint. */
 export const MAX_GROWTH_DURING_CHECKPOINT_BYTES = 32 * 1024 * 1024;
 
-/** The growth after which a checkpoint cancels the rewrite of an erasure pass. The pass retries later. */
+/**
+ * If the state in memory grows by this many bytes while an erasure pass rewrites the checkpoint, a new checkpoint cancels the
+ * rewrite. The pass retries later.
+ */
 export const MAX_GROWTH_DURING_REWRITE_BYTES = 128 * 1024 * 1024;
 
 /** An in-memory log that has grown by this many bytes triggers a checkpoint, which compacts it. */
@@ -162,7 +180,10 @@ export const SCRUB_RETRY_MS = 60_000;
 
 /** The time within which deleted values leave all files, by default (ADR 278). */
 export const ERASURE_DEADLINE_MS = 7 * 24 * 60 * 60_000;
-/** Padding is written in commands of this size, so that clients' commands can be processed in between. */
+/**
+ * The padding before a compaction point is written in commands of this size, so that clients' commands can be processed in
+ * between.
+ */
 export const PADDING_BYTES_PER_COMMAND = 256 * 1024;
 /** The delay between the last of a series of compaction points and the single checkpoint that follows the series. */
 export const COMPACTION_POINT_DELAY_MS = 1_000;
@@ -190,7 +211,10 @@ export const MAX_RETRANSMISSION_TIMEOUT_MS = 4000;
 /** Longest time that the response to a deployment or a resumption waits for the other partitions. It includes at least one retransmission. */
 export const DISTRIBUTION_TIMEOUT_MS = MAX_RETRANSMISSION_TIMEOUT_MS + 1_000;
 
-/** After a check for missed deployments, a partition takes starts, decisions and messages for this long. */
+/**
+ * After a successful check for missed deployments, a partition accepts process starts, decision evaluations and messages for this
+ * long without another check.
+ */
 export const CATCH_UP_LEASE_MS = DISTRIBUTION_TIMEOUT_MS - 1_000;
 
 /** A start, decision or message triggers the next check for missed deployments if the last check is at least this old. */
@@ -249,8 +273,8 @@ export const KEYS_RELEASED_BETWEEN_PAUSES = 1_000;
 export const KEY_RELEASE_PAUSE_MS = 1_000;
 
 /**
- * Items of batch operations that a partition executes in one step, and the milliseconds from one step to the next. That
- * leaves most of the partition to other work, and lets the read model keep up.
+ * The number of batch operation items that a partition executes in one step, and the milliseconds between steps. These limits
+ * leave most of the partition's time to other work, and let the read model keep up.
  */
 export const BATCH_OPERATION_ITEMS_PER_STEP = 25;
 export const BATCH_OPERATION_STEP_MS = 25;

@@ -33,7 +33,7 @@ export interface LocalBusOptions {
   readonly jobStreams: OpenJobStreams;
   /** The topology as it is now. */
   topology(): ClusterTopology | undefined;
-  /** Takes a command of a partition of another broker; nobody waits for its outcome. */
+  /** Accepts a command that a partition on another broker has sent. The command gets no response. */
   post(command: CommandRequest): void;
 }
 

@@ -40,7 +40,10 @@ export class PollSubscriptions {
     if (standing !== undefined && ofType?.delete(subscription) === true) ofType.set(subscription, standing);
   }
 
-  /** A gateway that hangs must not delay every append, so it gets no further offer until it has answered. */
+  /**
+   * Notes that an offer is overdue. The subscription gets no further offer until it has answered, so that a gateway that hangs
+   * does not delay every append.
+   */
   overdue(subscription: PollSubscription): void {
     const standing = this.#byType.get(subscription.jobType)?.get(subscription);
     if (standing !== undefined) standing.restsUntilMs = Infinity;

@@ -2,7 +2,10 @@
 export interface BackupStore {
   /** Writes an object, which becomes visible only when it is complete. Names contain slashes, as in `1/20/0/manifest.json`. */
   write(name: string, bytes: AsyncIterable<Uint8Array>): Promise<void>;
-  /** @throws if the object does not exist */
+  /**
+   * Reads an object.
+   * @throws if the object does not exist
+   */
   read(name: string): AsyncIterable<Uint8Array>;
   /** The length of an object in bytes; undefined if that cannot be found out, in which case `read` reports the cause. */
   size(name: string): Promise<number | undefined>;

@@ -72,7 +72,8 @@ export class FileBackupStore implements BackupStore {
   }
 
   /**
-   * Removes the empty parent directories of an object, except for the topmost, into which another backup may be about to write.
+   * Removes the empty parent directories of an object. The topmost directory is kept, because another backup may be about to
+   * write into it.
    */
   async #removeEmptyDirectories(name: string): Promise<void> {
     const parts = name.split('/');

@@ -20,7 +20,10 @@ export async function* encodeLog(batches: AsyncIterable<LogBatch>): AsyncGenerat
   }
 }
 
-/** @throws if the bytes end in the middle of a batch */
+/**
+ * Decodes the log object of a backup into its batches.
+ * @throws if the bytes end in the middle of a batch
+ */
 export async function* decodeLog(bytes: AsyncIterable<Uint8Array>): AsyncGenerator<AppendRequest> {
   let buffer = Buffer.alloc(0);
   for await (const piece of bytes) {

@@ -25,12 +25,12 @@ const UNUSED_SETTINGS = {
   random: () => 0,
 };
 
-/** The batches come from a log that is durable already, and that nobody compacts meanwhile. */
+/** The checkpoint callbacks for a replay. They do nothing, because the replayed log is already durable and is not compacted. */
 const FINISHED_LOG = { whenConfirmed: () => Promise.resolve(), onCommitted: () => Promise.resolve() };
 
 /**
- * Writes a checkpoint whenever the state outgrows its memory budget, so that a log of any length can be replayed.
- * @param requireSpace rejects unless the disk of the checkpoints can take so many more bytes
+ * Replays a whole log, with a checkpoint whenever the state outgrows its memory budget, so that the log may have any length.
+ * @param requireSpace rejects unless the disk of the checkpoints has the given number of bytes free
  * @throws when a record is missing, or cannot be read or applied
  */
 export async function replayToEnd(

@@ -48,8 +48,9 @@ export class CommandExchange {
   #partitionCount = 0;
 
   /**
-   * @param position of the last record on the log
-   * @param clusterFeatureLevel the highest level that every broker can read
+   * Creates a sender and a receiver for each other partition.
+   * @param position the position of the last record on the log
+   * @param clusterFeatureLevel returns the highest feature level that every broker can read
    */
   constructor(
     private readonly engine: Engine,
@@ -75,7 +76,7 @@ export class CommandExchange {
     return this.#peerOf(partitionId)?.receiver.acceptedSequence ?? 0;
   }
 
-  /** Takes what another partition has sent, and calls `accept` for each command that is to be written to the log. */
+  /** Receives a delivery from another partition, and calls `accept` for each command that has to be written to the log. */
   receive(
     command: ReceivedCommand,
     delivery: Delivery,
@@ -110,7 +111,7 @@ export class CommandExchange {
       const { fromPartitionId: partitionId } = sequence;
       this.#peerOf(partitionId)?.receiver.logged({ position, sequence: sequence.sequence });
       attachment = { ...attachment, received: [{ partitionId, sequence: sequence.sequence }] };
-      // The sender has already verified that every broker supports this level, even if this broker has not.
+      // A sequence number proves that every broker supports exactly-once delivery, because the sender has checked that.
       level = Math.max(level, FEATURE_LEVELS.EXACTLY_ONCE_DELIVERY);
       if (level < LATEST_FEATURE_LEVEL) level = Math.max(level, requiredFeatureLevel(command));
     }

@@ -20,7 +20,10 @@ export interface IncomingCommand {
 export interface LoggedCommand {
   readonly record: AnyRecord;
   readonly chain: Chain;
-  /** Whether a request has written the command directly, and later requests may rely on its effect (ADR 266). */
+  /**
+   * Whether the command keeps its place in the queue even if its chain is large. That is so for a command that comes directly
+   * from a request, because later requests may rely on its effect (ADR 266).
+   */
   readonly keepsPlace: boolean;
   readonly requestId?: RequestId | undefined;
   /** The monotonic time at which this core wrote the command to the log; undefined for a command that was found by a replay. */

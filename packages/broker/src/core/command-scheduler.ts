@@ -31,17 +31,20 @@ export class CommandScheduler {
   readonly #queue = new Fifo<LoggedCommand>();
   readonly #postponed = new PostponedCommands();
   readonly #queuesOfChains = new Map<Chain, Fifo<PostponedCommand>>();
-  /** The chains with postponed commands, in the order of their next turns. */
+  /** The cancellations and suspensions that have postponed commands, in the order of their next turns. */
   readonly #remedies = new Fifo<Chain>();
   readonly #others = new Fifo<Chain>();
   #remedyCommands = 0;
   #queuedFollowUps = 0;
-  /** Steps that the main queue may take before a postponed command is next. */
+  /** The number of steps that the main queue may still take before a postponed command gets its turn. */
   #leadSteps = 0;
   #isPostponedRunning = false;
   #restsUntilMs: number | undefined;
 
-  /** The chains of the previous leader are unknown, so all follow-up commands that it has left count as one chain. */
+  /**
+   * Takes over the unprocessed commands of the previous leader. Their chains are unknown, so all follow-up commands among them
+   * count as one chain.
+   */
   constructor(
     private readonly engine: Engine,
     { postponed, queued }: UnprocessedCommands,
@@ -105,7 +108,10 @@ export class CommandScheduler {
     if (command.chain.isRemedy) this.#remedyCommands += 1;
   }
 
-  /** @param onlyRemedies if true, only cancellations and suspensions are taken from the postponed commands */
+  /**
+   * Removes and returns the command that is to be processed next.
+   * @param onlyRemedies if true, only cancellations and suspensions are taken from the postponed commands
+   */
   next(monotonicMs: number, onlyRemedies: boolean): LoggedCommand | undefined {
     if (this.restMs(monotonicMs) === 0) this.#restsUntilMs = undefined;
     for (let first = this.#queue.first; first && this.#isToBePostponed(first); first = this.#queue.first) {

@@ -56,7 +56,10 @@ export class JobQueueCheck {
     for (const id of this.#schedules.keys()) this.#changed.add(id);
   }
 
-  /** @param records the command's results; empty if the command was dropped or skipped */
+  /**
+   * Updates the schedules of the job queues after a command has been processed.
+   * @param records the command's results; empty if the command was dropped or skipped
+   */
   batchWritten(command: AnyRecord, records: readonly AnyRecord[], at: Moment): void {
     if (this.#schedules.size === 0) return;
     const [first] = records;
@@ -71,7 +74,8 @@ export class JobQueueCheck {
       records.some(affectsAllQueues) ||
       (command.intent === 'TIME_OUT' && first?.recordType !== 'EVENT')
     ) {
-      // The timeout of a banned instance's job is dropped, but frees the job's slot.
+      // The queues are also checked after a timeout without an event: in a banned instance, the command is dropped but still
+      // frees the job's slot.
       this.checkAll();
     }
   }

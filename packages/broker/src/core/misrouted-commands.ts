@@ -18,7 +18,8 @@ export function misrouted(engine: Engine, command: DueCommand): Failure | undefi
       `The gateway does not know that partitions were added: upgrade it to the version of the brokers.`;
     return { kind: 'failed', code: 'INTERNAL_ERROR', message };
   }
-  // Polls and recoveries go to all partitions, and simply find no job here.
+  // Job activations and job recoveries are allowed on a partition that is still being added: they are sent to all partitions, and
+  // simply find no job there.
   if (isReadyPartition(engine) || ['JOB_BATCH', 'JOB_RECOVERY'].includes(command.valueType)) return undefined;
   return { kind: 'failed', code: 'NOT_SENT', message: `Partition ${partitionId} is still being added` };
 }

@@ -21,7 +21,10 @@ import { Fifo } from './command-queue.js';
 import type { Moment } from './moment.js';
 import { Period } from './period.js';
 
-/** The entries before `index` are settled once this partition has processed the receiver's commands up to a sequence. */
+/**
+ * The condition for settling outbox entries: the entries before `index` are settled once this partition has processed the
+ * receiver's commands up to `responseSequence`.
+ */
 interface AwaitedResponses {
   readonly index: number;
   readonly responseSequence: number;
@@ -41,8 +44,8 @@ export class OutboxSender {
   #tracedIndex: number;
   #bytesInFlight = 0;
   /**
-   * At most two awaited responses: the oldest and the newest. The oldest is kept until it arrives, so that entries are settled
-   * even under a steady load.
+   * The responses that must be processed before entries are settled. Only the oldest and the newest are tracked. The oldest is
+   * never replaced, so that entries are settled even under a steady load.
    */
   #awaited: AwaitedResponses[] = [];
   /** How often in a row the timeout has passed without an acknowledgement. */
@@ -67,7 +70,7 @@ export class OutboxSender {
     return this.#settledIndex;
   }
 
-  /** The sequence of the last command, or 0 if the receiver has acknowledged all. */
+  /** The sequence number of the last command in the outbox, or 0 if the receiver has acknowledged all commands. */
   get lastUnacknowledgedSequence(): number {
     const { endIndex, lastSequence } = this.state.outbox.queueOf(this.receiverId);
     return this.#acknowledgedIndex < endIndex ? lastSequence : 0;
@@ -99,7 +102,7 @@ export class OutboxSender {
     while (this.#canSend) send(this.#next());
   }
 
-  /** The next `transmit` sends all unacknowledged commands again. */
+  /** Makes the next `transmit` send all unacknowledged commands again. */
   rewind(): void {
     this.#sentIndex = this.#acknowledgedIndex;
     this.#bytesInFlight = 0;

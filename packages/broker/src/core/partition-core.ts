@@ -81,14 +81,14 @@ export class PartitionCore {
   readonly #bans = new Fifo<Key>();
   readonly #incoming = new Fifo<IncomingCommand>();
   readonly #logged: CommandScheduler;
-  /** Turns whose effects wait for the log. */
+  /** The turns whose side effects are held back until their batch is durable. */
   readonly #unreleased = new Fifo<TurnResult>();
   readonly #writer: TurnWriter;
   readonly #limiter: CommandLimiter;
   readonly #exchange: CommandExchange;
   readonly #checks: ScheduledChecks;
   readonly #skippedCommands: ReadonlySet<number>;
-  /** Commands that the checks send to other partitions in the next turn. */
+  /** The commands that the scheduled checks send to other partitions in the next turn. */
   #repeated: PostCommitTask[] = [];
   #phase: CorePhase = 'LEADING';
   #isPaused = false;
@@ -190,7 +190,7 @@ export class PartitionCore {
     return this.#queuedCommands + this.#logged.postponed.size;
   }
 
-  /** Commands of the checks that are on the log and not yet processed, by intent. */
+  /** The number of commands that the scheduled checks have written to the log and that are not yet processed, by intent. */
   get scheduledCommands(): Readonly<Record<string, number>> {
     return this.#checks.waitingCommands;
   }
@@ -364,7 +364,7 @@ export class PartitionCore {
     this.#limiter.queued(fromMs, untilMs);
   }
 
-  /** Takes the durable position of the log, and returns the turns whose side effects may now be released, in order. */
+  /** Notes that the log is durable up to a position, and returns the turns whose side effects may now be released, in order. */
   committed(position: number, monotonicMs: number): readonly TurnResult[] {
     invariant(position <= this.#lastPosition, 'Only the records of finished turns can be committed');
     const released: TurnResult[] = [];
@@ -420,7 +420,7 @@ export class PartitionCore {
     return { kind: 'rejected', requestId, intent: request.intent, rejectionType: 'INVALID_STATE', reason };
   }
 
-  /** Whether no command waits here, and the other partitions have processed all that this one has sent. */
+  /** Whether no command waits in this partition, and the other partitions have processed all commands that it has sent. */
   get #isIdle(): boolean {
     const isSettled = this.#exchange.barrier();
     const partitionIds = Array.from({ length: currentPartitionCount(this.engine) }, (_, index) => index + 1);

@@ -32,7 +32,7 @@ export class ReleasePace {
     return true;
   }
 
-  /** Returns true once when a pause is over. */
+  /** Ends the pause if its time is up, and returns whether it did so. */
   resumes(at: Moment): boolean {
     if (this.restMs(at) !== 0) return false;
     this.#pause = undefined;

@@ -22,7 +22,7 @@ export interface ReplayedBatch {
 export interface ReplayStart {
   /** Position of the last record that is in the state. */
   readonly position: number;
-  /** Position up to which all commands had been processed then; it may lie before `position`. */
+  /** The position up to which all commands had been processed when the state was saved. It may lie before `position`. */
   readonly lastProcessedPosition: number;
 }
 

@@ -46,7 +46,7 @@ export class RestingWork {
     return this.#retry?.pause.restMs(at) ?? Infinity;
   }
 
-  /** Returns the work that can take effect again to the scheduled checks, and forgets the work that no longer exists. */
+  /** Lets the scheduled checks retry the skipped work that can take effect again, and forgets the work that no longer exists. */
   wake(at: Moment): void {
     if (this.#retry?.pause.isOver(at) === true) {
       for (const key of this.#retry.instances) this.#review(key);

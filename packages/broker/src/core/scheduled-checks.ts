@@ -44,10 +44,12 @@ interface Pass {
 
 export class ScheduledChecks {
   readonly #passes = new Map<CheckName, Pass>();
-  /** Checks whose commands have been processed and that have more to write. */
+  /** The checks that have more due work, and may continue because their earlier commands have been processed. */
   readonly #continuing = new Set<CheckName>();
   readonly #distributionCycles: DistributionCycles = new Map();
-  /** Shows whether a partition has processed the distributions that were sent before the last cycle. */
+  /**
+   * Reports whether another partition has processed the distributed commands that were sent before the last redistribution check.
+   */
   #distributionBarrier: DeliveryBarrier;
   readonly #distributions: Period;
   readonly #jobTimeouts: Period;
@@ -144,7 +146,7 @@ export class ScheduledChecks {
     if (this.#jobTimeouts.isOver(at)) this.#run('TIME_OUT', at);
     if (this.#messageExpiry.isOver(at)) {
       this.#run('EXPIRE', at);
-      // A pass that is under way continues by itself, at its pace.
+      // A new pass begins only if none is running. A running pass continues by itself, as fast as `#releasePace` allows.
       if (!this.#passes.has('RELEASE')) {
         this.#releasePace.beginPass();
         this.#run('RELEASE', at);
@@ -191,7 +193,7 @@ export class ScheduledChecks {
       const work = pass.waiting.delete(key) ? kind.workOf(this.#state, key) : undefined;
       if (work === undefined) continue;
       if (work.dueDate <= at.nowMs) this.#resting.add(key, kind, work, at);
-      // The clock was set back while the command waited.
+      // The work is no longer due, because the clock was set back while the command waited. It is scheduled again.
       else if (hasDueDates(name)) this.dueAt(work.dueDate, at);
     }
     if (pass.waiting.size > 0) return;

@@ -75,7 +75,8 @@ export class TermCommands {
       if (featureLevel > writableLevel) return true;
       const command = find(engine);
       if (command !== undefined) outlet.write([command].flat());
-      // The entry is kept, because commands that are processed at a lower feature level may still make this command necessary.
+      // An entry that has needed no command so far is kept until the partition reaches its feature level, because commands that
+      // are processed at a lower level may still make it necessary.
       return command === undefined && featureLevel > engine.state.featureLevel.current;
     });
     if (this.#levelChecks?.isOver(at) === true && this.#waitsForLevel.length === 0)

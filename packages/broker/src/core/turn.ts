@@ -159,9 +159,9 @@ export class Turn {
   }
 
   /**
-   * Gives arriving commands their position and timestamp, as far as they fit into this turn's batch.
-   * @param defersLarge stops at a command with large variables while others are before it. Its results can refer to the variables
-   * only in the same batch, and the turn may end before it is processed (ADR 244).
+   * Writes arriving commands to the log with their position and timestamp, as far as they fit into this turn's batch.
+   * @param defersLarge if true, a command with large variables is not written while other commands are queued. Its results can
+   * refer to its variables only within one batch, so it must be written and processed in the same turn (ADR 244).
    */
   #log(incoming: Fifo<IncomingCommand>, logged: CommandScheduler, defersLarge: boolean): void {
     while (!this.writer.isFull) {

@@ -1,4 +1,7 @@
-/** The cluster's configuration in a file: the store of a single broker, and the last known version of any other. */
+/**
+ * Stores the cluster configuration in a file. For a single broker, the file is authoritative; for a broker of a cluster, it has
+ * the last known version.
+ */
 import { readFile, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { systemErrorCode } from '@grevy/log';

@@ -5,7 +5,10 @@ export function withChecksum(content: object): object {
   return { ...content, checksum: checksumOf(content) };
 }
 
-/** An object without a checksum passes, because an older release has written it. */
+/**
+ * Whether a parsed object has a wrong checksum. An object without a checksum counts as correct, because older releases wrote
+ * none.
+ */
 export function failsChecksum(parsed: unknown): boolean {
   if (typeof parsed !== 'object' || parsed === null || !('checksum' in parsed)) return false;
   const { checksum, ...content } = parsed;

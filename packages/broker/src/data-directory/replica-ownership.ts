@@ -25,7 +25,7 @@ export class ReplicaOwnership {
     private readonly brokerId: number,
   ) {}
 
-  /** Notes that the configuration lists the replica. */
+  /** Writes `owner.json` to record that this cluster and broker own a partition's directory. */
   async claim(partitionId: number, { clusterId, version }: ClusterConfiguration): Promise<void> {
     if (this.#isOwn(await this.#ownerOf(partitionId), clusterId)) return;
     const owner: Owner = { clusterId, brokerId: this.brokerId, version };

@@ -6,9 +6,9 @@ import { blockSize, totalBytesByDf, type FileSystemStatus } from './block-size.j
 
 export interface DiskWatermarks {
   readonly checkIntervalMs: number;
-  /** Below this, commands are refused and processing pauses. */
+  /** Below this many free bytes, commands are refused and processing pauses. */
   readonly processingBytes: number;
-  /** Below this, the log should not grow any more. */
+  /** Below this many free bytes, the log should stop growing. */
   readonly replicationBytes: number;
 }
 
@@ -36,7 +36,7 @@ export interface DiskSpace {
   readonly reservedBytes: number;
 }
 
-/** The highest watermark that the disk has not fallen below; 0 if it is below both. */
+/** Returns the highest watermark that the free space has not fallen below, or 0 if the free space is below both watermarks. */
 export async function nextWatermark(
   directory: string,
   { processingBytes, replicationBytes }: DiskWatermarks,

@@ -7,7 +7,10 @@ export interface SpaceRequest {
   readonly bytes: number;
   /** The space that has to stay free: `DiskWatermarks.processingBytes`, or 0 if the disk is not monitored. */
   readonly reservedBytes: number;
-  /** Completes "There is not enough disk space for", such as `the snapshot of partition 1`. */
+  /**
+   * What the space is needed for, such as `the snapshot of partition 1`. The text follows "There is not enough disk space for" in
+   * the error message.
+   */
   readonly purpose: string;
 }
 
@@ -25,7 +28,10 @@ export class InsufficientSpaceError extends Error {
   }
 }
 
-/** @throws {InsufficientSpaceError} */
+/**
+ * Checks that the disk has enough free space for a copy.
+ * @throws {InsufficientSpaceError} if it has not
+ */
 export async function requireSpace(request: SpaceRequest): Promise<void> {
   const missingBytes = request.bytes + request.reservedBytes - (await freeBytesOf(request.directory));
   if (missingBytes > 0) throw new InsufficientSpaceError(request, missingBytes);

@@ -25,7 +25,7 @@ export interface ScrubbedStore {
 
 export interface ScrubberOptions {
   readonly nodeId: number | undefined;
-  /** Undefined for stores of the whole broker. */
+  /** The partition whose stores are scrubbed; undefined for stores that belong to the whole broker. */
   readonly partitionId?: number;
   readonly registry: Registry;
   readonly runtime: Runtime;

@@ -35,7 +35,7 @@ export interface BatchDeliveryOptions {
   readonly logger: ExporterLogger;
   /** Aborted when the exporter must end at once. */
   readonly signal: AbortSignal;
-  /** Called when records have waited long enough. */
+  /** Called when the collected records have waited long enough and the batch has to be exported. */
   readonly onDue: () => void;
 }
 
@@ -112,7 +112,8 @@ export class BatchDelivery implements Delivery {
     if (!this.#isOpen) return;
     const { exporter, logger } = this.#options;
     try {
-      // A flush stays unfinished only if the exporter has returned a wrong value, which it would do again.
+      // A batch whose flush has not finished is not exported again. That happens only if the exporter has returned an invalid
+      // value, which it would return again.
       if (this.#gathered.length > 0 && !this.#isFlushing) {
         await this.#export(this.#gathered);
         this.#taken();

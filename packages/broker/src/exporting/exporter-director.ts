@@ -146,7 +146,10 @@ export class ExporterDirector {
     );
   }
 
-  /** The position that the read model has reached. Undefined without one, and while it is paused or cannot be written. */
+  /**
+   * Returns the position that the read model has reached. Returns undefined if there is no read model, or while it is paused or
+   * cannot be written.
+   */
   historyPosition(): number | undefined {
     const position = this.#history?.exportedPosition ?? -1;
     return position < 0 || this.#status.phase === 'PAUSED' || this.isHistoryFailing ? undefined : position;

@@ -125,7 +125,7 @@ export class ExporterLoop {
     const { storedFormat: recordFormat, checks, context } = this.#options;
     checks.logEnd = context.committedPosition();
     checks.rejectedPosition = stored.rejectedPosition;
-    // A changed entry is stored at once, before the first record leaves in the new format.
+    // A new record format is stored at once, before the first record is exported in that format.
     const isSame = recordFormat === undefined || recordFormat === stored.recordFormat;
     this.progress.restore(isSame ? stored : { ...stored, recordFormat });
     this.#lists?.restore(stored);
@@ -276,7 +276,10 @@ export class ExporterLoop {
     return this.#blocked && `The exporter is blocked: ${this.#blocked.message}`;
   }
 
-  /** @param target the position that the exporter has found in its target, if that is not the stored one */
+  /**
+   * Opens a reader at the first record that the exporter still needs.
+   * @param target the position that the exporter has found in its target, if that differs from the stored position
+   */
   async #openReader(target?: ExportedPosition): Promise<FeedReader> {
     const { context, delivery, logger, view } = this.#options;
     const form = delivery.project === undefined ? view.recordFormat : 'logged';
@@ -313,7 +316,8 @@ export class ExporterLoop {
     try {
       const target = await (this.#opening ?? this.#openUntilItWorks());
       if (this.#options.stop.signal.aborted) return;
-      // The target's position replaces the stored one only after the log has shown that it has the next record.
+      // The reader is opened first, so that the target's position replaces the stored position only if the log has the next
+      // record.
       this.#reader ??= await this.#openReader(target);
       if (target !== undefined) {
         this.#lists?.moved(this.progress.effective.position, target.position);
@@ -374,7 +378,10 @@ export class ExporterLoop {
     }
   }
 
-  /** Whether the exporter is a projection and has taken the whole batch. */
+  /**
+   * Passes a whole batch to an exporter that writes the read model. Returns false if the records must be offered one by one
+   * instead.
+   */
   #project(batch: FeedBatch): boolean {
     const { context, delivery, stop } = this.#options;
     const isWanted = this.#selection.hasAll && batch.firstPosition > this.progress.exportedPosition;

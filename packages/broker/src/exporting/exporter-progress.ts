@@ -50,7 +50,7 @@ export class ExporterProgress {
    */
   countUnresolved(change: number): void {
     this.#unresolvedRecords = Math.max(0, this.#unresolvedRecords + change);
-    // The position is copied, because only a new object is stored again.
+    // The position object is copied, because a position is written to the store only if its object has changed.
     this.#count({ ...this.#effective });
   }
 
@@ -107,7 +107,8 @@ export class ExporterProgress {
   acknowledge(position: number, metadata: Uint8Array | undefined): void {
     const { deliveredPosition } = this.#acknowledged;
     this.#acknowledge(position, metadata, deliveredPosition);
-    // On a quiet partition, no later record would move the position past the records that were filtered out meanwhile.
+    // Once all received records are acknowledged, the position also skips the records that were filtered out after them. On an
+    // idle partition, no later record would do that.
     if (this.#acknowledged.position >= this.#passedPosition)
       this.#acknowledge(this.#exportedPosition, undefined, deliveredPosition);
   }

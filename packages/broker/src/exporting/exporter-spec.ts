@@ -12,7 +12,7 @@ export interface ExporterSpec {
   readonly args?: ConfigurationShape;
   /** The format version of the records that the exporter gets; `8.3` by default. */
   readonly recordFormat?: RecordFormat;
-  /** Whether `recordFormat` applies only to a new exporter. An exporter that has run before then keeps its stored format. */
+  /** Whether `recordFormat` applies only to a new exporter. If so, an exporter that has already run keeps its stored format. */
   readonly isFormatImplied?: boolean;
   /** Whether `JOB COMPLETED` keeps its variables in the record format 8.10. */
   readonly hasJobVariables?: boolean;

@@ -22,7 +22,7 @@ import { ThreadedExporting } from './threaded-exporting.js';
 /** Receives the thread's messages about one partition. */
 interface Listener {
   receive(message: FromExporting): void;
-  /** The thread has ended while the partition was still using it. */
+  /** Called when the thread has ended while the partition was still using it. */
   died(reason: string): void;
 }
 

@@ -13,7 +13,10 @@ export interface ExporterWorkerData {
 /** The workers that were started in advance and that no partition has taken yet. */
 const spares = new Set<Worker>();
 
-/** @returns a function that ends the worker, unless a partition has taken it */
+/**
+ * Starts a spare worker that loads a module in advance.
+ * @returns a function that ends the worker, unless a partition has taken it
+ */
 export function prestartExporterWorker(preload: string): () => Promise<void> {
   const worker = newWorker({ preload });
   spares.add(worker);
@@ -28,7 +31,10 @@ export function prestartExporterWorker(preload: string): () => Promise<void> {
   };
 }
 
-/** @param resourceLimits if undefined, the default limits apply, and a spare worker is used if there is one */
+/**
+ * Returns a worker for an exporting thread.
+ * @param resourceLimits if undefined, the default limits apply, and a spare worker is used if there is one
+ */
 export function startExporterWorker(resourceLimits: ResourceLimits | undefined): Worker {
   if (resourceLimits !== undefined) return newWorker({}, { resourceLimits });
   const [spare] = spares;

@@ -3,9 +3,9 @@ import { isTrimmed, type FollowedBatch, type LogCursor, type PartitionLog } from
 import type { OpenRecordSource } from './record-source.js';
 
 /**
- * @param passedPosition records up to this position count as exported once they are compacted, even if an exporter's position is
- * lower. Such an exporter continues with the oldest remaining record. By default this applies to all records, because the leader
- * compacts only exported records.
+ * Returns a record source that follows an open log.
+ * @param passedPosition compacted records up to this position count as exported, and an exporter that is behind them continues
+ * with the oldest remaining record. By default this applies to all records, because the leader compacts only exported records.
  */
 export function followedRecords(log: PartitionLog, passedPosition = Infinity): OpenRecordSource {
   return async (from) => {

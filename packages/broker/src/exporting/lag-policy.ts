@@ -43,8 +43,8 @@ export interface LogExtent {
   readonly firstPosition: number;
   readonly committedPosition: number;
   /**
-   * The position after which the log has no skipped positions. For an exporter that has not reached it yet, the lag is counted
-   * from here.
+   * The end of the last range of positions that the log has skipped. The lag of an exporter that is behind this position is
+   * counted from this position.
    */
   readonly unskippedSince?: number;
   /**

@@ -10,5 +10,5 @@ export interface LagPolicy {
   readonly onlyAfterFailure?: boolean;
 }
 
-/** About 20 GB of log. */
+/** The default lag policy. Its limit corresponds to about 20 GB of log. */
 export const DEFAULT_LAG_POLICY: LagPolicy = { maxRecords: 100_000_000, then: 'stop-commands' };

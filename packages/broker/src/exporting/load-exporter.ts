@@ -21,7 +21,10 @@ export type LoadedExporter =
   | { readonly kind: 'record'; readonly exporter: Exporter }
   | { readonly kind: 'batch'; readonly exporter: BatchExporter };
 
-/** @throws {ExporterLoadError} */
+/**
+ * Imports an exporter's module and creates the exporter.
+ * @throws {ExporterLoadError} if that fails
+ */
 export async function loadExporter(spec: ExporterSpec): Promise<LoadedExporter> {
   const { id, module: modulePath, exportName = 'default' } = spec;
   if (modulePath.endsWith('.jar')) {
@@ -53,6 +56,7 @@ export async function loadExporter(spec: ExporterSpec): Promise<LoadedExporter> 
 }
 
 /**
+ * Passes the configuration to an exporter.
  * @returns the exporter's view of the log's records
  * @throws {ExporterLoadError} when the exporter rejects its configuration
  */

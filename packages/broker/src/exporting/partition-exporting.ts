@@ -220,7 +220,10 @@ export class PartitionExporting {
     for (const loop of this.#loops) loop.start();
   }
 
-  /** @throws {ExporterLoadError} */
+  /**
+   * Configures an exporter and creates its loop.
+   * @throws {ExporterLoadError} when the exporter rejects its configuration
+   */
   async #configured(
     spec: PartitionExportingOptions['exporters'][number]['spec'],
     loaded: LoadedExporter,

@@ -15,7 +15,7 @@ export const PHASE_AFTER: Readonly<Record<ExportingOperation['kind'], PausablePh
 
 const FILE_NAME = '.exporterPaused';
 
-/** No file means exporting, an empty one means paused. */
+/** Reads whether exporting is paused. A missing file means that it is running, and an empty file means that it is paused. */
 export async function readPauseFile(partitionDirectory: string): Promise<PausablePhase> {
   const path = join(partitionDirectory, FILE_NAME);
   const content = await readFile(path, 'utf8').catch((error: unknown) => {

@@ -18,7 +18,10 @@ export class PositionStoreAlarm {
     private readonly runtime: Runtime,
   ) {}
 
-  /** @param storeFailure why the last attempt has failed; undefined if it has succeeded */
+  /**
+   * Logs the outcome of an attempt to store the positions, if a log line is due.
+   * @param storeFailure why the attempt has failed; undefined if it has succeeded
+   */
   report(storeFailure: string | undefined): void {
     const { partitionId, logger } = this;
     const hasRecovered = this.#isFailing && storeFailure === undefined;

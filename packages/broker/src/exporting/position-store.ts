@@ -15,7 +15,10 @@ export interface StoredPosition {
   /** The last acknowledged position; -1 before the first acknowledgement. */
   readonly position: number;
   readonly metadata: Uint8Array | undefined;
-  /** The last record that a batch exporter received. Its filter has excluded the later ones up to `position`. */
+  /**
+   * The position of the last record that a batch exporter received. The exporter's filter has excluded the records from there up
+   * to `position`.
+   */
   readonly deliveredPosition?: number;
   /** The oldest position that is needed to rebuild lists whose later changes refer to a record up to `position` (ADR 244). */
   readonly basePosition?: number;
@@ -58,7 +61,7 @@ export interface PositionStore {
 export class FilePositionStore implements PositionStore {
   readonly #path: string;
 
-  /** @param path of the JSON file */
+  /** @param path the path of the JSON file with the positions */
   constructor(path: string) {
     this.#path = path;
   }
@@ -95,7 +98,10 @@ export function positionsText(positions: StoredPositions): string {
   return `${JSON.stringify(content, undefined, 2)}\n`;
 }
 
-/** @throws {Error} if the text is damaged; the message names `place` as its source */
+/**
+ * Parses the JSON text of stored positions.
+ * @throws {Error} if the text is damaged; the message names `place` as its source
+ */
 export function positionsOf(text: string, place: string): StoredPositions {
   return new Map(
     Object.entries(parseObject(text, place)).map(([id, entry]) => [id, parseEntry(entry, place)]),

@@ -60,7 +60,8 @@ export class RecordDelivery implements Delivery {
 
   async open(): Promise<undefined> {
     const { exporter } = this.#options;
-    // An attempt that has failed may have scheduled tasks, which this attempt schedules again.
+    // A failed attempt to open the exporter may have scheduled tasks. They are cancelled, because this attempt schedules them
+    // again.
     this.#cancelTasks();
     await this.#executor.run(() => exporter.open(this.#controller()));
     this.#isOpen = true;
@@ -139,7 +140,8 @@ export class RecordDelivery implements Delivery {
     return {
       updateLastExportedRecordPosition: (position, metadata) =>
         this.#checked(() => {
-          // A read model that was copied from another replica may be ahead of this replica's log.
+          // The read model's position is not validated, because a read model that was copied from another replica may be ahead of
+          // this replica's log.
           const given = isProjection
             ? { position, metadata }
             : checks.acknowledgement(position, metadata, progress.acknowledged.position);

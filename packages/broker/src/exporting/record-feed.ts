@@ -38,7 +38,7 @@ export class RecordFeed {
     return reader;
   }
 
-  /** Undefined for a batch without records. */
+  /** Wraps a payload of the log in a `FeedBatch`. Returns undefined if the payload has no records. */
   read(payload: Uint8Array, form: RecordForm): FeedBatch | undefined {
     // The payload is a view of a large read buffer. A copy keeps buffered records from retaining that whole buffer.
     return payload.length === 0 ? undefined : new FeedBatch(payload.slice(), form, this.#jsonDemands);
@@ -48,12 +48,12 @@ export class RecordFeed {
     return this.#openSource(position);
   }
 
-  /** The batch that holds the position, if it is kept. */
+  /** Returns the cached batch that contains the position, if there is one. */
   find(position: number): FeedBatch | undefined {
     return this.#kept.find((batch) => batch.firstPosition <= position && position <= batch.lastPosition);
   }
 
-  /** Whether the record at this position is the next that the front reads. */
+  /** Whether the shared source reads the record at this position next. */
   isNext(position: number): boolean {
     return this.#front?.position === position;
   }

@@ -13,7 +13,7 @@ export class RecordSelection {
   /** Caches the result for the previous record, because the next record usually has the same types. */
   readonly #last: { recordType?: RecordType; valueType?: ValueType; isWanted: boolean } = { isWanted: false };
 
-  /** @param skippedPositions of records that no exporter gets */
+  /** @param skippedPositions the positions of the records that no exporter gets */
   constructor(filters: readonly RecordFilter[], skippedPositions: ReadonlySet<number>) {
     this.#types = new Set(RECORD_TYPES.filter((type) => filters.some((filter) => filter.acceptType(type))));
     this.#values = new Set(

@@ -9,7 +9,10 @@ export function refusedLine(record: ExportedRecord, reason: string, nowMs: numbe
   return `${REFUSED_LINE_START}${nowMs},"reason":${JSON.stringify(reason)},"record":${record.toJson()}}`;
 }
 
-/** @throws {Error} for a line that was not written by `refusedLine`, or has been reformatted */
+/**
+ * Parses the record in a line of a file of refused records.
+ * @throws {Error} if the line was not written by `refusedLine`, or has been reformatted
+ */
 export function recordOfRefusedLine(line: string): AnyRecord {
   try {
     const members = new Map(documentEntries(withoutTornStart(line) as JsonDocument));
@@ -21,8 +24,8 @@ export function recordOfRefusedLine(line: string): AnyRecord {
 }
 
 /**
- * After a crash, earlier versions appended to an unfinished line. The unfinished record was exported again, so only the last
- * record of the line is used.
+ * Removes an incomplete record from the start of a line. After a crash, earlier versions appended the next record to the
+ * unfinished line. The incomplete record was exported again, so it is not lost.
  */
 function withoutTornStart(line: string): string {
   for (let start = 0; start !== -1; start = line.indexOf(REFUSED_LINE_START, start + 1)) {

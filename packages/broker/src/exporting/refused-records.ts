@@ -56,7 +56,10 @@ export async function storeRefusedLines(path: string, lines: readonly string[]):
   await syncDirectory(dirname(path));
 }
 
-/** @returns false when a retry has renamed the file meanwhile, and may have read it without these lines */
+/**
+ * Appends lines to the file and syncs it.
+ * @returns false if a retry has renamed the file meanwhile, and may have read it without these lines
+ */
 async function appendLines(path: string, lines: string): Promise<boolean> {
   const file = await open(path, 'a+', 0o600);
   try {

@@ -50,10 +50,10 @@ export class RetryingExport {
   }
 
   /**
-   * @param records the records of the export
-   * @param running the first attempt
+   * Retries an export until it succeeds, its records are set aside as refused, or exporting stops.
+   * @param running the first attempt, which has already been started
    * @param again starts another attempt
-   * @throws {ExporterContractError} of an attempt
+   * @throws {ExporterContractError} if an attempt throws this error
    */
   async untilTaken(
     records: readonly [ExportedRecord, ...ExportedRecord[]],

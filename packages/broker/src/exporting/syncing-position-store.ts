@@ -1,4 +1,7 @@
-/** A stored position lets the log be compacted, so the files that hold the exported records are synced before a position is stored. */
+/**
+ * A position store that first syncs the files with the exported records, because the log may be compacted as soon as a position
+ * is stored.
+ */
 import { open } from 'node:fs/promises';
 import { systemErrorCode } from '@grevy/log';
 import type { PositionStore } from './position-store.js';

@@ -11,7 +11,9 @@ import type { FeedBatch } from './feed-batch.js';
 import type { StoredPosition } from './position-store.js';
 import type { RebuildOptions } from './record-source.js';
 
-/** No record after `position` refers to a record before `basePosition`. */
+/**
+ * Records how far back the log is needed at one position: no record after `position` refers to a record before `basePosition`.
+ */
 interface NotedBase {
   readonly position: number;
   /** Undefined if no later record refers to a record up to `position`. */
@@ -31,7 +33,7 @@ export class WholeJobs {
   #reader = new JobVariableReader();
   /** The bases that were noted, in log order. Several are kept, because the stored position lags behind the reader. */
   #bases: NotedBase[] = [];
-  /** Where the reader has to begin before it takes the first batch. */
+  /** The position from which earlier records must be reread before the first batch is handled. */
   #resumePosition: number | undefined;
   /** Whether the reader has already gone back to the oldest record that a job may refer to. */
   #hasReadAll = false;
@@ -50,12 +52,18 @@ export class WholeJobs {
     this.#bases = [{ position, basePosition }];
   }
 
-  /** The exporter resumes from its target's position, for which no base is stored. */
+  /**
+   * Resumes from a position that the exporter's target has reported. No base is stored for that position, so the earliest
+   * possible base is assumed.
+   */
   moved(to: number): void {
     this.restore({ position: to, jobsBasePosition: earliestBaseOf(to) });
   }
 
-  /** The oldest record that records after this position may refer to. Positions must not decrease from call to call. */
+  /**
+   * Returns the position of the oldest record that records after `position` may refer to. Positions must not decrease from call
+   * to call.
+   */
   baseNeededAfter(position: number): number | undefined {
     while ((this.#bases[1]?.position ?? Infinity) <= position) this.#bases.shift();
     const [noted] = this.#bases;
@@ -63,7 +71,10 @@ export class WholeJobs {
     return isNeeded && !this.#options.isLogInMemory ? noted.basePosition : undefined;
   }
 
-  /** Takes every batch of the log, in order. @returns the records that differ from their stored form, by their positions */
+  /**
+   * Restores the full job variables in a batch. Must be called for every batch of the log, in order.
+   * @returns the records that differ from their stored form, by position
+   */
   async wholeRecordsOf(batch: FeedBatch): Promise<ReadonlyMap<number, AnyRecord>> {
     if (this.#resumePosition !== undefined) await this.#readAgain(this.#resumePosition, batch);
     this.#resumePosition = undefined;
@@ -93,7 +104,7 @@ export class WholeJobs {
     return { records, isComplete: this.#reader.missingValues === missingValues };
   }
 
-  /** Starts over with the records before a batch, as far as the log still has them. */
+  /** Resets the reader and rereads the records before a batch, as far as the log still has them. */
   async #readAgain(from: number | 'start', batch: FeedBatch): Promise<void> {
     this.#reader = new JobVariableReader();
     try {

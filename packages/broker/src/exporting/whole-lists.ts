@@ -19,7 +19,7 @@ import { MAX_EXPORTED_LISTS_LENGTH } from '../limits.js';
 import type { StoredPosition } from './position-store.js';
 import type { RebuildOptions } from './record-source.js';
 
-/** The part of the log in which changes may refer to a base. */
+/** The range of positions in which list updates may refer to one base, the record with a list's whole value. */
 interface BaseSpan {
   readonly basePosition: number;
   endPosition: number;
@@ -36,7 +36,7 @@ export class WholeLists {
   /** The open lists, by the key of their scope. A scope has at most one output collection. */
   readonly #open = new Map<Key, OpenList>();
   #spans: BaseSpan[] = [];
-  /** The newest base that the log no longer has. */
+  /** The position of the newest base record that has been compacted away. */
   #lostPosition = 0;
 
   constructor(options: RebuildOptions) {
@@ -48,7 +48,10 @@ export class WholeLists {
     if (basePosition !== undefined) this.#keep(basePosition);
   }
 
-  /** The exporter resumes from its target's position, so the bases that are in use there are unknown. */
+  /**
+   * Resumes from a position that the exporter's target has reported. The bases that are in use there are unknown, so the earliest
+   * possible base is kept.
+   */
   moved(from: number, to: number): void {
     for (const scopeKey of this.#open.keys()) this.#close(scopeKey, Infinity);
     if (to > from) this.#keep(Math.max(from + 1, listWindowStart(to)));
@@ -64,14 +67,18 @@ export class WholeLists {
     return oldest <= position && !this.#options.isLogInMemory ? oldest : undefined;
   }
 
-  /** Takes every record of the log, in order. @returns the record if it is a list update */
+  /**
+   * Tracks the lists that a record changes. Must be called for every record of the log, in order.
+   * @returns the record if it is a list update
+   */
   observe(exported: ExportedRecord): ListUpdate | undefined {
     if (exported.valueType === 'PROCESS_INSTANCE' && this.#open.size > 0) {
       const { key, intent, position } = exported.envelope;
       if (intent === 'ELEMENT_COMPLETED' || intent === 'ELEMENT_TERMINATED') this.#close(key, position);
     }
     if (exported.valueType === 'COMPACTION_POINT' && exported.record.intent === 'MARKED') {
-      // Restored spans have no open list whose end could close them, so a compaction point ends them.
+      // A compaction point ends all earlier spans. A span that was restored after a restart belongs to no open list, so nothing
+      // else would end it.
       for (const span of this.#spans) {
         if (span.basePosition < exported.position)
           span.endPosition = Math.min(span.endPosition, exported.position);

@@ -5,7 +5,10 @@
 import type { DueCommand, EngineState } from '@grevy/engine';
 import type { AnyRecord, CommandIntentOf, ValueType } from '@grevy/protocol';
 
-/** Finishing accepted work, an operator's repair or administration, or new work. */
+/**
+ * The back-pressure class of a command: `finishing` completes accepted work, `repair` is an operator's repair or administration,
+ * and `new` starts new work.
+ */
 export type CommandClass = 'finishing' | 'repair' | 'new';
 
 /** An exempt command is never rejected by the limit, and takes no capacity from its class. */
@@ -30,7 +33,7 @@ const CLASSES: { readonly [V in ValueType as CommandIntentOf<V> extends never ? 
   VARIABLE_DOCUMENT: ['finishing'],
   AD_HOC_SUB_PROCESS_INSTRUCTION: ['finishing'],
   PROCESS_INSTANCE_BUSINESS_ID: ['finishing'],
-  // An evaluation leaves no work behind, and a worker may need one for its job.
+  // A decision evaluation counts as finishing, because it creates no further work, and a worker may need it to complete a job.
   DECISION_EVALUATION: ['finishing'],
 
   PROCESS_INSTANCE: ['repair', 'CANCEL'],
@@ -44,7 +47,8 @@ const CLASSES: { readonly [V in ValueType as CommandIntentOf<V> extends never ? 
   SCALE: ['repair', 'SCALE_UP'],
   // Chunks are exempt, because a gateway sends them one at a time.
   BATCH_OPERATION_CHUNK: ['repair', 'CREATE'],
-  // A session must end under load too, and the erasure deadline still applies.
+  // These commands are exempt, because sign-outs must work under load too, and so must the compaction points that the erasure
+  // deadline requires.
   SIGN_OUT: ['repair', 'CREATE'],
   COMPACTION_POINT: ['repair', 'MARK'],
   // A purge is exempt, because a test may have left a process that keeps the partition busy forever.

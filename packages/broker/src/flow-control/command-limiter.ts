@@ -21,7 +21,7 @@ import { WorkerBacklog } from './worker-backlog.js';
 interface InFlight {
   readonly acceptedMs: number;
   readonly admission: Admission;
-  /** The share of the command's process, if the command is new work. */
+  /** The entry that tracks the load of the command's process; undefined unless the command starts new work. */
   readonly share: Share | undefined;
 }
 
@@ -42,14 +42,14 @@ export class CommandLimiter {
   readonly #backlog = new WorkerBacklog();
   readonly #history = new HistoryBacklog();
   readonly #shares = new Share();
-  /** The processes that have new work in flight. */
+  /** The number of processes that have commands for new work in flight. */
   #startingProcesses = 0;
   #intervalStartMs: number | undefined;
   #lastHeavyStartMs = -Infinity;
   #received = 0;
   #refused = 0;
 
-  /** @param settings undefined for no back-pressure */
+  /** @param settings the back-pressure settings; undefined disables back-pressure */
   constructor(
     settings: FlowControlSettings | undefined,
     private readonly state: EngineState,
@@ -59,7 +59,9 @@ export class CommandLimiter {
     this.#limit = settings === undefined ? undefined : concurrencyLimit(settings);
   }
 
-  /** `limit` is infinite without back-pressure; `received` counts refused commands too. */
+  /**
+   * The counters of back-pressure. `limit` is infinite if back-pressure is disabled, and `received` includes refused commands.
+   */
   get status() {
     return {
       inFlight: this.#inFlight.size,
@@ -120,7 +122,8 @@ export class CommandLimiter {
     if (this.#limit === undefined) return;
     const share = this.#shares.of(ownerOfBatch(command, records, this.state));
     share.addWork(records.length);
-    // A start that runs a loop writes most of its records in the batches of follow-up commands.
+    // The records of follow-up commands count as loop work, because a start that runs a loop writes most of its records in such
+    // batches.
     const isOfLoop = command.sourceRecordPosition >= 0;
     const cause = isOfLoop ? 'loop' : admissionOf(command, this.state) === 'new' ? 'start' : 'other';
     this.#history.written(records.length, share.isHeavy ? cause : 'other');
@@ -183,7 +186,10 @@ export class CommandLimiter {
     return mayPause && inFlight >= this.#backlog.room ? 'backlog' : undefined;
   }
 
-  /** A start gets its response before the items of its loop have run, and every later command waits for those items. */
+  /**
+   * The number of queued follow-up commands that count against the limit during a bulk load. They count because a start is
+   * answered before the items of its loop have run, yet every later command waits for those items.
+   */
   get #countedFollowUps(): number {
     const isBulkLoad = this.#history.isCongested || this.#congestion.outlastsBurst;
     return isBulkLoad && !this.#isFixed ? this.readLoad().queuedFollowUps : 0;

@@ -4,7 +4,7 @@ import type { WorkOwner } from './work-owner.js';
 
 /** A node in the tree that divides a partition's load among its tenants, and each tenant's load among its processes. */
 export class Share {
-  /** The commands of new work that are in flight. */
+  /** The number of commands in flight that start new work. */
   inFlight = 0;
   /** The records that were written. The count halves with each interval. */
   #work = 0;

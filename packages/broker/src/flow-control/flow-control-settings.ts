@@ -20,7 +20,7 @@ export type FlowControlAlgorithm =
   | ({ readonly algorithm: 'gradient' } & GradientSettings)
   | ({ readonly algorithm: 'gradient2' } & Gradient2Settings);
 
-/** `windowed` does nothing for a fixed limit. */
+/** The back-pressure algorithm with its parameters. `windowed` has no effect on a fixed limit. */
 export type FlowControlSettings = FlowControlAlgorithm & { readonly windowed: boolean };
 
 export const DEFAULT_FLOW_CONTROL: Extract<FlowControlSettings, { algorithm: 'aimd' }> = {

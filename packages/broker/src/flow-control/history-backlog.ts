@@ -16,14 +16,14 @@ export interface HistoryReading {
    * cannot be written.
    */
   readonly historyPosition: number | undefined;
-  /** Starts are spread over all partitions, so each partition tolerates only its part of a burst. */
+  /** The number of partitions. Starts are spread over all partitions, so each partition tolerates only its share of a burst. */
   readonly partitionCount: number;
 }
 
 export class HistoryBacklog {
   /**
-   * Set while the backlog is above its target. It has the backlog's lowest size, and the peak, the elapsed time and the number of
-   * starts since that low.
+   * Tracks the backlog's growth while it is above its target: its lowest size, and the peak size, elapsed time and number of
+   * starts since then.
    */
   #growth: { readonly lowest: number; peak: number; durationMs: number; starts: number } | undefined;
   /** When heavy processes last had to wait. Undefined without congestion. */
@@ -41,12 +41,18 @@ export class HistoryBacklog {
     return this.#lastFullMs !== undefined;
   }
 
-  /** Whether heavy processes have to wait. Shedding a few starts would not help if timers or workers cause the backlog. */
+  /**
+   * Whether the processes that cause the most load have to wait for the read model. They wait only if their starts exceed the
+   * guaranteed rate, because otherwise timers or workers cause the backlog.
+   */
   get isFull(): boolean {
     return this.isCongested && this.#allRecords.isExceeded && this.#heavyStarts.isExceeded;
   }
 
-  /** @param cause `start` and `loop` are the batches of heavy processes that back-pressure can delay */
+  /**
+   * Counts records that were written to the log.
+   * @param cause `start` or `loop` for the batches of heavy processes, which back-pressure can delay; otherwise `other`
+   */
   written(records: number, cause: 'start' | 'loop' | 'other'): void {
     if (cause === 'start' && this.#growth !== undefined) this.#growth.starts += 1;
     if (!this.isCongested) return;
@@ -77,7 +83,8 @@ export class HistoryBacklog {
     }
     const hasGrown = hasAdvanced && backlog > last.backlog;
     invariant(wasCongested || !this.isCongested || hasGrown, 'Only a growing backlog may start congestion');
-    // The last rate says nothing about a read model that has been silent for longer than the target.
+    // The bucket stops leaking once the read model has made no progress for `targetMs`, because its last write rate no longer
+    // applies then.
     const pacedUntilMs = Math.min(monotonicMs, this.#lastProgress.atMs + HISTORY_LAG.targetMs);
     this.#allRecords.leak(this.#recordsPerMs * HISTORY_LAG.admittedShare, pacedUntilMs);
     this.#heavyStarts.leak(GUARANTEED_STARTS.perSecond / 1_000 / partitionCount, monotonicMs);
@@ -99,7 +106,8 @@ export class HistoryBacklog {
       this.#growth = backlog > target ? restarted : undefined;
       return false;
     }
-    // Any load outruns a stalled read model, so only the beginning of a stall counts. A slow disk stalls again and again.
+    // Only the beginning of a stall of the read model counts as growth, because during a stall the backlog grows under any load.
+    // The repeated stalls of a slow disk still add up.
     const countedMs = Math.min(elapsedMs, HISTORY_LAG.targetMs);
     growth.durationMs += countedMs;
     growth.starts *= countedMs / elapsedMs;

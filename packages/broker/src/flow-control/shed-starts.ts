@@ -1,4 +1,7 @@
-/** Whose starts a partition is shedding, why, and for how long: for its status, its metrics and its log. */
+/**
+ * Tracks the processes whose starts a partition rejects under back-pressure, with the reason and the duration. The partition's
+ * status, metrics and log show them.
+ */
 import { SHEDDING } from '../limits.js';
 import type { WorkOwner } from './work-owner.js';
 
@@ -69,7 +72,7 @@ export class ShedStarts {
     if (isRejecting) shedding.rejected.extendTo(nowMs);
   }
 
-  /** Leaves out short bursts, which the gateways absorb. */
+  /** Returns the processes whose starts are being shed. Short bursts are omitted, because the gateways absorb them. */
   current(nowMs: number): readonly ShedProcess[] {
     for (const [id, { shed }] of this.#byProcess) if (shed.hasEnded(nowMs)) this.#byProcess.delete(id);
     return [...this.#byProcess.values()]

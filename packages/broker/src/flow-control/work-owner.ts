@@ -10,7 +10,10 @@ export interface WorkOwner {
 /** For imports, and for other commands that start or advance no process. */
 const NO_PROCESS: WorkOwner = { tenantId: '', bpmnProcessId: '' };
 
-/** A message or a signal for several processes belongs to the first of them. */
+/**
+ * Returns the process that a command for new work belongs to. If a message or a signal starts several processes, this returns the
+ * first one.
+ */
 export function ownerOfNewWork({ valueType, value }: DueCommand | AnyRecord, state: EngineState): WorkOwner {
   let found: { readonly value: WorkOwner } | undefined;
   if (valueType === 'PROCESS_INSTANCE_CREATION' && value.bpmnProcessId !== '')
@@ -24,7 +27,7 @@ export function ownerOfNewWork({ valueType, value }: DueCommand | AnyRecord, sta
   return found?.value ?? NO_PROCESS;
 }
 
-/** The records of a called process belong to the process that a client has started. */
+/** Returns the process that a batch of records belongs to. The records of a called process count for its root process. */
 export function ownerOfBatch(
   command: AnyRecord,
   records: readonly AnyRecord[],
@@ -35,7 +38,8 @@ export function ownerOfBatch(
   for (const { recordType, valueType, value } of records) {
     if (valueType !== 'PROCESS_INSTANCE' || recordType !== 'EVENT') continue;
     if (value.parentProcessInstanceKey <= 0) return value;
-    // If the parent has ended in this batch, its own records follow.
+    // If the root instance has ended in this batch, it is no longer in the state, but the loop finds its records later in the
+    // batch.
     const root = state.elementInstances.get(state.rootOf(value.parentProcessInstanceKey));
     if (root !== undefined) return root.value;
   }

@@ -16,7 +16,10 @@ import {
 
 interface JobType {
   isQuick: boolean;
-  /** The recent quick completions, minus the slow ones. */
+  /**
+   * The number of recent quick completions minus the number of slow completions. The job type counts as quick while this is
+   * positive.
+   */
   quickLead: number;
   /** The number of completions in the current interval. */
   completions: number;
@@ -32,7 +35,9 @@ export class WorkerBacklog {
   /** The sum and the number of the command latencies in the current interval. */
   #latencies = { sumMs: 0, count: 0 };
   #meanLatencyMs = 0;
-  /** By Little's law, the mean number of quick handlers that have lately waited for a response. */
+  /**
+   * The mean number of job handlers of quick job types that were recently waiting for a response, estimated with Little's law.
+   */
   #waitingHandlers = 0;
   /** The number of jobs that may pile up beyond `TOLERATED_BACKLOG`; infinite while the backlog is not limited. */
   #extraRoom = Infinity;
@@ -55,7 +60,10 @@ export class WorkerBacklog {
     for (const key of jobKeys) this.#activations.set(key, monotonicMs);
   }
 
-  /** @param count 1 for a new job, and -1 for one that has ended */
+  /**
+   * Counts a job that was created or has ended.
+   * @param count 1 for a new job, and -1 for a job that has ended
+   */
   add(job: ValueOf<'JOB'>, count: 1 | -1): void {
     if (count < 0 && this.#growth <= 0) return;
     const type = this.#typeOf(job);
@@ -82,13 +90,15 @@ export class WorkerBacklog {
       if (quickLead > 0) waitedMs += completions * this.#meanLatencyMs;
     this.#waitingHandlers = (this.#waitingHandlers + waitedMs / intervalMs) / 2;
     this.#latencies = { sumMs: 0, count: 0 };
-    // Shedding itself ends the congestion, so lifting the limit at once would let a flood add to the backlog every other interval.
+    // The backlog limit is raised gradually. Shedding itself ends the congestion, so if the limit were lifted at once, a flood of
+    // starts would add to the backlog in every other interval.
     this.#extraRoom = this.#extraRoom >= this.#growth ? Infinity : this.#extraRoom * BACKLOG_RELIEF_FACTOR;
     if (isCongested) this.congested();
     for (const [id, type] of this.#types) {
       type.isQuick = type.quickLead > 0;
       type.quickLead = Math.floor(type.quickLead / 2);
-      // A worker that completes nothing at a calm partition is probably not waiting for that partition.
+      // A job type without completions loses its quick status soon if the partition is not congested, because its workers are
+      // then probably not waiting for the partition.
       if (!isCongested && type.completions === 0) type.quickLead = Math.min(type.quickLead, 1);
       type.completions = 0;
       if (!type.isQuick) this.#types.delete(id);

@@ -26,7 +26,7 @@ export interface HostedPartitionsOptions {
   readonly configuration: ConfigurationSource;
   /** Undefined when everything is kept in memory. */
   readonly directory: DataDirectory | undefined;
-  /** Whether other brokers may take over its partitions. */
+  /** Whether the partitions are replicated, so that other brokers may take them over. */
   readonly isReplicated: boolean;
   /** The settings that all partitions share. */
   readonly settings: Omit<PartitionSettings, 'partitionId' | 'partitionCount' | 'directories'>;

@@ -3,7 +3,7 @@ import type { BrokerTopology, ClusterTopology } from '@grevy/protocol';
 import { currentDimensions, type ClusterConfiguration } from '@grevy/scaling';
 import type { PartitionPort } from '../partition/partition-port.js';
 
-/** Undefined while no partition is open. */
+/** Builds the topology of a single broker. Returns undefined while no partition is open. */
 export function localTopology(
   configuration: ClusterConfiguration,
   broker: Omit<BrokerTopology, 'partitions'>,

@@ -14,6 +14,7 @@ export interface BootstrapSettings {
 }
 
 /**
+ * Opens the configuration store of a single broker.
  * @param directory if undefined, the configuration is kept in memory
  * @throws {DataDirectoryError} CORRUPT, CONVERTED
  */

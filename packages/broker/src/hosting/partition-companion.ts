@@ -8,7 +8,8 @@ import type { PartitionPort } from '../partition/partition-port.js';
 
 export interface PartitionCompanion {
   /**
-   * @param directories undefined when everything is kept in memory
+   * Called before a partition is opened.
+   * @param directories the partition's directories; undefined when everything is kept in memory
    * @returns the exporters that the partition has to run for this companion
    */
   beforeOpen(

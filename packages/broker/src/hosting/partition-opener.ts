@@ -28,9 +28,9 @@ export class PartitionOpener {
   }
 
   /**
-   * @param hostedCount the number of the broker's partitions, including these
+   * Opens the given partitions. If one of them fails to open, all are closed again and its error is thrown.
+   * @param hostedCount the number of the broker's partitions, including the given ones
    * @param cancelled ends a wait for other brokers
-   * @throws Error the error of the first partition that cannot be opened; none of these partitions stays open then
    */
   open(
     partitions: readonly PartitionSettings[],

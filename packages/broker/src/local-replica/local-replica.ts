@@ -34,7 +34,7 @@ async function openLocalReplica(environment: ReplicaEnvironment): Promise<Replic
     const checkpoints =
       directories === undefined ? new MemoryCheckpoints() : CheckpointStore.open(directories.state);
     opened.push(checkpoints);
-    // LMDB syncs the content of its file, but not the name.
+    // The directory is synced here, because LMDB syncs the content of its file but not the file's directory entry.
     if (directories !== undefined) await syncDirectory(directories.state);
     const log = await openLog(environment, checkpoints);
     opened.push(log);

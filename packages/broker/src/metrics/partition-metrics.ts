@@ -54,7 +54,10 @@ export class PartitionMetrics {
     this.#checkpoints.observeSize(sizeBytes);
   }
 
-  /** @param durationMs the time since the partition began to open */
+  /**
+   * Records the metrics of a finished recovery.
+   * @param durationMs the time since the partition began to open
+   */
   recovered(recovered: Recovered, durationMs: number): void {
     this.#processing.recovered(recovered, durationMs);
   }

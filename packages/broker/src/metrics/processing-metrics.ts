@@ -150,7 +150,10 @@ export class ProcessingMetrics {
     });
   }
 
-  /** @param durationMs the time since the partition began to open */
+  /**
+   * Records the metrics of a finished recovery.
+   * @param durationMs the time since the partition began to open
+   */
   recovered({ replay, batchDurationsMs }: Recovered, durationMs: number): void {
     const { partition } = this;
     this.#repetitions.inc({ partition }, 0);

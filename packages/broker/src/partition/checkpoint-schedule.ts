@@ -1,4 +1,4 @@
-/** When checkpoints of a partition are taken, and what they remove from its log (ADR 4). */
+/** Decides when a partition takes checkpoints, and compacts its log after each checkpoint (ADR 4). */
 import type { Engine } from '@grevy/engine';
 import type { CheckpointStatus } from '@grevy/management';
 import { LogError, type AppendRequest, type LeaderInfo, type PartitionLog } from '@grevy/log';
@@ -65,7 +65,7 @@ export class CheckpointSchedule {
    * far as the checkpoints of all replicas allow.
    */
   #compactionPoint = 0;
-  /** The least memory that the entities have taken since the last checkpoint was begun. */
+  /** The lowest memory usage of the state's entities since the last checkpoint began, in bytes. */
   #leastHotBytes = 0;
   #timer: Timer | undefined;
   #isBehind = false;
@@ -101,8 +101,8 @@ export class CheckpointSchedule {
   }
 
   /**
-   * Whether the state grows faster than the running checkpoint is written. Processing and replay then wait for that checkpoint.
-   * Otherwise each checkpoint would be larger than the one before, and the memory would grow with the bulk.
+   * Whether the state grows faster than the running checkpoint is written. Processing and replay then wait for that checkpoint,
+   * because otherwise each checkpoint would be larger than the last, and memory usage would keep growing.
    */
   get isBehind(): boolean {
     return this.#isBehind;
@@ -229,7 +229,11 @@ export class CheckpointSchedule {
     return delayMs + staggerMs(delayMs, { nodeId: leader.nodeId, partitionId: log.partitionId });
   }
 
-  /** @param nextDelayMs is staggered by default, because all replicas take an unscheduled checkpoint at about the same time */
+  /**
+   * Schedules the next automatic checkpoint.
+   * @param nextDelayMs the delay of the checkpoint after that. It is staggered by default, because all replicas take an
+   * unscheduled checkpoint at about the same time.
+   */
   #takeAfter(delayMs: number, nextDelayMs = this.#staggered(this.#periodMs)): void {
     this.#timer = this.options.runtime.after(delayMs, () => {
       this.#takeInBackground();

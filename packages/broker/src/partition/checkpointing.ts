@@ -23,7 +23,7 @@ export interface CheckpointPosition {
 export interface CheckpointingEvents {
   /** Resolves when the log is durable up to the position, and rejects if the append has failed. */
   whenConfirmed(position: number): Promise<void>;
-  /** A checkpoint has been committed. */
+  /** Called when a checkpoint has been committed. */
   onCommitted(checkpoint: CheckpointPosition): Promise<void>;
 }
 

@@ -95,7 +95,7 @@ export class ClientRequests {
     this.#distributionWait.commandsProcessed(commands);
   }
 
-  /** Commands of other partitions may end the catch-up for which requests are held. */
+  /** Notes that commands of other partitions have arrived. They may contain the deployments for which requests are being held. */
   commandsReceived(commands: readonly DueCommand[]): void {
     this.#catchUp.received(commands);
   }

@@ -50,7 +50,7 @@ export class CommitPipeline {
     return this.#inFlight >= this.maxInFlight;
   }
 
-  /** Whether the write of a further append would have to wait. */
+  /** Whether another append would have to wait, because the log writes one append at a time and is busy. */
   get isWriterBusy(): boolean {
     return this.writer.isSerial && !this.isIdle;
   }

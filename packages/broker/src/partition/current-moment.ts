@@ -3,7 +3,10 @@ import type { Engine } from '@grevy/engine';
 import { clockTimeMs, type Runtime } from '@grevy/protocol';
 import type { Moment } from '../core/moment.js';
 
-/** Unless the clock is controlled, the system time applies, even if an earlier test has left a clock setting on the log. */
+/**
+ * Reads the partition's wall clock and monotonic clock. A clock setting on the log applies only if the clock is adjustable, so a
+ * setting that an earlier test has left is ignored.
+ */
 export function momentOf(runtime: Runtime, { environment, state }: Engine): Moment {
   const systemMs = runtime.now();
   const nowMs =

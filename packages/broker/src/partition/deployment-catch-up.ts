@@ -35,7 +35,10 @@ export interface CatchUpEvents {
   timedOut(): void;
 }
 
-/** A check continues after its timeout, so that requests wait only once for each outage of partition 1. */
+/**
+ * A running check for missed deployments. It continues after its timeout, so that requests wait only once for each outage of
+ * partition 1.
+ */
 interface Check {
   /** The sequence number of the last command that partition 1 had sent when it responded; infinite until it responds. */
   awaitedSequence: number;
@@ -67,7 +70,7 @@ export class DeploymentCatchUp {
   /** Whether a request has to be held. Requests renew the lease early, so a steady flow of them never waits. */
   mustWait(valueType: ValueType): boolean {
     if (this.core.partitionId === DEPLOYMENT_PARTITION_ID || !USES_DEFINITIONS.has(valueType)) return false;
-    // The request need not wait, because the core rejects it in both cases.
+    // A stopped partition or one without disk space rejects the request anyway, so the request need not wait.
     if (this.#isStopped || !this.core.hasDiskSpace) return false;
     const ageMs = this.runtime.monotonicMs() - this.#checkedAtMs;
     if (this.#check === undefined && ageMs >= CATCH_UP_RENEWAL_MS) {
@@ -81,12 +84,15 @@ export class DeploymentCatchUp {
     return ageMs >= CATCH_UP_LEASE_MS && this.#check !== undefined && this.#check.remainingMs > 0;
   }
 
-  /** Held requests resume in the order of their arrival. */
+  /** Holds a request until the check ends. Held requests resume in the order of their arrival. */
   hold(resume: () => void): void {
     this.#held.push(resume);
   }
 
-  /** Call this after the core has received the commands, so that the held requests are queued behind them. */
+  /**
+   * Ends the check if all missed commands of partition 1 have arrived. Call this after the core has received the commands, so
+   * that the held requests are queued behind them.
+   */
   received(commands: readonly ReceivedCommand[]): void {
     const check = this.#check;
     if (check === undefined) return;
@@ -109,7 +115,10 @@ export class DeploymentCatchUp {
     }
   }
 
-  /** Call this after the core has closed, so that the gateway sends the held requests to the next leader. */
+  /**
+   * Releases the held requests. Call this after the core has closed, so that the requests are refused and the gateway sends them
+   * to the next leader.
+   */
   stop(): void {
     this.#isStopped = true;
     this.#endCheck();

@@ -16,7 +16,8 @@ function waitFor({ valueType, intent }: ValueOf<'COMMAND_DISTRIBUTION'>): Wait {
     case 'CLUSTER_VARIABLE':
     case 'GLOBAL_LISTENER':
       return 'limited';
-    // After the response, no partition may activate a paused job, give a task to a deleted group, or use the old time.
+    // These changes wait for every partition, because after the response no partition may activate a paused job, give a task to a
+    // deleted group, or use the old time.
     case 'JOB_POLICY':
     case 'GROUP_NAMES':
     case 'CLOCK':

@@ -1,6 +1,6 @@
 /**
- * Finds the definitions that keep the meaning of an older release (ADR 119), for one warning after the start. Reading thousands
- * of models takes long, so it is done in slices between which the partition works.
+ * Finds the deployed definitions that still behave as under an older release (ADR 119), and logs one warning about them after the
+ * start. Reading thousands of models takes long, so the scan runs in slices between the partition's turns.
  */
 import { outdatedDefinitions, type EngineState, type OutdatedDefinition } from '@grevy/engine';
 import { DEFAULT_TENANT_ID, type Runtime, type Timer } from '@grevy/protocol';

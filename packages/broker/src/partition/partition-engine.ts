@@ -1,4 +1,4 @@
-/** The engine of a partition with an empty state, which reads what is not in memory from the checkpoints. */
+/** Creates the engine of a partition. Its state starts empty, and reads entities that are not in memory from the checkpoints. */
 import { Engine, EngineState, type EngineEnvironment, type StateSettings } from '@grevy/engine';
 import type { Checkpoints } from '@grevy/store';
 import { STATE_BUDGET_BYTES } from '../limits.js';

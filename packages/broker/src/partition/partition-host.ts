@@ -29,7 +29,7 @@ export class PartitionHost implements PartitionPort {
   readonly #scrubber: Scrubber;
   readonly #erasure: ReplicaErasure;
 
-  /** @throws what `openReplica` throws */
+  /** Opens the replica with `openReplica`, and passes on any error of that function. */
   static async open(
     settings: PartitionSettings,
     context: PartitionContext,

@@ -27,10 +27,10 @@ export interface PartitionListener {
   /** Called if the start had to read the whole checkpoint, because the checkpoint had no indexes that this version can use. */
   readonly indexesBuilt?: () => void;
   readonly countEvent?: CountEvent;
-  /** A batch is durable: exporters may read it. */
+  /** Called when a batch is durable, so that exporters may read it. */
   committed(result: TurnResult, timing: CommitTiming): void;
   checkpointTaken(taken: CheckpointTaken): void;
-  /** The log has been compacted. */
+  /** Called when the log has been compacted. */
   logTrimmed(durationMs: number): void;
   jobsAvailable(jobType: string): void;
   pushJob(push: JobPush): void;
@@ -47,8 +47,11 @@ export interface PartitionListener {
   clockChanged?(): void;
   loopStopped?(rootProcessInstanceKey: Key, errorMessage: string): void;
   checkpointFailed(error: unknown): void;
-  /** The engine has rejected a command because of an exception. */
+  /** Called when the engine has rejected a command because of an exception. */
   engineFailed(exception: EngineException): void;
-  /** The partition has stopped permanently, because its log failed, its state is unreadable, or an invariant is broken. */
+  /**
+   * Called when the partition has stopped permanently, because its log failed, its state is unreadable, or an invariant is
+   * broken.
+   */
   failed(error: unknown): void;
 }

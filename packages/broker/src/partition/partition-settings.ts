@@ -18,7 +18,7 @@ export interface PartitionSettings extends CommonPartitionSettings {
   readonly partitionId: number;
   /** The number of partitions at the cluster's first start. The engine learns of added partitions from its log. */
   readonly partitionCount: number;
-  /** Version in records, `major.minor.patch`. */
+  /** The broker version that is written into records, as `major.minor.patch`. */
   readonly brokerVersion: string;
   /** The partition's directories. If they are undefined, the log and the state are kept in memory. */
   readonly directories: PartitionDirectories | undefined;

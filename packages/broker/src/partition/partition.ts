@@ -77,9 +77,9 @@ export class Partition {
   #isTurnScheduled = false;
   /** Whether the last turn ended before it had processed all commands. */
   #hasBacklog = false;
-  /** Since when commands have been ready for a turn. */
+  /** The monotonic time since which commands have been waiting for a turn. */
   #readySinceMs = 0;
-  /** Resolves `drain`. */
+  /** The callback that resolves the promise of `drain`. */
   #onDone: (() => void) | undefined;
   /** Wakes the core when something is due. */
   #alarm: { readonly atMonotonicMs: number; readonly timer: Timer } | undefined;
@@ -256,13 +256,19 @@ export class Partition {
     return this.#pipeline.appendedPosition + (this.#offers.openBatch?.recordCount ?? 0);
   }
 
-  /** Goes on writing commands to the log, but processes none. @throws Error when the partition has stopped */
+  /**
+   * Pauses processing. Commands are still written to the log.
+   * @throws Error when the partition has stopped
+   */
   pause(): void {
     this.#requireAlive();
     this.core.pause();
   }
 
-  /** @throws Error when the partition has stopped */
+  /**
+   * Resumes processing.
+   * @throws Error when the partition has stopped
+   */
   resume(): void {
     this.#requireAlive();
     this.core.resume();
@@ -323,7 +329,8 @@ export class Partition {
   #wake(): void {
     if (this.#onDone !== undefined && this.#isDone) this.#onDone();
     if (this.#isTurnScheduled || this.#isDead || this.#checkpoints?.isBehind === true) return;
-    // The commands that arrive meanwhile join the open batch when its offers are answered.
+    // No turn is scheduled while a batch waits for the answers to its job offers. Commands that arrive meanwhile join that batch
+    // afterwards.
     if (this.#offers.openBatch !== undefined) return;
     const dueInMs = this.core.hasCommands
       ? 0
@@ -339,8 +346,8 @@ export class Partition {
       return;
     }
     this.#isAppendDeferred = false;
-    // No turn starts while the writer is busy. Its small batch would take the next sync alone, and commands that arrive meanwhile
-    // would wait for another sync.
+    // Unless there is a backlog, no turn starts while the writer is busy. Otherwise a small batch would use up the next sync, and
+    // the commands that arrive meanwhile would have to wait for another sync.
     if (this.#pipeline.isWriterBusy && !this.#hasBacklog) return;
     this.#isTurnScheduled = true;
     if (!this.#hasBacklog) this.#readySinceMs = this.options.runtime.monotonicMs();
@@ -421,7 +428,10 @@ export class Partition {
     this.options.listener.failed(error);
   }
 
-  /** @param lastPosition of the last record that is on the log, or may be */
+  /**
+   * Stops the partition and fails all open requests.
+   * @param lastPosition the position of the last record that may be on the log
+   */
   #end(lastPosition: number): void {
     this.#isDead = true;
     this.#definitionScan?.stop();

@@ -50,7 +50,10 @@ export class ProcessingControl {
     if (this.#isPaused) partition?.pause();
   }
 
-  /** @throws Error when the partition has stopped, or the pause cannot be stored */
+  /**
+   * Pauses or resumes processing, and stores that state.
+   * @throws Error when the partition has stopped, or the pause cannot be stored
+   */
   async setPaused(isPaused: boolean): Promise<void> {
     this.#isPaused = isPaused;
     if (isPaused) this.#leader?.pause();

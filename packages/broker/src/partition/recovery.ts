@@ -30,6 +30,7 @@ export interface Recovered {
 }
 
 /**
+ * Loads the newest checkpoint, replays the log and becomes the log's writer.
  * @throws {LogError} CORRUPT if the log does not reach back to the checkpoint, LOST if the log ends before the checkpoint, FENCED
  * if another broker leads or the log cannot be reached
  */

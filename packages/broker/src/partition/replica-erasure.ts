@@ -1,4 +1,4 @@
-/** Removes deleted values from the log and the checkpoint of a replica (ADR 278). The server decides when. */
+/** Removes deleted values from the log and the checkpoint of a replica, when the server requests an erasure pass (ADR 278). */
 import { randomBytes } from 'node:crypto';
 import { syncDirectory } from '@grevy/log';
 import { DEFAULT_TENANT_ID, NO_KEY, type CommandOutcome } from '@grevy/protocol';
@@ -21,7 +21,10 @@ export class ReplicaErasure {
     });
   }
 
-  /** @throws an error with the reason if the log cannot be compacted at present */
+  /**
+   * Seals the current log files and compacts them away, so that the deleted values in them are gone.
+   * @throws an error with the reason if the log cannot be compacted at present
+   */
   async eraseLog(leader: Partition | undefined, pass: number, reservedBytes: number): Promise<void> {
     if (leader === undefined) throw new Error('The leader of the partition is changing.');
     const previous = this.#sealed;

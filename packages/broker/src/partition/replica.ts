@@ -23,11 +23,16 @@ export interface ReplicaEnvironment {
   readonly processing: ProcessingControl;
 }
 
-/** @throws if the replica cannot be opened; nothing stays open then */
+/**
+ * Opens a replica.
+ * @throws if the replica cannot be opened; nothing stays open then
+ */
 export type OpenReplica = (environment: ReplicaEnvironment) => Promise<Replica>;
 
 export interface SealingSteps {
-  /** Writes a compaction point behind this much padding, and resolves to its position once it is durable. */
+  /**
+   * Writes `paddingBytes` of padding and then a compaction point. Resolves to the compaction point's position once it is durable.
+   */
   readonly mark: (paddingBytes?: number) => Promise<number>;
   readonly eraseCheckpoint: () => Promise<void>;
 }

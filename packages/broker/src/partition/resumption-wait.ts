@@ -1,6 +1,6 @@
 /**
- * Delays the response to a resumption until the instance has caught up (ADR 106). A subscription that has declined a message is closed
- * until then, so the client's next message would be lost if it had no time to live.
+ * Delays the response to the resumption of a process instance until the instance has caught up (ADR 106). Until then, a
+ * subscription that has declined a message stays closed, so the client's next message would be lost unless it had a time to live.
  */
 import type { EngineResponse, EngineState } from '@grevy/engine';
 import type { AnyRecord, Key, Runtime, Timer } from '@grevy/protocol';
@@ -36,7 +36,7 @@ export class ResumptionWait {
       response.record.intent === 'RESUMED';
     const rootKey = isResumption ? this.#runningCatchUp(response.record.key) : undefined;
     if (rootKey === undefined) return this.events.respond(response, position);
-    // The response is sent after a timeout, because the instance is resumed even if the partition of its messages is down.
+    // The wait has a timeout, because the instance counts as resumed even if the partition with its messages is down.
     const timer = this.runtime.after(DISTRIBUTION_TIMEOUT_MS, () => this.#release(delayed));
     const delayed = { response, position, rootKey, timer };
     this.#delayed.add(delayed);
@@ -60,7 +60,10 @@ export class ResumptionWait {
     this.events.respond(delayed.response, delayed.position);
   }
 
-  /** The key of the instance's root, while that call hierarchy is catching up. */
+  /**
+   * Returns the key of the root instance if the instance's call hierarchy is still catching up after a resumption, and otherwise
+   * undefined.
+   */
   #runningCatchUp(processInstanceKey: Key): Key | undefined {
     try {
       return this.state.catchUps.table.get(this.state.rootOf(processInstanceKey))?.rootKey;

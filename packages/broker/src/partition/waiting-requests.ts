@@ -16,7 +16,10 @@ export class WaitingRequests {
     this.#waiting.take(id);
   }
 
-  /** @param position the position of the last record that became durable together with the command's records */
+  /**
+   * Sends the engine's response to the waiting request.
+   * @param position the position of the last record that became durable together with the command's records
+   */
   answer(response: EngineResponse, position: number): void {
     this.settle(response.requestId, outcomeOf(response, position));
   }

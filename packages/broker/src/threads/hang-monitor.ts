@@ -23,7 +23,7 @@ export class HangMonitor {
     return this.#silentChecks >= SILENT_CHECKS_UNTIL_HANG;
   }
 
-  /** The thread has sent its status. */
+  /** Notes that the thread has sent its status, and logs the end of a hang. */
   heard(): void {
     const { partitionId } = this;
     if (this.isHung) {

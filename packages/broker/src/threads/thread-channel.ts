@@ -2,7 +2,10 @@
 import type { MessagePort, Worker } from 'node:worker_threads';
 import type { Channel } from '@grevy/protocol';
 
-/** @param port of a thread, or the thread itself */
+/**
+ * Creates a bus channel to another thread.
+ * @param port the message port inside a worker thread, or the `Worker` on the parent's side
+ */
 export function threadChannel(port: MessagePort | Worker): Channel {
   return {
     send: (bytes) => port.postMessage(bytes, [bytes.buffer as ArrayBuffer]),
