@@ -1,6 +1,6 @@
 /**
- * Brokers that run the same command wait for each other, step by step. Each keeps announcing the step that it has reached, so a
- * broker whose command was killed and repeated catches up with those that wait at a later step.
+ * A barrier at which brokers that run the same command-line operation wait for each other, step by step. Each broker keeps
+ * announcing the step that it has reached, so a broker whose command was killed and restarted can catch up with the others.
  */
 import type { Runtime, Timer } from '@grevy/protocol';
 import { whileWaiting, sleep } from '@grevy/runtime';

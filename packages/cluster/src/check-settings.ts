@@ -29,7 +29,10 @@ for (const [network, prefix] of [
 /** A host, or `host:port`. */
 const LOOPBACK = /^(?:localhost|127(?:\.\d+){3}|\[?::1\]?)(?::\d+)?$/;
 
-/** @throws {ClusterError} SETTINGS */
+/**
+ * Validates the cluster settings of a broker.
+ * @throws {ClusterError} SETTINGS
+ */
 export function checkSettings(settings: ClusterSettings, ownAddresses = addressesOfMachine()): void {
   refuse(problemOfBroker(settings));
   checkMemberSettings(settings, ownAddresses);

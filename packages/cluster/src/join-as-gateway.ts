@@ -34,6 +34,7 @@ export interface GatewayMembership {
 type GatewaySettings = Omit<MemberSettings, 'directory'> & { readonly memberId: string };
 
 /**
+ * Connects a standalone gateway to its cluster.
  * @param logger gets the reason if the brokers refuse this gateway
  * @param stopped ends the wait for an external NATS
  * @throws {ClusterError} SETTINGS, NO_SERVER, SERVER_FAILED, CLOSED

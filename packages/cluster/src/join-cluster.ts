@@ -45,8 +45,8 @@ export async function joinCluster(settings: ClusterSettings, broker: JoiningBrok
   logMembership(cluster.configuration, settings, logger);
   const partitionIds = partitionsToOpen(cluster.configuration.current, nodeId);
   const nodeIds = new NodeIds({ nodeId, member, channel: cluster.channel, runtime });
-  // Brokers with active partitions are checked when they open their logs. This broker is checked here, because a joining replica
-  // may be cancelled before it opens its log.
+  // A broker without active partitions has its settings and node ID checked here. Other brokers are checked when they open their
+  // logs, but a joining replica may be cancelled before it does that.
   if (activePartitionsOf(cluster.configuration.current, nodeId).length === 0) {
     try {
       await cluster.refuseOtherSettings();
@@ -56,7 +56,8 @@ export async function joinCluster(settings: ClusterSettings, broker: JoiningBrok
       throw error;
     }
   }
-  // The brokers that make up the majority of a partition may have started after the first check.
+  // The node ID and the versions are checked again when a replica opens, because other brokers may have started since the first
+  // check.
   const mayJoin = () => nodeIds.refuseTwin().then(() => upgradeWindow.refuseSkippedVersion());
   const { replicaProgram: program } = broker;
   const threads = program && new ReplicaThreads({ ...broker, cluster, settings, program, mayJoin });

@@ -19,7 +19,10 @@ export interface JoiningBroker {
   readonly isReadModelCaughtUp?: ((partitionId: number) => boolean) | undefined;
   /** The program for replicas on other threads. Without it, all replicas run on the broker's thread. */
   readonly replicaProgram?: ReplicaProgram;
-  /** See `ClusterSettings.bringsData`; `prepare` has to call `Cluster.bootstrap` then. */
+  /**
+   * Whether the broker brings the data of a single broker (see `ClusterSettings.bringsData`). If so, `prepare` has to call
+   * `Cluster.bootstrap`.
+   */
   readonly bringsData?: boolean;
   /** The restore that a single broker's data came from, when that data is shared with gateways or brought into a cluster. */
   readonly restore?: Restore | undefined;

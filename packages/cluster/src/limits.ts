@@ -1,8 +1,8 @@
 /** Every limit of the cluster, in one place. */
 
 /**
- * The minimum payload limit of NATS messages. A message must fit more than one of a client's largest records: a command and its
- * result.
+ * The lowest allowed value for the maximum payload of NATS messages. A message must have room for a client's largest command
+ * together with its result.
  */
 export const MIN_PAYLOAD_BYTES = 9 * 1024 * 1024;
 export const PAYLOAD_MARGIN_BYTES = 1024 * 1024;
@@ -85,11 +85,16 @@ export const TRANSFER_SILENCE_MS = 120_000;
 export const CONNECT_TIMEOUT_MS = 1000;
 export const CONNECT_PAUSE_MS = 25;
 
-/** A chunk counts as missing after this many reads with this pause. A new leader of the stream may not have applied it yet. */
+/**
+ * A snapshot's chunk counts as missing only after this many reads, `SNAPSHOT_READ_PAUSE_MS` apart, because a new leader of the
+ * stream may not have applied the chunk yet.
+ */
 export const SNAPSHOT_READINGS = 5;
 export const SNAPSHOT_READ_PAUSE_MS = 1000;
 
-/** The largest block file of a stream. After this much padding, `nats-server` writes to a new one (ADR 278). */
+/**
+ * The maximum size of a stream's block file. After this many bytes of padding, `nats-server` has started a new block (ADR 278).
+ */
 export const STREAM_BLOCK_BYTES = 8 * 1024 * 1024;
 
 /** Messages that an erasure pass moves at once. Each takes three round trips, which are slow on a busy broker. */
@@ -155,7 +160,7 @@ export const PROBE_AFTER_ALERT_MS = 2000;
 export const PROBE_AGAIN_MS = 10;
 export const PROBES_UNTIL_GONE = 3;
 
-/** If a broker was first heard less than this long ago, a failed probe of it counts only after `NO_LEADER_MS`. */
+/** For this long after a broker was first heard, a failed probe of that broker counts only after `NO_LEADER_MS`. */
 export const STEADY_AFTER_MS = 2000;
 
 /** How long a broker waits for the other brokers to report a broker with the same node ID. Running brokers respond sooner. */
@@ -207,7 +212,10 @@ export const DOWN_BROKER_FIRST_LINE_MS = 5_000;
 /** How often the log line about a broker that is down is repeated. */
 export const DOWN_BROKER_LINE_MS = 60_000;
 
-/** A process that sends commands to another one shows this often that it is alive. Its job streams end after `CHANNEL_SILENCE_MS`. */
+/**
+ * The interval between the heartbeats on a channel between two processes. If a process is silent for `CHANNEL_SILENCE_MS`, its
+ * job streams end.
+ */
 export const CHANNEL_SIGN_MS = 1000;
 export const CHANNEL_SILENCE_MS = 10_000;
 
@@ -218,8 +226,8 @@ export const RECONNECT_MS = 100;
 export const LAST_ANSWERS_MS = 500;
 
 /**
- * The additional wait for a leader that has stepped down gracefully. It responds to every request, but may be busy with its last
- * checkpoint.
+ * The additional time for which the responses of a leader that has stepped down gracefully are awaited. Such a leader answers
+ * every request, but may be busy with its last checkpoint.
  */
 export const TRANSFER_ANSWERS_MS = 10_000;
 
@@ -255,24 +263,30 @@ export const LEADERLESS_MS = 15_000;
 /** A slow disk lowers a replica's rank only if another replica's disk is faster by this factor. */
 export const SLOWER_DISK_FACTOR = 4;
 
-/** A replica outranks another one after it has been fitter for this long, and until it has been silent for as long. */
+/**
+ * A replica outranks another replica once it has had a faster disk or more working links for this long. It loses that rank after
+ * being silent for the same time.
+ */
 export const OUTRANK_AFTER_MS = 5000;
 
-/** An outranked replica delays its candidacy by this much, which outlasts an election of NATS. */
+/** An outranked replica waits this much longer before it tries to lead. The delay is longer than a leader election in NATS. */
 export const OUTRANKED_DELAY_MS = 15_000;
 
-/** A new leader needs up to this many syncs in a row to fence the former one: eight entries, each with four syncs. */
+/**
+ * The number of consecutive disk syncs that a new leader may need to fence the former leader: eight entries, each with four
+ * syncs.
+ */
 export const SYNCS_PER_FAILOVER = 32;
 
-/** While a replica has a slow disk, another one claims the leadership of the partition's streams with this period. */
+/** While one replica has a slow disk, another replica claims the leadership of the partition's streams at this interval. */
 export const STREAM_CLAIM_PERIOD_MS = 10_000;
 
 /** A starting broker whose JetStream works waits this long for the stream of the configuration, which may lack its majority. */
 export const CONFIGURATION_WAIT_MS = 15_000;
 
 /**
- * This long after becoming the leader, a broker moves the leader of the log's stream to its own machine. It then checks that once in
- * each period.
+ * This long after becoming a partition's leader, a broker moves the leader of the log's stream to its own machine. It repeats the
+ * check every `STREAM_FOLLOWS_PERIOD_MS`.
  */
 export const STREAM_FOLLOWS_AFTER_MS = 5000;
 export const STREAM_FOLLOWS_PERIOD_MS = 60_000;
@@ -287,10 +301,12 @@ export const REPLICA_BEHIND_MS = 60_000;
 /** How often a replica stores its high-water mark, the last batch of the log that it has seen. */
 export const HIGH_WATER_MARK_PERIOD_MS = 5000;
 
-/** A broker sends heartbeats from within one command for at most this long. */
+/** The longest time for which a broker keeps sending heartbeats while a single command blocks its thread. */
 export const MAX_KEEP_ALIVE_MS = 60_000;
 
-/** Each time a running leader is replaced, it multiplies its own election timeout for a while. */
+/**
+ * Each time a running leader is deposed, its election timeout is multiplied by `multiplier`, up to `maxFactor`, for `durationMs`.
+ */
 export const ELECTION_BACKOFF = { multiplier: 4, maxFactor: 16, durationMs: 60_000 } as const;
 
 /** A thread that sends no report for this long counts as hung, and its replicas are omitted from the heartbeats. */
@@ -303,7 +319,10 @@ export const ADMISSION_LISTEN_MS = 2 * HEARTBEAT_MS;
 export const UPGRADE_WINDOW_LISTEN_MS = 2 * IDLE_HEARTBEAT_MS;
 export const UPGRADE_WINDOW_POLL_MS = 50;
 
-/** A broker waits this long for a replica to report the cluster's bootstrap configuration, before it relies on what the brokers report. */
+/**
+ * How long a joining broker waits for a replica to report the bootstrap configuration. After that, it relies on the settings that
+ * the other brokers announce.
+ */
 export const ADMISSION_TIMEOUT_MS = 5000;
 
 /** The maximum number of bytes that are read for the bootstrap record. */
@@ -324,7 +343,10 @@ export const CONFIGURATION_CHECK_PERIOD_MS = 5000;
 export const VOTER_CHECK_PERIOD_MS = 3000;
 export const LEADERLESS_CHECKS_UNTIL_RESCUE = 4;
 
-/** After this many voter checks without a finding or a change of connections, only one in this many checks is carried out. */
+/**
+ * After this many checks for stray voters without a finding or a change of connections, the checks run this many times less
+ * often.
+ */
 export const CALM_VOTER_CHECKS = 10;
 
 /**
@@ -366,9 +388,9 @@ export const RESUBSCRIBE_MS = 1000;
 export const NATS_SERVER_CORE_SHARE = 0.5;
 
 /**
- * How late Linux may wake the sleeping threads of `nats-server`. Go's monitor thread otherwise wakes every few microseconds after
- * each message, which takes a tenth of a lightly loaded cluster's CPU time. That thread also frees a processor that waits for a
- * sync, so a server with only one processor would stall during the slack.
+ * The timer slack of `nats-server`: how late Linux may wake its sleeping threads. Without it, Go's monitor thread wakes every few
+ * microseconds after each message, which takes a tenth of a lightly loaded cluster's CPU time. The slack needs `minProcessors`,
+ * because the delayed monitor thread is also what frees a processor that is blocked in a sync.
  */
 export const NATS_SERVER_TIMER_SLACK = { slackMs: 5, minProcessors: 2 } as const;
 
@@ -384,8 +406,8 @@ export const NATS_SERVER_MEMORY_MIB = { base: 320, perPartition: 24 } as const;
 /** The limits in the configuration of the `nats-server` beside a process, so that none of the server's defaults applies. */
 export const NATS_SERVER_LIMITS = {
   /**
-   * This exceeds any disk, so that only the broker's watermarks apply. By default, the server stops at three quarters of the free
-   * space.
+   * The storage limit exceeds any disk, so that only the broker's watermarks apply. By default, the server stops at three
+   * quarters of the free space.
    */
   storeBytes: 2 ** 50,
   /** The data that may wait for one connection or one stream: this many of the largest messages, and at least `minPendingBytes`. */
@@ -393,15 +415,21 @@ export const NATS_SERVER_LIMITS = {
   minPendingBytes: 256 * 1024 * 1024,
   /** Messages that may wait for one stream, and requests for the API of JetStream. */
   queuedMessages: 100_000,
-  /** Only this process connects to the server, with one connection per thread. */
+  /** The maximum number of client connections. Only this process connects to the server, with one connection per thread. */
   connections: 4096,
   controlLineBytes: 16 * 1024,
   /** A client that reads nothing for this long is disconnected, and then reconnects. */
   writeDeadlineMs: 10_000,
-  /** A silent route or client is closed after twelve seconds. */
+  /**
+   * The interval between pings. Together with `unansweredPings`, it closes the connection of a silent client after twelve
+   * seconds.
+   */
   pingIntervalMs: 2000,
   unansweredPings: 5,
-  /** Each pair of servers has four routes, which are pinged from both ends even while they carry traffic. */
+  /**
+   * The interval between pings on a route. It is longer than for clients, because each pair of servers has four routes, which are
+   * pinged from both ends even while they carry traffic.
+   */
   routePingIntervalMs: 4000,
   unansweredRoutePings: 2,
   /**
@@ -421,7 +449,10 @@ export const OBJECT_RETRY_DELAY_MS = 200;
 /** The timeout for one page of a listing of the documents' stream. A page has up to 100,000 names. */
 export const OBJECT_LIST_TIMEOUT_MS = 10_000;
 
-/** Pages are addressed by offset, and overlap by this many names, so that removals between two pages cannot hide another name. */
+/**
+ * The pages of a listing of the documents' stream overlap by this many names. Pages are addressed by offset, so without an
+ * overlap a removal between two pages could hide another name.
+ */
 export const OBJECT_LIST_OVERLAP = 10_000;
 
 /**

@@ -41,7 +41,10 @@ import type { SnapshotStore } from './snapshots/snapshot-store.js';
 export type Cluster = ClusterStreams &
   ClusterMember &
   ClusterBootstrap & {
-    /** @throws {ClusterError} CLOSED */
+    /**
+     * Waits until this broker knows the current configuration of the cluster.
+     * @throws {ClusterError} CLOSED
+     */
     untilConfigurationIsCurrent(): Promise<void>;
   };
 
@@ -107,7 +110,8 @@ export interface ClusterStreams {
    */
   importedHistory(partitionId: number): Promise<SnapshotStore>;
   /**
-   * Writes the first bootstrap record, which a broker that brings data delays until this call. It waits and throws like `log`.
+   * Writes the first bootstrap record. A broker that brings the data of a single broker writes no such record before this call.
+   * The method waits and throws like `log`.
    */
   bootstrap(): Promise<void>;
   /** Returns the size of a partition's log. */

@@ -1,6 +1,9 @@
 /** Stops waiting for something that cannot be cancelled itself. */
 
-/** @throws the reason of `cancelled` as soon as that aborts; the work goes on, and its outcome is dropped */
+/**
+ * Waits for `work` until `cancelled` aborts. The work then goes on, and its outcome is dropped.
+ * @throws the abort reason of `cancelled`
+ */
 export async function untilCancelled<T>(work: Promise<T>, cancelled: AbortSignal | undefined): Promise<T> {
   if (cancelled === undefined) return work;
   let onAbort = (): void => undefined;
@@ -10,7 +13,7 @@ export async function untilCancelled<T>(work: Promise<T>, cancelled: AbortSignal
   try {
     await Promise.race([work, aborted]);
   } finally {
-    // The listener would keep the result of the work in memory for as long as the signal lives.
+    // The listener is removed, because it would keep the result of the work in memory for as long as the signal lives.
     cancelled.removeEventListener('abort', onAbort);
   }
   cancelled.throwIfAborted();

@@ -33,7 +33,8 @@ export class UpgradeWindow {
   async untilChecked(admitted: Promise<void>, otherNodeIds: readonly number[]): Promise<void> {
     const admission = { isSettled: false };
     void Promise.allSettled([admitted]).then(() => (admission.isSettled = true));
-    // Pauses are counted instead of the time, because a process that stalls hears nothing meanwhile.
+    // The listening time is the sum of the pauses and not the clock time, because a process that stalls hears no heartbeats
+    // meanwhile.
     for (let listenedMs = 0; ; listenedMs += UPGRADE_WINDOW_POLL_MS) {
       this.refuseSkippedVersion();
       const hasHeardAll = otherNodeIds.every((nodeId) => this.#heard.has(nodeId));
@@ -42,7 +43,10 @@ export class UpgradeWindow {
     }
   }
 
-  /** @throws {ClusterError} SKIPPED_VERSION while a broker that is too old is running */
+  /**
+   * Throws if a running broker is too old for a rolling upgrade to this version.
+   * @throws {ClusterError} SKIPPED_VERSION
+   */
   refuseSkippedVersion(): void {
     const nodeId = [...this.#heard.keys()].find((each) => this.#isRunningTooOld(each));
     if (nodeId !== undefined) throw new ClusterError('SKIPPED_VERSION', skippedVersionMessage(nodeId));

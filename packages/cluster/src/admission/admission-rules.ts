@@ -83,7 +83,8 @@ export function admissionVerdict(own: Candidate, observations: Observations): Ve
       `${formatDimensions(own.shape)}. Give all brokers the same settings.`;
     return { kind: 'refuse', reason };
   }
-  // A broker with data is already a voter, and the other brokers may need it for a majority.
+  // After the timeout, a broker with data joins without confirmation, because it is already a voter, and the other brokers may
+  // need it for a majority.
   if (own.hasData && outvoting === undefined && sinceStartMs >= ADMISSION_TIMEOUT_MS) return { kind: 'join' };
   return { kind: 'wait', reason: whoIsMissing(own, alike, peers) };
 }

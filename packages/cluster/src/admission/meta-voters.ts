@@ -13,7 +13,7 @@ import { JetStreamError, readAnswer } from '../jetstream/jetstream-api.js';
 import type { SystemAccount } from '../nats/system-account.js';
 import { metaGroupOf } from './stray-voters.js';
 
-/** https://docs.nats.io/reference/jetstream/errors */
+/** The JetStream error code for a server that is not a member: https://docs.nats.io/reference/jetstream/errors */
 const SERVER_NOT_MEMBER = 10044;
 
 /** Does nothing, because the servers of an external NATS do not belong to the brokers. */

@@ -68,7 +68,8 @@ export class PeerDiscovery {
     const heartbeat = decodeHeartbeat(bytes);
     if (heartbeat === undefined) return;
     const { nodeId, member, shape, layout, host, port, partitions } = heartbeat;
-    // A bootstrapping broker sends heartbeats too, but has no partitions before the cluster exists.
+    // A heartbeat proves that a broker has data only if it lists partitions, because a bootstrapping broker sends heartbeats
+    // before the cluster exists.
     const hasData = partitions.length > 0;
     const memberOfVersion = layout?.brokerIds.includes(nodeId) === true ? layout.version : undefined;
     this.#record({

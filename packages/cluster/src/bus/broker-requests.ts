@@ -39,7 +39,7 @@ type Answering = (request: unknown, signal?: AbortSignal) => Promise<unknown>;
 
 type NotificationSubject = 'news' | 'workers' | `workers.${string}`;
 
-/** Resolves when no response can come any more. */
+/** Detects that a request can no longer get a response. Its promise resolves when that happens. */
 interface FailureDetector {
   readonly promise: Promise<ChannelAnswer>;
   readonly stop: () => void;

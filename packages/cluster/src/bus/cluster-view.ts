@@ -38,7 +38,7 @@ export class ClusterView {
   readonly #listeners = new Set<() => void>();
   readonly #unsubscribe: () => void;
   #leaders: ReadonlyMap<number, PartitionLeader> = new Map();
-  /** By partition, the last epoch whose leader has stepped down with all its commands on the log. */
+  /** For each partition, the last epoch whose leader has stepped down with all its commands on the log. */
   readonly #transferredEpochs = new Map<number, number>();
   #topology: ClusterTopology | undefined;
   /** The newest announced configuration; undefined while the cluster has its initial one. */
@@ -154,8 +154,8 @@ export class ClusterView {
 }
 
 /**
- * A gateway may outlive its cluster. If all brokers announce another restore, or the initial configuration again, the cluster has
- * been restored from a backup, and the known change is forgotten.
+ * Returns the newest announced configuration of a changed cluster. A gateway may outlive its cluster: if all brokers announce
+ * another restore, or the initial configuration again, the cluster was restored from a backup, and `known` is discarded.
  */
 function newestChange(
   known: AnnouncedCluster | undefined,

@@ -9,7 +9,7 @@ import type { Channel } from '@grevy/protocol';
 const NUMBER_BYTES = 4;
 const COUNT_BYTES = 8;
 
-/** A control frame has one of these in place of its sequence number. */
+/** The values that mark a control frame. They take the place of the frame's sequence number. */
 const Signal = { OPENED: 0xffff_fffd, ALIVE: 0xffff_fffe, CLOSED: 0xffff_ffff } as const;
 
 export class MemberChannel implements Channel {
@@ -77,9 +77,8 @@ export class MemberChannel implements Channel {
   }
 
   /**
-   * Detects lost frames at the end of the stream, such as a job announcement, which leave no gap. If the opening side has
-   * received too few frames, the other side replies with the number that it has sent. Frames keep their order, so the opening
-   * side then knows that frames are lost, and closes the channel.
+   * Detects frames that were lost at the end of the stream, where no later frame reveals a gap. If the opening side's heartbeat
+   * counts too few frames, the other side replies with the number that it has sent, and the opening side then closes the channel.
    * @param count the other side's frame count; undefined if the frame is truncated
    */
   #compareCounts(count: number | undefined): void {

@@ -52,8 +52,8 @@ export class MemberChannels {
   }
 
   /**
-   * See `Fitness.links`. A process keeps a channel open only to a broker whose heartbeats it receives, so an incoming frame
-   * proves that the link works in both directions.
+   * The processes to which this process has a working link (see `Fitness.links`). One incoming frame proves both directions,
+   * because a process keeps a channel open only to a broker whose heartbeats it receives.
    */
   get links(): readonly string[] {
     const { member, runtime } = this.options;

@@ -6,7 +6,10 @@ import type { ClusterView } from './cluster-view.js';
 
 type View = Pick<ClusterView, 'topology' | 'leaders' | 'heartbeats'>;
 
-/** @param refusal the reason why the brokers refuse this process, if it is known */
+/**
+ * Returns a stall for each partition that has no leader or cannot commit.
+ * @param refusal the reason why the brokers refuse this process, if it is known
+ */
 export function partitionStalls(view: View, member: string, refusal?: string): readonly Stall[] {
   const { topology, leaders, heartbeats } = view;
   if (topology === undefined) {
@@ -47,7 +50,8 @@ function stallOf(
     leader === undefined
       ? 'it has no leader, as when a majority of its replicas is down or unreachable'
       : `its leader, broker ${leader.nodeId}, cannot commit`;
-  // If one lost partition made every gateway unready, a load balancer would cut clients off from the other partitions too.
+  // A stall affects readiness only on a broker with a replica of the partition. If one lost partition made every gateway unready,
+  // a load balancer would cut clients off from the other partitions too.
   const hasReplica = heartbeats.some((each) => each.member === member && replicaOn(each) !== undefined);
   return { subject, reason: `waits for its log: ${cause}`, affectsReadiness: hasReplica };
 }

@@ -19,7 +19,7 @@ export interface ClusterLayout {
 export interface AnnouncedCluster {
   /** The cluster's dimensions. The field is named `shape` because the heartbeats of all versions use that name. */
   readonly shape: ClusterDimensions;
-  /** Undefined until the cluster has changed, because the dimensions fully describe an unchanged cluster. */
+  /** The layout of a changed cluster. It is undefined for an unchanged cluster, which the dimensions describe fully. */
   readonly layout?: ClusterLayout | undefined;
 }
 

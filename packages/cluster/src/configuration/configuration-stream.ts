@@ -13,7 +13,7 @@ import {
 } from '../jetstream/jetstream-api.js';
 import { CONFIGURATION_VERSIONS_KEPT, REQUEST_TIMEOUT_MS } from '../limits.js';
 
-/** By `err_code`: https://docs.nats.io/reference/jetstream/errors */
+/** The JetStream error codes (`err_code`) that this stream handles: https://docs.nats.io/reference/jetstream/errors */
 const STREAM_NAME_IN_USE = 10058;
 const OTHER_APPEND_IN_FLIGHT = 10164;
 

@@ -30,7 +30,10 @@ export interface BrokerInstallation {
   readonly isBound: boolean;
 }
 
-/** @throws {ClusterError} SETTINGS when the contact points must not be dialled */
+/**
+ * Returns the installation that a broker belongs to, and whether its data ties it to that installation.
+ * @throws {ClusterError} SETTINGS when the contact points must not be dialled
+ */
 export async function installationOfBroker(
   settings: ClusterSettings,
   known: ClusterConfiguration,

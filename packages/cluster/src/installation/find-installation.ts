@@ -1,4 +1,7 @@
-/** A process without data belongs to the installation that its contact points lead to (ADR 76). */
+/**
+ * Finds the installation, the original or a restored copy, that a process without data belongs to. It is the installation of the
+ * process's contact points (ADR 76).
+ */
 import { messageOf } from '@grevy/protocol/message-of';
 import { ClusterError } from '../cluster-error.js';
 import type { MemberSettings } from '../cluster-settings.js';

@@ -1,6 +1,7 @@
 /**
- * A copy that was restored by 1.5.0 keeps the route password of its original, so that it can be upgraded and rolled back broker
- * by broker. Each of its brokers therefore checks where each contact point leads before starting its `nats-server` (ADR 76).
+ * Keeps a copy that version 1.5.0 has restored from connecting to its original cluster (ADR 76). Such a copy keeps the original's
+ * route password, so that it can be upgraded and rolled back broker by broker. Each of its brokers therefore checks its contact
+ * points before it starts its `nats-server`.
  */
 import { randomBytes } from 'node:crypto';
 import type { Restore } from '@grevy/scaling';

@@ -17,7 +17,10 @@ import type { StreamStore } from './stream-store.js';
 interface WatchedStream {
   readonly name: string;
   readonly folder: string;
-  /** Changes when the folder is replaced, which ends its events. */
+  /**
+   * Identifies the folder by its inode and creation time. It changes when the folder is replaced, after which the watcher gets no
+   * more events.
+   */
   readonly identity: string;
   watcher: FSWatcher | undefined;
   /** The newest block, once its first message is synced. */
@@ -43,7 +46,9 @@ export class BlockSync {
     );
   }
 
-  /** Each pass also syncs the folders that cannot be watched, and retries failed syncs. */
+  /**
+   * Starts watching the folder of each stream. Each call also syncs the folders that cannot be watched, and retries failed syncs.
+   */
   async #watchStreams(): Promise<void> {
     const { directory } = this.store;
     for (const name of new Set([...this.#streams.keys(), ...(await streamNames(directory))])) {
@@ -110,7 +115,8 @@ export class BlockSync {
       await file.datasync();
       return newest;
     } catch (error) {
-      // The kernel may report a failed write only once, so the server cannot be relied on to notice it.
+      // The replica is marked as damaged here, because the kernel may report a failed write only once, so the server may never
+      // notice it.
       if (systemErrorCode(error) === 'EIO')
         await this.store.damaged.add(name, `${newest} could not be synced`);
       throw error;

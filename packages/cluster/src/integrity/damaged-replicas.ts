@@ -101,7 +101,8 @@ export class DamagedReplicas {
     for (const file of await filesOf(this.directory, replica)) {
       const [from, to] = [join(this.directory, file), join(preserved, file)];
       await mkdir(dirname(to), { recursive: true });
-      // A hard link needs no space, but would share the truncation of a damaged block.
+      // Intact files are hard-linked, which needs no space. Damaged files are copied, because the server's truncation of a
+      // damaged block would also affect a link.
       const [save, saveOtherwise] = damagedFiles.includes(file) ? [copyFile, link] : [link, copyFile];
       await save(from, to)
         .catch(() => saveOtherwise(from, to))

@@ -11,7 +11,7 @@ import { highwayHash } from './highway-hash.js';
 const HEADER_BYTES = 22;
 const CHECKSUM_BYTES = 8;
 const HAS_HEADERS = 2 ** 31;
-/** The two bits above a sequence mark a deleted message. */
+/** The number of bits in a record's sequence. The two bits above them mark a deleted message. */
 const SEQUENCE_BITS = 62;
 const STREAM_STATE_MAGIC = 42;
 
@@ -79,7 +79,7 @@ export function isIntactSnapshot(bytes: Buffer, group: string): boolean {
 export function lastSequenceIn(snapshot: Buffer): number {
   const state = snapshot.subarray(20 + snapshot.readUInt32LE(16));
   if (state[0] !== STREAM_STATE_MAGIC) return 0;
-  // A version follows, then four varints: messages, bytes, first sequence and last sequence.
+  // The magic byte is followed by a version byte and four varints: messages, bytes, first sequence and last sequence.
   let offset = 2;
   const readVarint = (): number => {
     const byte = state.readUInt8(offset++);

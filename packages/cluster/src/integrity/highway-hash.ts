@@ -32,7 +32,8 @@ export function highwayHash(key: Buffer, bytes: Buffer): bigint {
   for (; offset + PACKET_BYTES <= bytes.length; offset += PACKET_BYTES) update(input, offset);
   if (offset < bytes.length) updateWithRemainder(bytes.subarray(offset));
   for (let round = 0; round < 4; round++) {
-    // The permutation swaps the halves of the vector (16) and those of each lane (4).
+    // The XOR with 20 permutes the vector: bit 16 swaps the two halves of the vector, and bit 4 swaps the two halves of each
+    // lane.
     for (let at = 0; at < PACKET_BYTES; at += 4) packet.setInt32(at, get(V0 + (at ^ 20)), true);
     update(packet, 0);
   }
@@ -79,7 +80,7 @@ function mix(lane: number, multiplier: number, other: number): void {
   const a = get(lane);
   const b = get(other + 4);
   const low = Math.imul(a, b);
-  // The floating-point product is wrong only in bits that the rounding removes.
+  // The high half is computed in floating point. The product is inexact only in its low bits, which the rounding removes.
   const high = ((a >>> 0) * (b >>> 0) - (low >>> 0)) / 2 ** 32 + 0.5;
   set(multiplier, get(multiplier) ^ low);
   set(multiplier + 4, get(multiplier + 4) ^ high);

@@ -10,14 +10,18 @@ export interface DamagedReplica {
   /** The last committed sequence of the damaged replica; undefined if its files cannot be verified. */
   readonly committedSequence: number | undefined;
   /**
-   * Whether the server runs without streams. If not, it still replicates, and the repair briefly removes it from all majorities.
+   * Whether the server is in quarantine, where it runs without streams. Otherwise it still replicates, and a repair would briefly
+   * remove it from the majorities of all streams.
    */
   readonly isQuarantined: boolean;
 }
 
 const CANNOT_VERIFY = 'cannot verify the files of its untested version of nats-server';
 
-/** `verify-more`: the replica can be rebuilt if the blocks that its peers have not yet checked are intact too. */
+/**
+ * The decision about a damaged replica. `verify-more` means that the replica can be rebuilt if the blocks that its peers have not
+ * yet checked are intact too.
+ */
 export type RepairVerdict =
   { readonly kind: 'rebuild' | 'verify-more' | 'keep' } | { readonly kind: 'wait'; readonly reason: string };
 

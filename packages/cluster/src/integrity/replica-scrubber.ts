@@ -156,7 +156,8 @@ export class ReplicaScrubber {
       if (damagedFiles.length > 0) return { ...result, evidence: formatDamagedFiles(damagedFiles) };
       const after = await stateNow();
       if (!isComplete || before === undefined || after === undefined) return result;
-      // The server keeps counting the messages of a missing block until a client reads them.
+      // A missing block is detected by comparing the messages in the files with the server's count, which includes that block's
+      // messages until a client reads them.
       const expected = Math.min(before.lastSequence, after.lastSequence) - absentMessages(after);
       return {
         ...result,

@@ -9,7 +9,10 @@ export interface ReplicaState {
   readonly firstSequence: number;
   readonly lastSequence: number;
   readonly messages: number;
-  /** The message counts and sequences of this state belong to a Raft index between `minIndex` and `maxIndex`. */
+  /**
+   * The lower bound of the Raft index at which this state's message counts and sequences were read. `maxIndex` is the upper
+   * bound.
+   */
   readonly minIndex: number;
   readonly maxIndex: number;
 }

@@ -12,7 +12,7 @@ import { filesOf, listReplicas, type ReplicaFiles } from './replica-files.js';
 const MANIFEST = 'shutdown-manifest';
 
 export interface ListedReplica extends ReplicaFiles {
-  /** By path, the size of each block and the hash of each other file. Undefined without a manifest. */
+  /** The size of each block and the hash of each other file, by path. Undefined if there is no manifest. */
   readonly manifest?: Readonly<Record<string, number | string>>;
 }
 
@@ -36,7 +36,7 @@ export async function readManifest(directory: string): Promise<readonly ListedRe
   return checksum === (await checksumOf(directory, text)) ? (JSON.parse(text) as ListedReplica[]) : undefined;
 }
 
-/** Must be called before the server changes a file. */
+/** Deletes the manifest durably. This must be called before the server changes a file. */
 export async function removeManifest(directory: string): Promise<void> {
   if (!existsSync(join(directory, MANIFEST))) return;
   await rm(join(directory, MANIFEST));
@@ -61,8 +61,8 @@ async function fingerprintOf(path: string): Promise<number | string> {
 }
 
 /**
- * Computes the manifest's checksum. It includes the time of the server's last start, because a broker that was rolled back to
- * 1.0.0 leaves the manifest in place.
+ * Computes the manifest's checksum. It includes the time of the server's last start, so that a manifest becomes invalid if
+ * version 1.0.0, which does not remove manifests, has run the server since.
  */
 async function checksumOf(directory: string, text: string): Promise<string> {
   const pidFile = await stat(join(directory, 'server.pid')).catch(() => undefined);

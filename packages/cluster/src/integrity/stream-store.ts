@@ -103,7 +103,10 @@ export class StreamStore implements StartGuard {
     });
   }
 
-  /** @throws if the broker has stopped meanwhile */
+  /**
+   * Waits for the given time.
+   * @throws if the broker has stopped meanwhile
+   */
   async sleep(durationMs: number): Promise<void> {
     await new Promise<void>((resolve) => this.waiting.runtime.after(durationMs, resolve));
     this.waiting.closed.throwIfAborted();

@@ -29,7 +29,7 @@ export interface VerifiedBlock extends IntactPrefix {
   /** The intact record at the end of the file, if it follows a bad record. */
   readonly finalRecord: BlockRecord | undefined;
   readonly prefixCrc: number;
-  /** Changes when the file is written or replaced. */
+  /** A value that changes whenever the file is written or replaced. */
   readonly fileVersion: string;
 }
 

@@ -33,7 +33,7 @@ export interface Verification {
   readonly isComplete: boolean;
   /** The last sequence in the files. For the meta group, this is a Raft index. */
   readonly lastSequence: number;
-  /** Everything up to this sequence was committed, so a replica that replaces this one must have reached it. */
+  /** The sequence up to which all messages were committed. A replica that replaces this replica must have reached it. */
   readonly committedSequence: number;
 }
 
@@ -60,7 +60,8 @@ export async function verifyReplica(replica: ListedReplica, options: VerifyOptio
   let isComplete = true;
   const verifyBlocks = async (owner: string, isStream: boolean): Promise<number> => {
     const blocks = files.filter((file) => ownerOf(file) === owner && file.endsWith('.blk'));
-    // The server syncs a replicated stream only for a snapshot. After a crash, it replays the rest from the Raft log.
+    // A replicated stream may have torn blocks after a crash: the server syncs it only for a snapshot, and replays the rest from
+    // the Raft log.
     const isReplayed = isStream && replica.groups.length > 0 && !isRecovered;
     let last = 0;
     for (const file of blocks.sort((a, b) => blockIndexOf(a) - blockIndexOf(b))) {

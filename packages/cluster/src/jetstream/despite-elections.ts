@@ -8,6 +8,7 @@ import { JetStreamError } from './jetstream-api.js';
 const TEMPORARILY_UNAVAILABLE = 10008;
 
 /**
+ * Runs `work`, and retries it while a stream has no leader.
  * @param work must continue where an earlier attempt has ended
  * @throws the last error if there is still no leader `TRANSFER_SILENCE_MS` after the first error, and any other error at once
  */

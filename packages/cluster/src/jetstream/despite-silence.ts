@@ -7,7 +7,7 @@ import { untilCancelled } from '../until-cancelled.js';
 import { JetStreamError } from './jetstream-api.js';
 
 /**
- * The timeout of an attempt grows with the silence, because a link may be too slow for the first timeout.
+ * Retries a request until it succeeds. Each attempt gets a longer timeout, because a link may be too slow for the first timeout.
  * @throws the last error after `TRANSFER_SILENCE_MS`, and at once when a limit of NATS is reached or `stopped` aborts
  */
 export async function despiteSilence<Result>(

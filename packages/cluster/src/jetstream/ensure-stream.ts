@@ -51,6 +51,7 @@ export async function ensureStream(
 }
 
 /**
+ * Makes one attempt to find or create the stream.
  * @throws {ClusterError} OTHER_STREAM
  * @throws any other error when another attempt may succeed
  */

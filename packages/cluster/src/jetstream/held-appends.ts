@@ -5,7 +5,10 @@ export class HeldAppends {
   #onTheWay = 0;
   #whenNoneIs: (() => void) | undefined;
 
-  /** @param send must never reject */
+  /**
+   * Sends an append now, or after the current hold has ended.
+   * @param send sends the append, and must never reject
+   */
   pass<Outcome>(send: () => Promise<Outcome>): Promise<Outcome> {
     const held = this.#held;
     if (held === undefined) return this.#send(send);

@@ -26,7 +26,7 @@ const NO_MESSAGE_FOUND = 10037;
 const NO_SUITABLE_SERVERS = 10005;
 const REPLICAS_NEED_CLUSTER = 10074;
 
-/** JetStream cannot give a stream the number of replicas that was asked for. */
+/** Whether the error means that JetStream has too few servers for the requested number of replicas. */
 export function hasTooFewServers(error: unknown): error is JetStreamError {
   return error instanceof JetStreamError && [NO_SUITABLE_SERVERS, REPLICAS_NEED_CLUSTER].includes(error.code);
 }
@@ -40,7 +40,7 @@ export function isNoMessage(error: unknown): boolean {
 }
 
 /**
- * @param operation such as `STREAM.INFO.<name>`
+ * Sends a request to the JetStream API, such as `STREAM.INFO.<name>`, and returns the parsed response.
  * @throws {JetStreamError} if JetStream rejects the request
  * @throws the connection's error if no response arrives in time
  */
@@ -56,7 +56,10 @@ export async function requestJetStream(
   return readAnswer(data);
 }
 
-/** @throws {JetStreamError} */
+/**
+ * Parses a response of the JetStream API.
+ * @throws {JetStreamError} if the response is an error
+ */
 export function readAnswer(data: Uint8Array): JsonObject {
   const answer: unknown = JSON.parse(new TextDecoder().decode(data));
   if (!isObject(answer)) throw new JetStreamError(0, 0, 'JetStream did not respond with an object.');

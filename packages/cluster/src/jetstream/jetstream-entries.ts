@@ -1,4 +1,4 @@
-/** The stream of a partition's log on NATS JetStream: one message for each entry, its sequence is the entry's number. */
+/** The stream of a partition's log on NATS JetStream. Each entry is one message, whose sequence is the entry's number. */
 import type { EntryStream, PublishOutcome, StreamEntry } from '@grevy/log';
 import { messageOf } from '@grevy/protocol/message-of';
 import { headers, type NatsConnection } from '@nats-io/transport-node';
@@ -36,7 +36,7 @@ export class JetStreamEntries implements EntryStream {
     this.#requests = new AppendRequests(options.connection, options.stream);
   }
 
-  /** @throws as `leadStreamHere` */
+  /** Makes this connection's server the leader of the stream. See `leadStreamHere` for the errors. */
   leadHere(): Promise<void> {
     return leadStreamHere(this.options.connection, this.options.stream, this.#appends);
   }

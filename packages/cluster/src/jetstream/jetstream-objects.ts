@@ -67,7 +67,8 @@ export class JetStreamObjects {
     for (;;) {
       const message = await this.#message(filter);
       if (message === undefined || (expected !== undefined && !message.bytes.equals(expected))) return;
-      // The purge stops before `seq`, so it spares an object that has taken the name meanwhile.
+      // The purge removes only messages up to the one that was read, so it spares an object that has been stored under the same
+      // name meanwhile.
       await purge({ filter, seq: message.sequence + 1 });
     }
   }

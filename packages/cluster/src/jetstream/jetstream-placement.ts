@@ -34,7 +34,7 @@ export class JetStreamPlacement implements StreamPlacement {
    */
   readonly #catchUpSequences = new Map<string, number>();
 
-  /** @param system undefined with an external NATS */
+  /** @param system the access to the NATS system account; undefined with an external NATS */
   constructor(
     private readonly connection: NatsConnection,
     private readonly system: SystemAccount | undefined,

@@ -8,7 +8,10 @@ export interface LogSize {
   readonly lastEntry: number;
 }
 
-/** @throws when the stream has no leader at the moment */
+/**
+ * Returns the size of a log's stream in bytes, and its first and last entry.
+ * @throws when the stream has no leader at the moment
+ */
 export async function logSize(connection: NatsConnection, stream: string): Promise<LogSize> {
   const { state } = await requestJetStream(connection, `STREAM.INFO.${stream}`);
   if (!isObject(state)) throw new Error(`Stream ${stream} did not report its state.`);

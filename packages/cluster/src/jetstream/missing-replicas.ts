@@ -9,7 +9,10 @@ export interface MissingReplica {
   readonly isAway: boolean;
 }
 
-/** @throws when the stream has no leader at the moment */
+/**
+ * Returns the followers of a stream that have not caught up.
+ * @throws when the stream has no leader at the moment
+ */
 export async function missingReplicas(
   connection: NatsConnection,
   stream: string,
@@ -19,7 +22,10 @@ export async function missingReplicas(
     .map(({ server, lag, isDown }) => ({ server, lag, isAway: isDown }));
 }
 
-/** All servers of the stream but its leader. @throws when the stream has no leader at the moment */
+/**
+ * Returns the followers of a stream.
+ * @throws when the stream has no leader at the moment
+ */
 export async function followersOf(
   connection: NatsConnection,
   stream: string,

@@ -26,7 +26,7 @@ export interface WantedPlace {
 export type PlacementStep =
   /** The stream is on its target servers, but its followers may still be catching up. */
   | { readonly kind: 'none' }
-  /** `what` completes "Waiting for …". */
+  /** Nothing can be done yet. `what` names the awaited event, and follows "Waiting for" in the progress message. */
   | { readonly kind: 'wait'; readonly what: string }
   | { readonly kind: 'cancel-move' }
   | { readonly kind: 'transfer-leadership'; readonly server: string }

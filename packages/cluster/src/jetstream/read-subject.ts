@@ -12,8 +12,8 @@ export interface ReadRequest {
 }
 
 /**
- * The next batch of messages, from any replica. For each batch, `nats-server` counts the remaining messages of the subject. In the
- * middle of a stream with several subjects, that loads up to half of the stream, so use `readNext` there.
+ * Reads the next batch of messages from any replica. In the middle of a stream with several subjects, use `readNext` instead: for
+ * each batch, `nats-server` counts the subject's remaining messages, which loads up to half of such a stream.
  * @throws if the end of the batch does not arrive in time; the messages before that are valid
  */
 export async function* readOnce(

@@ -53,12 +53,15 @@ export class StreamErasure {
     if (absent === 0) return true;
     const seal = await this.#next(`${this.subject}.erasure.seal`, 1);
     if (seal === undefined || seal.sequence !== state['first_seq']) return false;
-    // The seal contains its expected sequence. Another sequence means that a message was published between the padding
-    // messages, and its original may be in the same block as the seal.
+    // The seal message contains the sequence that it was expected to get. If its real sequence differs, another message was
+    // published during the padding, and a purged copy of that message may remain in the seal's block.
     return absent === seal.sequence - 1 && seal.bytes.toString() === String(seal.sequence);
   }
 
-  /** @returns the sequence of the seal, whose block has no message from before this call */
+  /**
+   * Fills the current block with padding, and writes the seal message after it.
+   * @returns the sequence of the seal, whose block has no message from before this call
+   */
   async seal(): Promise<number> {
     const own = `${this.subject}.erasure`;
     await this.#request('PURGE', { filter: `${own}.*` });
@@ -77,7 +80,8 @@ export class StreamErasure {
    */
   async moveBehind(seal: number, pace?: Pace): Promise<void> {
     const first = (await this.#next(this.movable, 1))?.sequence ?? seal;
-    // A message is found only through its predecessor, so concurrent moves need separate ranges of sequences.
+    // The sequences are split into ranges that are moved concurrently, because within a range each message can be found only
+    // after the previous one.
     const length = Math.ceil((seal - first) / MOVED_MESSAGES_AT_ONCE);
     const ranges = new Set<UnmovedRange>();
     for (let from = first; from < seal; from += length)
@@ -103,7 +107,8 @@ export class StreamErasure {
     ifUnchanged.set('Nats-Expected-Last-Subject-Sequence', String(sequence));
     await this.#publish(subject, bytes, ifUnchanged).catch(async (error: unknown) => {
       const isOutdated = error instanceof JetStreamError && error.code === WRONG_LAST_SEQUENCE;
-      // Without a successor, the message has been purged meanwhile, and the next attempt no longer finds it.
+      // The conflict is harmless if a newer message has superseded this one. Otherwise the message was purged meanwhile, and the
+      // error causes another attempt, which no longer finds it.
       if (!isOutdated || (await this.#next(subject, sequence + 1)) === undefined) throw error;
     });
     await this.#request('PURGE', { filter: subject, seq: sequence + 1 });

@@ -76,7 +76,8 @@ function infoOf(response: JsonObject): StreamInfo {
       server: String(name),
       isCurrent: current === true,
       isOffline: offline === true,
-      // `active` is the nanoseconds since its last response, and 0 if this leader has had none.
+      // `active` is the time since the follower's last response in nanoseconds, or 0 if the current leader has had no response
+      // from it.
       isDown: offline === true || active === 0 || Number(active) / 1e6 > MAX_FOLLOWER_SILENCE_MS,
       lag: Number(lag),
     })),

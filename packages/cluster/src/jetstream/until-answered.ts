@@ -15,7 +15,8 @@ export interface WaitingOptions {
 const RETRY_MS = 200;
 
 /**
- * @param what names the awaited thing in the log line
+ * Retries an attempt until it succeeds, and periodically logs what it is waiting for.
+ * @param what the name of the awaited thing in the log line
  * @param attempt is retried after any error except a `ClusterError`
  * @throws {ClusterError} CLOSED, or the `ClusterError` of an attempt
  */

@@ -16,7 +16,10 @@ export class CertificateRenewal {
   #loaded: string;
   #rejected: string | undefined;
 
-  /** Call it before the server starts, so that a renewal during the start is noticed. */
+  /**
+   * Creates the renewal with the digest of the current TLS files. Call this before the server starts, so that a renewal during
+   * the start is noticed.
+   */
   static async beforeStart(tls: ClusterTls): Promise<CertificateRenewal> {
     return new CertificateRenewal(tls, await digestOf(tls));
   }

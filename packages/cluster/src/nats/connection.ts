@@ -21,7 +21,7 @@ const RECONNECTING = {
   maxReconnectAttempts: -1,
   reconnectTimeWait: 100,
   reconnectJitter: 50,
-  // Otherwise the client closes for good when its login is rejected twice.
+  // Without this option, the client closes permanently when its login is rejected twice.
   ignoreAuthErrorAbort: true,
   pingInterval: CLIENT_PING_INTERVAL_MS,
   maxPingOut: CLIENT_UNANSWERED_PINGS,
@@ -63,7 +63,10 @@ export function connectTo(
   });
 }
 
-/** @throws when none of the servers answers in time and accepts the login */
+/**
+ * Opens a connection to NATS that reconnects by itself.
+ * @throws when none of the servers answers in time and accepts the login
+ */
 export async function openConnection(options: NodeConnectionOptions): Promise<NatsConnection> {
   const connection = await connect({ ...RECONNECTING, ...options });
   // The list is set again, because the client drops every server that was down during its first attempt and would never fail over

@@ -127,7 +127,10 @@ async function trustOf(caFile: string): Promise<{ readonly ca: string }> {
   };
 }
 
-/** Credentials and CAs expire and are replaced, so each login reads the file. While that fails, the last content is used. */
+/**
+ * Returns a function that rereads a credentials or CA file at each login, because such files expire and are replaced. If the file
+ * cannot be read, the function returns its last content.
+ */
 async function currentContent(path: string): Promise<() => Buffer> {
   let content = await fileOf(path);
   return () => {

@@ -4,7 +4,10 @@ import { SYSTEM_RUNTIME } from '@grevy/runtime';
 import type { Msg, NatsConnection, Subscription } from '@nats-io/transport-node';
 import { RESUBSCRIBE_MS } from '../limits.js';
 
-/** @returns a function that ends it */
+/**
+ * Subscribes to a subject, and subscribes again whenever the server ends the subscription.
+ * @returns a function that ends the subscription
+ */
 export function subscribeLasting(
   connection: NatsConnection,
   subject: string,

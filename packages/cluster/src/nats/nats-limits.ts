@@ -1,6 +1,6 @@
 /** Names the NATS setting that has caused an error, because the error messages of NATS do not. */
 
-/** By `err_code`: https://docs.nats.io/reference/jetstream/errors */
+/** The NATS setting behind each JetStream error code (`err_code`): https://docs.nats.io/reference/jetstream/errors */
 const JETSTREAM_LIMITS: ReadonlyMap<number, string> = new Map([
   [10002, "the account's jetstream.max_file"],
   [10023, 'jetstream.max_file_store of a server'],
@@ -11,7 +11,10 @@ const JETSTREAM_LIMITS: ReadonlyMap<number, string> = new Map([
   [10158, 'jetstream.max_buffered_size or max_buffered_msgs of a server'],
 ]);
 
-/** By the text of a protocol error: https://docs.nats.io/reference/reference-protocols/nats-protocol */
+/**
+ * The NATS setting behind each protocol error, matched by the error's text:
+ * https://docs.nats.io/reference/reference-protocols/nats-protocol
+ */
 const CONNECTION_LIMITS: readonly (readonly [RegExp, string])[] = [
   [/maximum account active connections/i, "the account's limits.max_connections"],
   [/maximum connections/i, 'max_connections'],
@@ -21,12 +24,12 @@ const CONNECTION_LIMITS: readonly (readonly [RegExp, string])[] = [
   [/slow consumer/i, 'max_pending or write_deadline'],
 ];
 
-/** Undefined when the error is not about a limit. */
+/** Names the NATS setting that has caused a JetStream error. Returns undefined if the error is not about a limit. */
 export function jetStreamLimit(errorCode: number): string | undefined {
   return JETSTREAM_LIMITS.get(errorCode);
 }
 
-/** Undefined when the error is not about a limit. */
+/** Names the NATS setting that has caused a connection error. Returns undefined if the error is not about a limit. */
 export function connectionLimit(message: string): string | undefined {
   return CONNECTION_LIMITS.find(([pattern]) => pattern.test(message))?.[1];
 }

@@ -16,7 +16,10 @@ import type { ClientAccess } from './server-configuration.js';
 
 export type { ClusterMember, NatsOfBroker };
 
-/** @throws {ClusterError} SETTINGS, NO_SERVER, SERVER_FAILED, CLOSED */
+/**
+ * Starts the `nats-server` beside the broker, or connects to the external NATS if one is configured.
+ * @throws {ClusterError} SETTINGS, NO_SERVER, SERVER_FAILED, CLOSED
+ */
 export function natsOfBroker(
   settings: ClusterSettings,
   known: ConfigurationFile,

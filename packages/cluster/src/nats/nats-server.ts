@@ -34,7 +34,10 @@ const CONFIGURATION_WITHOUT_STREAMS = 'server-without-streams.conf';
 export interface StartGuard {
   /** Whether the latest `beforeStart` has put the server in quarantine, where it runs without streams. */
   readonly isQuarantined: boolean;
-  /** @throws {ClusterError} CLOSED */
+  /**
+   * Called before each start of the server.
+   * @throws {ClusterError} CLOSED
+   */
   beforeStart(program: string, isPlannedRestart: boolean): Promise<void>;
   /** Called when a server with streams has been stopped for good, and has exited in good order. */
   afterShutdown(): Promise<void>;
@@ -119,7 +122,10 @@ export class NatsServer {
     return dataOwnerOf(this.#directory);
   }
 
-  /** @throws {ClusterError} SERVER_FAILED if the server has exited unexpectedly, CLOSED if it was stopped */
+  /**
+   * Throws if the server has ended during its start.
+   * @throws {ClusterError} SERVER_FAILED if the server has exited unexpectedly, CLOSED if it was stopped
+   */
   async refuseEnded(): Promise<void> {
     if (this.#isStopping) throw new ClusterError('CLOSED', 'nats-server was stopped during startup.');
     if (this.#restarts === 0) return;
@@ -209,7 +215,7 @@ export class NatsServer {
     if (child?.exitCode === 0 && this.hasRole) await this.#guard?.afterShutdown();
   }
 
-  /** False while the server of a broker runs without streams. */
+  /** Whether the server runs in its assigned role. This is false while a broker's server runs without streams. */
   get hasRole(): boolean {
     return this.#role !== undefined && this.#isKeepingStreams && this.#guard?.isQuarantined !== true;
   }
@@ -264,7 +270,7 @@ export class NatsServer {
       `nats-server has exited with ${how} and is restarted. See ${join(this.#directory, 'server.log')}.`,
     );
     this.#runtime.after(pauseMs, () => {
-      // The start fails only when the broker stops.
+      // The error is ignored, because the restart fails only when the broker is stopping.
       if (this.#child === ended) this.#start(false).catch(() => undefined);
     });
   }

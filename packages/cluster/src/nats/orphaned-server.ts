@@ -43,7 +43,7 @@ async function answers(access: ClientAccess): Promise<boolean> {
   }
 }
 
-/** @returns whether the process exists */
+/** Sends a signal to a process, and returns whether the process exists. */
 function signal(pid: number, name: NodeJS.Signals | 0): boolean {
   try {
     return process.kill(pid, name);

@@ -70,7 +70,10 @@ export interface NatsOfMember extends NatsOfBroker {
   readonly member: ClusterMember;
 }
 
-/** @throws {ClusterError} SETTINGS, NO_SERVER, SERVER_FAILED */
+/**
+ * Starts the `nats-server` beside a broker, connects to it, and begins the broker's admission to the cluster.
+ * @throws {ClusterError} SETTINGS, NO_SERVER, SERVER_FAILED
+ */
 export async function startOwnNats(
   settings: ClusterSettings,
   known: ConfigurationFile,
@@ -93,7 +96,8 @@ export async function startOwnNats(
     isAlone ||
     (isConfirmed && configured !== undefined && configured.name === (dataOwner ?? configured.name));
   const assumed = configured ?? brokerRole(settings);
-  // Until the admission, the configuration file keeps the name of the data's owner, because that file is the record of the owner.
+  // Until the broker is admitted, the server keeps the name under which its data was written, because the configuration file is
+  // the only record of that name.
   const role = { ...assumed, name: dataOwner ?? assumed.name };
   const onRestart = (): void => catchUp.again();
   const store = new StreamStore(directory, waiting);

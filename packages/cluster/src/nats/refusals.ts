@@ -22,7 +22,7 @@ const REFUSALS = [
 export class Refusals {
   #timer: Timer | undefined;
 
-  /** @param directory of the `nats-server` */
+  /** @param directory the directory of the `nats-server`, which contains its log file */
   constructor(
     private readonly directory: string,
     private readonly runtime: Runtime,

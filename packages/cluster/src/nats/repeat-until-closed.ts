@@ -2,7 +2,10 @@
 import { afterAligned } from '@grevy/runtime';
 import type { WaitingOptions } from '../jetstream/until-answered.js';
 
-/** @param check a failed check is ignored until the next period, because the server may be restarting or electing a leader */
+/**
+ * Runs a check periodically until `closed` aborts. A failed check is ignored, because the server may be restarting or electing a
+ * leader.
+ */
 export function repeatUntilClosed(
   periodMs: number,
   { runtime, closed }: Pick<WaitingOptions, 'runtime' | 'closed'>,

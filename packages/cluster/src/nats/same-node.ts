@@ -9,13 +9,16 @@ import type { ClusterSettings } from '../cluster-settings.js';
 
 /** The name of the server that has written the JetStream data in the directory; undefined when there is none. */
 export async function dataOwnerOf(directory: string): Promise<string | undefined> {
-  // A broker that was refused has left a configuration, but no data.
+  // A configuration file alone proves nothing, because a broker that was refused leaves that file but no data.
   if (!existsSync(join(directory, 'jetstream'))) return undefined;
   const configuration = await readFile(join(directory, 'server.conf'), 'utf8').catch(() => '');
   return /"server_name": "([^"]*)"/.exec(configuration)?.[1];
 }
 
-/** @throws {ClusterError} SETTINGS */
+/**
+ * Throws if the data in the directory belongs to a broker with another node ID.
+ * @throws {ClusterError} SETTINGS
+ */
 export function refuseOtherNode({ directory, nodeId }: ClusterSettings, dataOwner: string | undefined): void {
   if (dataOwner === undefined || /^broker-(\d+)(?:-|$)/.exec(dataOwner)?.[1] === String(nodeId)) return;
   throw new ClusterError(

@@ -58,7 +58,10 @@ export async function minorVersionOf(program: string): Promise<string> {
   return /\d+\.\d+/.exec(await versionOf(program))?.[0] ?? 'of an unknown version';
 }
 
-/** @param text any text that contains the version */
+/**
+ * Whether a version of `nats-server` is older than the oldest supported version.
+ * @param text any text that contains the version
+ */
 export function isTooOld(text: string): boolean {
   const version = /(\d+)\.(\d+)\.(\d+)/.exec(text)?.slice(1).map(Number) ?? [];
   const difference =

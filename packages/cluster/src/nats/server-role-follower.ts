@@ -64,8 +64,8 @@ export class ServerRoleFollower {
     }
     await server.dismiss();
     if (wanted === undefined) return;
-    // The server must not take over another name here, because only the admission at a start can detect another process with that
-    // name.
+    // The server may take a new name only while the broker is joining. Otherwise another process might have that name, which only
+    // the admission at a start can detect.
     if (brokerOf(configuration, nodeId)?.state !== 'JOINING' && (await server.dataOwner()) !== wanted.name) {
       throw new Error(
         `this broker was removed, and another one was added with node id ${nodeId}. Stop this one`,

@@ -26,7 +26,10 @@ export interface SupervisedServer {
 
 /** Checks the server periodically, until `waiting.closed` aborts. */
 export function superviseServer(server: SupervisedServer, waiting: WaitingOptions): void {
-  /** The process that has responded at least once. A server that loads large streams takes long until its first response. */
+  /**
+   * The ID of the server process that has responded at least once. Silence counts only after that, because a server that loads
+   * large streams takes long to respond for the first time.
+   */
   let answeringPid: number | undefined;
   let unansweredChecks = 0;
   let isWaitingForDisk = false;

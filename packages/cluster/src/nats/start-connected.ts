@@ -14,7 +14,7 @@ import { SystemAccount } from './system-account.js';
 
 export interface ConnectedServer {
   readonly server: NatsServer;
-  /** The connection finds the server again after each restart. */
+  /** The connection to the server, which reconnects after each restart of the server. */
   readonly connection: NatsConnection;
   readonly system: SystemAccount;
   readonly report: () => Promise<NatsReport>;
@@ -37,7 +37,10 @@ export interface StartOptions {
   readonly members?: () => readonly string[];
 }
 
-/** @throws {ClusterError} NO_SERVER, SERVER_FAILED */
+/**
+ * Starts the `nats-server` of this process, and resolves once it is connected.
+ * @throws {ClusterError} NO_SERVER, SERVER_FAILED
+ */
 export async function startConnected(
   settings: MemberSettings,
   role: ServerRole,
@@ -98,7 +101,10 @@ export async function startConnected(
   }
 }
 
-/** @throws {ClusterError} SERVER_FAILED, CLOSED */
+/**
+ * Connects to a starting server, and retries until the server accepts the connection.
+ * @throws {ClusterError} SERVER_FAILED, CLOSED
+ */
 export async function connectWhenReady(
   server: NatsServer,
   runtime: Runtime,

@@ -7,13 +7,19 @@ import { subscribeLasting } from './lasting-subscription.js';
 export class SystemAccount {
   constructor(private readonly connection: NatsConnection) {}
 
-  /** @throws if no response arrives in time */
+  /**
+   * Sends a request as the system user, and returns the bytes of the response.
+   * @throws if no response arrives in time
+   */
   async request(subject: string, body: JsonObject): Promise<Uint8Array> {
     const options = { timeout: SYSTEM_REQUEST_TIMEOUT_MS };
     return (await this.connection.request(subject, JSON.stringify(body), options)).data;
   }
 
-  /** @throws if the server does not respond in time */
+  /**
+   * Requests a monitoring report from the server that this process is connected to.
+   * @throws if the server does not respond in time
+   */
   async askOwnServer(
     report: 'HEALTHZ' | 'JSZ' | 'RAFTZ' | 'ROUTEZ' | 'VARZ',
     options: JsonObject = {},
@@ -21,7 +27,10 @@ export class SystemAccount {
     return reportOf(await this.request(this.#subjectOfOwnServer(report), options));
   }
 
-  /** @throws if the server does not respond in time */
+  /**
+   * Requests a monitoring report from the server with the given name.
+   * @throws if the server does not respond in time
+   */
   async askServer(name: string, report: 'VARZ' | 'JSZ', options: JsonObject = {}): Promise<JsonObject> {
     const filter = { server_name: name, exact_match: true };
     return reportOf(await this.request(`$SYS.REQ.SERVER.PING.${report}`, { ...options, ...filter }));
@@ -35,7 +44,7 @@ export class SystemAccount {
     readAnswer(await this.request(this.#subjectOfOwnServer('RELOAD'), {}));
   }
 
-  /** The reports of the servers that answer in time. */
+  /** Requests a monitoring report from all servers, and returns the reports that arrive in time. */
   async askAllServers(report: 'VARZ'): Promise<readonly JsonObject[]> {
     const options = { maxWait: REQUEST_TIMEOUT_MS };
     const reports: unknown[] = [];

@@ -26,7 +26,7 @@ export async function acceptEndOfLog(
 ): Promise<number> {
   const log = await cluster.log(partitionId, 'existing');
   const { position, entry } = await log.find(Number.MAX_SAFE_INTEGER).finally(() => log.close());
-  // NATS creates a stream anew, without entries, when all its replicas come back empty.
+  // An empty stream counts as lost, because NATS recreates a stream without entries when all its replicas come back empty.
   if (entry === 0) throw lostLog(partitionId, 'existing');
   // The snapshot's own position is read, because its state may be ahead of its cursor.
   const needed = await withSnapshot(cluster, partitionId, scratch, (snapshot) => snapshot.position);
@@ -50,7 +50,7 @@ export function replayStreams(cluster: Cluster, log: PartitionLog, scratch: stri
 
 /**
  * Whether the log provably has all records that the state of a replica reflects.
- * @param directory of the partition
+ * @param directory the partition's directory
  * @throws when the replica's files cannot be read
  */
 export async function isStateOfLog(log: PartitionLog, directory: string): Promise<boolean> {
@@ -63,7 +63,10 @@ export async function isStateOfLog(log: PartitionLog, directory: string): Promis
   return position <= seen.position;
 }
 
-/** Whether the log lacks the record, or has another one in its place. Compacted records cannot be compared. */
+/**
+ * Whether the log lacks the record with this position and timestamp, or has a different record at that position. Compacted
+ * records cannot be compared.
+ */
 export async function hasLostRecord(
   log: PartitionLog,
   position: number,
@@ -94,7 +97,7 @@ async function withSnapshot<Result>(
   read: (snapshot: Checkpoints) => Result | Promise<Result>,
 ): Promise<Result> {
   const snapshot = await (await cluster.snapshots(partitionId)).newest();
-  // A command that was killed may have left the snapshot of another partition.
+  // The directory is cleared first, because a run that was killed may have left another partition's snapshot in it.
   await rm(scratch, { recursive: true, force: true });
   const disk = new CheckpointFiles(scratch);
   try {

@@ -51,7 +51,8 @@ export class CheckpointFiles implements ReplicaDisk {
 
   async requireSpace(bytes: number): Promise<void> {
     const { directory, watermarks } = this;
-    // A broker that has already stopped processing may need a snapshot to compact its log, and so to recover.
+    // A broker that is already below the processing watermark may use the space down to the lower watermark, because it may need
+    // a snapshot to compact its log and recover.
     const reservedBytes = watermarks === undefined ? 0 : await nextWatermark(directory, watermarks);
     await requireSpace({ directory, bytes, reservedBytes, purpose: 'a snapshot' });
   }

@@ -1,6 +1,6 @@
 /**
- * The position from which the log of a partition is still needed. Each replica reports its own, and the leader
- * compacts below the lowest.
+ * Computes the position from which the log of a partition is still needed. Each replica reports its own position, and the leader
+ * compacts the log below the lowest of them.
  */
 import type { Runtime } from '@grevy/protocol';
 import type { Membership } from '../roles/membership.js';
@@ -39,7 +39,7 @@ export class CompactionBound {
     ];
   }
 
-  /** The position that this replica needs, so that it can start without a snapshot. */
+  /** The first position of the log that this replica needs in order to start without a snapshot. */
   get ownPosition(): number {
     const { statePosition, exporting } = this.#options;
     return Math.min(statePosition(), exporting.ownPosition + 1);

@@ -27,7 +27,7 @@ export class HighWaterMarkFile {
   #storing: Promise<void> = Promise.resolve();
   #timer: Timer;
 
-  /** @param directory of the partition */
+  /** @param directory the partition's directory */
   constructor(
     private readonly directory: string,
     private readonly runtime: Pick<Runtime, 'after' | 'now'>,
@@ -35,7 +35,10 @@ export class HighWaterMarkFile {
     this.#timer = this.#storeLater();
   }
 
-  /** @param cursor the cursor after a batch that has records */
+  /**
+   * Notes the newest batch that this replica has read as a follower.
+   * @param cursor the cursor after a batch that has records
+   */
   follows(cursor: LogCursor): void {
     this.#followed = cursor;
     this.#writer = undefined;

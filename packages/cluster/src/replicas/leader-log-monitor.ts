@@ -1,6 +1,6 @@
 /**
- * The leader monitors the log of its partition: whether it responds, whether its replicas keep up, and where its
- * stream is led.
+ * Monitors a partition's log on its leader: whether the log responds, whether its replicas keep up, and which server leads its
+ * stream.
  */
 import type { BrokerLogger } from '@grevy/broker';
 import type { Timer } from '@grevy/protocol';
@@ -51,7 +51,8 @@ export class LeaderLogMonitor {
   #leadStreamHereAfter(delayMs: number): Timer {
     const { partitionId, runtime, logger, stream } = this.options;
     return runtime.after(delayMs, () => {
-      // The links of the brokers differ for a moment whenever one of them starts or stops.
+      // If the move is not allowed now, it is retried soon, because the brokers' links differ briefly whenever a broker starts or
+      // stops.
       const mayLead = this.options.mayLeadStream();
       this.#streamTimer = this.#leadStreamHereAfter(
         mayLead ? STREAM_FOLLOWS_PERIOD_MS : STREAM_FOLLOWS_AFTER_MS,

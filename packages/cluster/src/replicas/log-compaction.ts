@@ -129,7 +129,7 @@ export class LogCompaction {
     if (this.#stopped.signal.aborted) return;
     for (const end of await this.#slicesBefore(Math.min(position + 1, neededPosition()))) {
       if (this.#stopped.signal.aborted) return;
-      // A backup may have begun since the previous slice.
+      // The needed position is read again for each slice, because a backup may have begun since the previous slice.
       await log.compactBefore(Math.min(end, neededPosition()));
     }
   }
@@ -150,11 +150,15 @@ export class LogCompaction {
     return Array.from({ length }, (_, index) => start.position + Math.ceil((records * (index + 1)) / length));
   }
 
-  /** @returns the position of the new snapshot, if one was written */
+  /**
+   * Takes a checkpoint and uploads it as a snapshot, unless that would free no part of the log.
+   * @returns the position of the new snapshot, if one was written
+   */
   async #write(newest: StoredSnapshot | undefined): Promise<number | undefined> {
     const { log, disk, snapshots, takeCheckpoint, peers, transfers } = this.#options;
     await takeCheckpoint();
-    // The copy may be taken from a later checkpoint, but a later checkpoint never needs more of the log than the current one.
+    // The cursor is computed from the current checkpoint. It also suits a copy of a later checkpoint, which never needs more of
+    // the log.
     const cursor = await log.find(neededPosition(disk.checkpoints));
     if (cursor.position <= (newest?.cursor.position ?? 0)) return undefined;
     // A replica that downloads a snapshot needs the log after it, so a newer snapshot would free nothing.
@@ -198,7 +202,10 @@ export class LogCompaction {
   }
 }
 
-/** A snapshot is due only when it costs no more than the part of the log that it makes superfluous. */
+/**
+ * Whether a snapshot is due: the part of the log that it would free must be at least `compactionBytes`, and at least as large as
+ * the last snapshot.
+ */
 export function isSnapshotDue(
   { bytes, firstEntry, lastEntry }: LogSize,
   newest: Pick<StoredSnapshot, 'cursor' | 'byteLength'> | undefined,

@@ -40,7 +40,7 @@ export interface ReplicaDependencies {
 
 /**
  * Opens a replica, and waits for the majority of its log.
- * @throws as `Cluster.log` and `StreamReplica.open`
+ * @throws the errors of `Cluster.log` and `StreamReplica.open`
  */
 export function openReplica(
   dependencies: ReplicaDependencies,

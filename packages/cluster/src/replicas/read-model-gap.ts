@@ -15,13 +15,16 @@ export interface KnownPast {
 }
 
 /**
- * Closes the gap of a read model, if there is one, before its exporter opens.
- * @param defersGap only reports a gap, because the read model of another replica may be about to replace this one
+ * Fills the gap in a read model, if there is one, before its exporter opens.
+ * @param defersGap if true, a gap is only reported, because another replica's read model may be about to replace this one
  * @returns false if a gap remains, because it is deferred or the checkpoint is older than the log
  */
 export type FillReadModel = (past: KnownPast, defersGap: boolean) => Promise<boolean>;
 
-/** @returns the position up to which the read model no longer needs compacted records; undefined if a gap remains */
+/**
+ * Calls `fill` if the log has been compacted.
+ * @returns the position up to which the read model no longer needs compacted records; undefined if a gap remains
+ */
 export async function fillReadModelGap(
   log: PartitionLog,
   checkpoints: Checkpoints,
@@ -29,7 +32,7 @@ export async function fillReadModelGap(
 ): Promise<number | undefined> {
   const start = await log.find('start');
   if (start.position === 0) return 0;
-  // The replica may write newer checkpoints while the gap is being filled.
+  // The position is read first, because the replica may write newer checkpoints while the gap is being filled.
   const { position } = checkpoints;
   const isFilled = await fill({
     partitionId: log.partitionId,

@@ -15,7 +15,7 @@ interface Bound extends Condition {
 export class ReplicaCompactionBounds {
   #bounds = new Map<number, Bound>();
 
-  /** @param others as for `setReplicas` */
+  /** @param others the node IDs of the other replicas */
   constructor(
     others: readonly number[],
     nowMs: number,
@@ -25,15 +25,18 @@ export class ReplicaCompactionBounds {
   }
 
   /**
-   * @param others the node IDs of the other replicas. A new replica needs the whole log until its first heartbeat, and an omitted
-   * replica needs nothing.
+   * Sets the node IDs of the other replicas. A new replica needs the whole log until its first heartbeat, and an omitted replica
+   * needs nothing.
    */
   setReplicas(others: readonly number[], nowMs: number): void {
     const unheard = { position: 0, heardMs: nowMs };
     this.#bounds = new Map(others.map((nodeId) => [nodeId, this.#bounds.get(nodeId) ?? unheard]));
   }
 
-  /** @param position undefined if the heartbeat names none, in which case the replica needs the whole log */
+  /**
+   * Notes the position from which a replica needs the log, according to its heartbeat.
+   * @param position undefined if the heartbeat names none, in which case the replica needs the whole log
+   */
   heard(nodeId: number, position: number | undefined, nowMs: number, condition: Condition = {}): void {
     if (this.#bounds.has(nodeId))
       this.#bounds.set(nodeId, { ...condition, position: position ?? 0, heardMs: nowMs });

@@ -5,7 +5,10 @@ import type { SnapshotContent } from '../snapshots/snapshot-store.js';
 export interface ReplicaDisk {
   /** The current checkpoints. `replace` and `quarantine` open new ones. */
   readonly checkpoints: Checkpoints;
-  /** @throws {InsufficientSpaceError} if a snapshot of this size would take the disk below a threshold */
+  /**
+   * Checks that the disk has space for a snapshot of this size.
+   * @throws {InsufficientSpaceError} if the snapshot would take the disk below a threshold
+   */
   requireSpace(bytes: number): Promise<void>;
   /** Copies the newest checkpoint, and verifies the copy; undefined when there is no checkpoint. */
   copy(): Promise<CheckpointCopy | undefined>;

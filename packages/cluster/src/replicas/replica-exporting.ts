@@ -61,7 +61,7 @@ export class ReplicaExporting {
   #committedPosition = 0;
   /** The replica's own exporters have been notified of the commits up to this position. */
   #notifiedPosition = 0;
-  /** Runs while a commit waits to be passed to the replica's own exporters. */
+  /** The timer that delays the notification of the replica's own exporters about a commit. */
   #ownDelay: Timer | undefined;
   #onAdmission: () => void = () => undefined;
 
@@ -69,7 +69,10 @@ export class ReplicaExporting {
     this.#options = options;
   }
 
-  /** @throws {ExporterLoadError} when one of the leader's exporters would fail to start */
+  /**
+   * Checks that the leader's exporters can be loaded and configured.
+   * @throws {ExporterLoadError} when one of them would fail to start
+   */
   validate(): Promise<void> {
     const { log, runtime } = this.#options;
     return validateExporters(this.#specs(false), log.partitionId, runtime);
@@ -186,14 +189,18 @@ export class ReplicaExporting {
   operate(kind: ExportingOperation['kind']): Promise<void> {
     return this.#inTurn(async () => {
       const { directory } = this.#options;
-      // Both groups are closed while a follower's read model is being replaced. They read this file when they open.
+      // The pause file is written here, because both exporter groups are closed while a follower's read model is being replaced.
+      // They read the file when they open.
       if (directory !== undefined) await writePauseFile(directory, PHASE_AFTER[kind]);
       this.#phase = PHASE_AFTER[kind];
       for (const director of [this.#own, this.#led]) await director?.operate(kind);
     });
   }
 
-  /** @throws when this replica does not lead, or the exporter is blocked, paused or stopped */
+  /**
+   * Retries or discards the refused records of one of the leader's exporters.
+   * @throws when this replica does not lead, or the exporter is blocked, paused or stopped
+   */
   async resolveRefused(operation: RefusedRecordsOperation): Promise<void> {
     if (this.#led === undefined) throw new Error('The leader of the partition is changing; try again.');
     await this.#led.resolveRefused(operation);
@@ -220,7 +227,8 @@ export class ReplicaExporting {
       await work().finally(() => (this.#isChanging = false));
     });
     this.#change = done.catch(async (error: unknown) => {
-      // The caller reports the error. Without its log, the replica can neither write nor follow.
+      // After a broken invariant, the log is closed, so that the replica can neither write nor follow. The caller reports the
+      // error.
       if (error instanceof InvariantError) await this.#options.log.close();
     });
     return done;
@@ -262,7 +270,8 @@ export class ReplicaExporting {
     invariant((isForEachReplica ? this.#own : this.#led) === undefined, 'Exporters must not be open twice');
     const { log, settings, directory, logger, runtime } = this.#options;
     const { partitionId } = log;
-    // Compacted records do not count as the lag of a new exporter. Later compactions remove only records that it has exported.
+    // A new exporter's lag is counted from the start of the compacted log. That start is read only once, because later
+    // compactions remove only records that the exporter has exported.
     const extent = { firstPosition: (await log.find('start')).position + 1, fill: 0 };
     const director = await ExporterDirector.open({
       partitionId,
@@ -271,7 +280,8 @@ export class ReplicaExporting {
         openSource: followedRecords(log, passedPosition),
         positions,
         partitionDirectory: directory,
-        // An uncaught error in a user's exporter would crash one leader after the other. A replica's own exporters are built in.
+        // Uncaught errors are confined for users' exporters, where they would crash one leader after the other. The replica's own
+        // exporters are built in and do not need that.
         confinesErrors: !isForEachReplica,
       },
       exporters: this.#specs(isForEachReplica),

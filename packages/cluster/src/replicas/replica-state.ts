@@ -19,7 +19,7 @@ export interface ReplicaStateOptions {
 }
 
 export class ReplicaState {
-  /** The download or the upload of a snapshot. */
+  /** Tracks the running download or upload of a snapshot. */
   readonly transfers: Transfers;
   #isMissing = false;
   /** The snapshot whose download has begun. Its retries are not logged as new starts. */
@@ -144,7 +144,7 @@ async function endsBefore(log: PartitionLog, position: number): Promise<boolean>
   try {
     return (await log.find(position + 1)).position < position;
   } catch (error) {
-    // A position that has been compacted was once in the log.
+    // If the position has been compacted, the log had reached it, and so does not end before it.
     if (isTrimmed(error)) return false;
     throw error;
   }

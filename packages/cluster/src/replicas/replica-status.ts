@@ -1,7 +1,10 @@
 /** The status of a replica that is a follower. */
 import type { ProcessingStatus } from '@grevy/broker';
 
-/** @param position the position of the last record that the follower has read */
+/**
+ * Builds the processing status of a follower.
+ * @param position the position of the last record that the follower has read
+ */
 export function statusOfFollower(
   position: number,
   checkpoint: ProcessingStatus['checkpoint'],

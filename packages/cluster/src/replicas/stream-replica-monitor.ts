@@ -17,7 +17,7 @@ export interface StreamReplicaMonitorOptions {
 
 interface Watched {
   readonly lag: number;
-  /** How long the replica's lag has not decreased. */
+  /** The time for which the replica's lag has not decreased. */
   readonly stuckMs: number;
   readonly wasTold: boolean;
 }

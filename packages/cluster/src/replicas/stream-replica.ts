@@ -1,4 +1,7 @@
-/** A replica over a replicated stream: its state on this disk, its role, and its exporters. `PartitionHost` has the rest. */
+/**
+ * A replica whose log is a replicated stream. It manages the local state, the role and the exporters. The parts that all kinds of
+ * replicas share are in `PartitionHost`.
+ */
 import {
   FilePositionStore,
   MemoryPositionStore,
@@ -70,6 +73,7 @@ export class StreamReplica implements Replica {
   #backupPosition = 1;
 
   /**
+   * Opens the replica, after downloading a snapshot if its own checkpoint is older than the log.
    * @throws when an exporter of this machine cannot be opened, or the log is closed
    * @throws {ClusterError} LOST_LOG
    */
@@ -93,7 +97,8 @@ export class StreamReplica implements Replica {
       await exporting.validate();
       await state.catchUp(stopped);
       await state.refuseLostLog(directories && (await readHighWaterMark(directories.root)));
-      // The read model of a joining replica is replaced by a copy, which then resumes its exporter.
+      // A joining replica does not open its read model's exporter yet. The read model is first replaced by another replica's
+      // copy, and the exporter resumes after that.
       const awaitsCopy = options.fillReadModel !== undefined && options.replicas.ownState === 'JOINING';
       await state.despiteCompaction(stopped, () =>
         exporting.open(() => (awaitsCopy ? Promise.resolve(undefined) : fillGap(options, state))),
@@ -137,7 +142,7 @@ export class StreamReplica implements Replica {
       transfer: () => state.transfers.running[0],
       isBlocked: () => processing.isBlocked,
       isHistoryFailing: () => exporting.isHistoryFailing,
-      // A leader without a monitor is stepping down, and takes no commands either.
+      // A leader without a log monitor also counts as stalled, because it is stepping down and takes no commands.
       isStalled: () => this.#logMonitor?.isStalled !== false,
       claimStreams: options.stream.claim,
       onStepDown: (reason) =>
@@ -207,15 +212,19 @@ export class StreamReplica implements Replica {
     await (this.#options.processing.leader ?? this.#following)?.checkpoint();
   }
 
-  /** Seals the stream of snapshots too. A snapshot that reaches the padding is a copy of the erased checkpoint. */
+  /**
+   * Seals both the log's stream and the stream of snapshots. The checkpoint is erased before the padding is written, so a
+   * snapshot that covers the padding contains no deleted values.
+   */
   async sealLog({ mark, eraseCheckpoint }: SealingSteps): Promise<SealedLog> {
     const { erasure } = this.#options.compaction.snapshots;
-    // This fails before the costly steps if the partition takes no commands.
+    // This first compaction point makes the call fail before the costly steps if the partition takes no commands.
     await mark();
     await eraseCheckpoint();
     const seal = (await erasure?.seal()) ?? 0;
     const paddedPosition = await mark(STREAM_BLOCK_BYTES);
-    // A compaction keeps the batch of the last processed command, and the batch before it.
+    // Two more compaction points follow the padding, because a compaction keeps the batch of the last processed command and the
+    // batch before it.
     await mark();
     return {
       position: await mark(),
@@ -313,7 +322,8 @@ export class StreamReplica implements Replica {
     const options = partitionOptions(settings, {
       log,
       checkpoints: this.#state.checkpoints,
-      // A checkpoint must not compact the log here, because another replica may need records that this replica does not.
+      // The position -1 keeps a checkpoint from compacting the log, because another replica may need records that this replica
+      // does not.
       exporters: {
         lowestPosition: () => -1,
         historyPosition: () => this.exporting.historyPosition(),

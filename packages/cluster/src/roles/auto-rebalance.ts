@@ -88,8 +88,8 @@ export class AutoRebalance {
 }
 
 /**
- * Partitions take turns by the wall clock, so their leaders need not agree on anything. A transfer begins in the first third of
- * a slot. The rest is for the transfer itself, and for clocks that differ.
+ * Whether a partition may begin a leadership transfer now. Partitions get time slots by the wall clock, so their leaders need no
+ * agreement. A transfer begins in the first third of a slot, which leaves time for the transfer itself and for clock skew.
  */
 function isTurnOf(partitionId: number, partitionCount: number, wallMs: number): boolean {
   const intoSlotMs = (wallMs % (partitionCount * REBALANCE_SLOT_MS)) - (partitionId - 1) * REBALANCE_SLOT_MS;

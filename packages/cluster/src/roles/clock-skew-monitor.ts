@@ -11,7 +11,10 @@ export class ClockSkewMonitor {
 
   constructor(private readonly warn: (message: string) => void) {}
 
-  /** @param itsMs the other broker's time when it sent the heartbeat; undefined if its version does not send the time */
+  /**
+   * Compares the time in another broker's heartbeat with this broker's clock.
+   * @param itsMs the other broker's time when it sent the heartbeat; undefined if its version does not send the time
+   */
   heard(nodeId: number, itsMs: number | undefined, ownMs: number): void {
     if (itsMs === undefined) return;
     const aheadMs = itsMs - ownMs;

@@ -21,13 +21,13 @@ export class FollowerLag {
     else this.#target ??= { entry: leaderEntry, heardMs: nowMs };
   }
 
-  /** The follower starts again from a checkpoint or a snapshot. */
+  /** Forgets the progress, because the follower starts again from a checkpoint or a snapshot. */
   reset(): void {
     this.#target = undefined;
     this.#levelAtMs = -Infinity;
   }
 
-  /** Whether the leader has just said that the log ends with this entry. */
+  /** Whether the follower is caught up, and `ownEntry` is the last entry that the leader has reported. */
   isAtEnd(ownEntry: number, nowMs: number): boolean {
     return ownEntry === this.#leaderEntry && this.isCaughtUp(nowMs);
   }

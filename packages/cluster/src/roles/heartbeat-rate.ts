@@ -20,7 +20,8 @@ export class HeartbeatRate {
   /** Call this with the content of each heartbeat before it is sent. */
   reports(partitions: readonly PartitionHeartbeat[]): void {
     const report = JSON.stringify(partitions);
-    // A replica that is not caught up may not know the leader yet, and then waits for less than an idle period.
+    // The broker is not idle while a replica is catching up. That replica may not know the leader yet, and would try to lead
+    // sooner than an idle heartbeat arrives.
     const isUnchanged = report === this.#lastReport && partitions.every(({ isCaughtUp }) => isCaughtUp);
     this.#unchangedHeartbeats = isUnchanged ? this.#unchangedHeartbeats + 1 : 0;
     this.#lastReport = report;

@@ -87,8 +87,8 @@ export class LeaderFailureDetector {
   }
 
   /**
-   * Notes that this replica was deposed while it was leading. The long command that kept it silent may do the same to every
-   * successor, so the election timeout grows until a leader has the time to finish that command.
+   * Notes that this replica was deposed as the leader, and raises the election timeout. A long command may have kept it silent,
+   * and would do the same to every successor until one has the time to finish the command.
    */
   deposed(nowMs: number): void {
     const { multiplier, maxFactor, durationMs } = ELECTION_BACKOFF;

@@ -37,8 +37,8 @@ export interface MembershipOptions extends BrokerIdentity {
    */
   readonly electionTimeoutMs?: number;
   /**
-   * Returns whether a partition's read model has caught up. A replica counts as caught up only then, but cannot see its read
-   * model from its own thread.
+   * Returns whether a partition's read model has caught up, which a replica needs in order to count as caught up. The replica
+   * cannot check that itself, because its read model is on another thread.
    */
   readonly isReadModelCaughtUp?: ((partitionId: number) => boolean) | undefined;
   /** The source of the current configuration, which heartbeats then announce instead of the fixed `shape` and `layout`. */

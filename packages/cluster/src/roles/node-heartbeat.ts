@@ -6,7 +6,10 @@ import { isClusterLayout, type AnnouncedCluster } from '../configuration/cluster
 import { isObject } from '../jetstream/jetstream-api.js';
 import { isClusterDimensions } from '@grevy/scaling';
 
-/** A leader that has stepped down is `resigned`: brokers of every version read that value. */
+/**
+ * The role of a replica in a heartbeat. A leader that has stepped down is called `resigned`, because brokers of all versions read
+ * that value.
+ */
 export type ReplicaRole = 'leader' | 'resigned' | 'follower' | 'failed';
 
 /** What an operator has paused on a replica. */

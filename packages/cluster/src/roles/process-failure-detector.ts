@@ -46,7 +46,7 @@ interface Misses {
 export class ProcessFailureDetector {
   readonly #options: ProcessFailureDetectorOptions;
   readonly #watched = new Set<Watched>();
-  /** When a broker was heard for the first time since its process had ended. */
+  /** For each broker, the time of the first heartbeat since its process last ended. */
   readonly #heardSince = new Map<number, number>();
   readonly #lastHeardMs = new Map<number, number>();
   /** For each broker, the probes that have found no subscriber since its last heartbeat. */

@@ -1,6 +1,6 @@
 /**
- * A follower pauses whenever it has replayed the newest entry, and then replays the next entries together (ADR 36). They wait in
- * its memory, so it can catch up at any time without a request.
+ * Makes a follower pause whenever it has replayed the newest entry, so that it replays the next entries together (ADR 36). Those
+ * entries wait in the follower's memory, so it can catch up at any time without a request.
  */
 import type { Runtime } from '@grevy/protocol';
 import { REPLAY_PAUSE_MS } from '../limits.js';

@@ -75,7 +75,7 @@ export class ReplicatedPartition {
   #leading: LeadingState | undefined;
   /** The log's writer; set only while this replica leads. */
   #writer: LogWriter | undefined;
-  /** The transfer of the last leader that has stepped down, which may be this replica. */
+  /** The leadership transfer that the last leader, which may be this replica, announced when it stepped down. */
   #leadershipTransfer: LeadershipTransfer | undefined;
   readonly #successors = new Successors();
   readonly #lag = new FollowerLag();
@@ -88,7 +88,10 @@ export class ReplicatedPartition {
   #outrun: () => void = () => undefined;
   #beginGivingWay: () => void = () => undefined;
   #givesWay = false;
-  /** Must be called when this replica may be able to lead earlier than previously calculated. */
+  /**
+   * Wakes the follower's wait for its candidacy. It must be called when this replica may be able to lead earlier than previously
+   * calculated.
+   */
   #notify: () => void = () => undefined;
 
   constructor(options: ReplicatedPartitionOptions) {
@@ -156,7 +159,7 @@ export class ReplicatedPartition {
     return this.#replayPause.catchUp();
   }
 
-  /** Makes a leader a follower, unless it is the only replica. */
+  /** Makes this replica step down if it is the leader, unless no other replica could lead. */
   stepDown(reason: string): void {
     if (this.#role !== 'leader' || this.#givesWay || this.#options.replicas.electable.length < 2) return;
     this.#options.onStepDown?.(reason);
@@ -168,7 +171,7 @@ export class ReplicatedPartition {
     this.#closed.abort();
     this.#notify();
     await this.#running;
-    // The next leader need not wait for the last checkpoint of this one.
+    // The leader steps down before it closes, so that the next leader need not wait for this leader's last checkpoint.
     this.#leadershipTransfer = await this.#leading?.stepDown();
     if (this.#role === 'leader') this.#become('resigned');
     await this.#leading?.close();
@@ -218,7 +221,8 @@ export class ReplicatedPartition {
       if (this.#givesWay) await this.#giveWay(leading);
       else this.#failureDetector.deposed(this.#options.runtime.monotonicMs());
       await leading.close();
-      // Other errors of a leader that steps down are expected, because its log may have been closed under it.
+      // Only a broken invariant is rethrown. Other errors are expected when a leader steps down, because its log may already have
+      // been closed.
       await Promise.race([leading.fenced, Promise.resolve()]).catch((error: unknown) => {
         if (error instanceof InvariantError) throw error;
       });
@@ -343,7 +347,7 @@ export class ReplicatedPartition {
     }
   }
 
-  /** Ends the following as soon as this replica may try to lead, or no longer takes part. */
+  /** Stops following the log as soon as this replica may try to lead, or no longer takes part in the partition. */
   async #endWithoutLeader(end: AbortController, isLevel: () => boolean): Promise<void> {
     const { runtime } = this.#options;
     while (!end.signal.aborted) {
@@ -366,7 +370,7 @@ export class ReplicatedPartition {
     const { candidateAtMs, leaderId } = this.#failureDetector;
     const nowMs = this.#options.runtime.monotonicMs();
     const waitMs = candidateAtMs - nowMs;
-    // Any heartbeat may end the reason for a delay.
+    // The delay is checked again after at most one heartbeat interval, because any heartbeat may remove the reason for it.
     return waitMs > 0
       ? waitMs
       : Math.min(waitMs + this.#ranking.candidacyDelayMs(leaderId, nowMs), HEARTBEAT_MS);
@@ -383,8 +387,8 @@ export class ReplicatedPartition {
   }
 
   /**
-   * Handles an initial entry from the log. If this process wrote the entry, its confirmation came too late, so the partition has
-   * no leader.
+   * Handles a leader's initial entry that was read from the log. If this process wrote the entry, the confirmation came too late
+   * for it to take over, so the partition has no leader.
    */
   #marked({ nodeId, member }: LeaderInfo, epoch: number): void {
     this.#leads(nodeId, epoch);
@@ -406,11 +410,11 @@ export class ReplicatedPartition {
     if (heartbeat?.role !== 'failed' && heartbeat?.isUnhealthy !== true)
       this.#failureDetector.heardBroker(nodeId, nowMs);
     if (heartbeat === undefined) return;
-    // The link to the new leader may be cut, so a follower's epoch counts too.
+    // A later epoch also counts if a follower reports it, because this broker's link to the new leader may be cut.
     if (heartbeat.epoch > this.#epoch) {
       this.#outrun();
-      // Pending entries are replayed now, because an initial entry that was replayed after its leader had gone would count as a
-      // sign of life.
+      // Pending entries are replayed at once. If the new leader's initial entry were replayed only after that leader had gone, it
+      // would wrongly count as a sign of life.
       void this.catchUp();
     }
     this.#ranking.heard({ nodeId, fitness }, heartbeat, nowMs);

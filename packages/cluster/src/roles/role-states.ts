@@ -21,6 +21,6 @@ export interface LeadingState {
   readonly fenced: Promise<void>;
   /** Stops accepting commands, and resolves when the accepted commands are on the log, so that another replica may lead. */
   stepDown(): Promise<LeadershipTransfer | undefined>;
-  /** Steps down, and keeps its state for the next start. */
+  /** Steps down, and stores the state for the next start. */
   close(): Promise<void>;
 }

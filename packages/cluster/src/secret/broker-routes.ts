@@ -42,7 +42,8 @@ export class BrokerRoutes {
       }
       const route = await this.update(address);
       if (route === undefined) return;
-      // Dials with an outdated password can leave a route half open, and the server does not repair that.
+      // A route that stays unconnected is dialled again, because dialling with an outdated password can leave a route half open,
+      // which the server does not repair.
       const isStuck = route.unconnectedRounds >= ROTATION_ROUNDS_UNTIL_REDIAL;
       const unconnectedRounds = isStuck ? 0 : route.unconnectedRounds + 1;
       this.#routes.set(address, { ...route, unconnectedRounds, redials: route.redials + Number(isStuck) });

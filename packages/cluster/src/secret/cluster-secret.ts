@@ -34,7 +34,7 @@ export class ClusterSecret {
     return rotation?.initialPasswords() ?? onlyPassword(this.#wanted);
   }
 
-  /** Derives the passwords for another installation, in which an unfinished rotation begins again. */
+  /** Switches to the route passwords of another installation. An unfinished rotation of the secret starts over there. */
   async moveTo(
     restoreId: string | undefined,
     restart: (passwords: RoutePasswords) => Promise<void>,
@@ -49,7 +49,10 @@ export class ClusterSecret {
     if (this.#rotated !== undefined) rotation?.start(this.#rotated);
   }
 
-  /** Called once, when the `nats-server` runs. */
+  /**
+   * Starts any pending rotation, and watches the secret's file for a new secret. Call this once, when the `nats-server` is
+   * running.
+   */
   follow(rotated: RotatedServer, closed: AbortSignal): void {
     const { secretFile, nextSecret } = this.settings;
     this.#rotated = rotated;
@@ -76,7 +79,10 @@ export class ClusterSecret {
     return isUnusable ? undefined : secret;
   }
 
-  /** A new rotation replaces an unfinished one. @returns undefined if the secret is not new */
+  /**
+   * Creates the rotation to a secret, which replaces any unfinished rotation.
+   * @returns undefined if the secret is not new
+   */
   async #rotationTo(secret: string | undefined): Promise<SecretRotation | undefined> {
     if (secret === undefined) return undefined;
     const { settings, runtime } = this;

@@ -7,9 +7,12 @@ import { join } from 'node:path';
 
 const PASSWORD_IN_URL = /(?<=nats:\/\/[\w-]+:)[\w-]+(?=@)/g;
 
-/** @param directory of the `nats-server` */
+/**
+ * Overwrites the passwords in the server's log files with asterisks.
+ * @param directory the directory of the `nats-server`
+ */
 export async function maskServerLog(directory: string): Promise<void> {
-  // The log may have been rotated during the reload.
+  // Rotated log files are masked too, because the log may have been rotated during the reload.
   const names = (await readdir(directory)).filter((name) => name.startsWith('server.log'));
   for (const name of names) {
     const file = await open(join(directory, name), 'r+');

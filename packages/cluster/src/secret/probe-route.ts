@@ -19,7 +19,10 @@ export interface ProbedServer {
 
 type ProbeSettings = Pick<MemberSettings, 'clusterName' | 'tls' | 'restoreId'>;
 
-/** Undefined when the server cannot be reached, or accepts none of the passwords. */
+/**
+ * Returns the ID of the server at an address, and the password that it accepts. Returns undefined if the server cannot be reached
+ * or accepts none of the passwords.
+ */
 export async function probeRoute(
   address: string,
   passwords: readonly string[],
@@ -32,12 +35,13 @@ export async function probeRoute(
       if (serverId !== undefined) return { serverId, password };
     }
   } catch {
-    // The next round of the rotation tries again.
+    // The error is ignored, because the next round of the rotation probes again.
   }
   return undefined;
 }
 
 /**
+ * Tries to log in to a server's route port with one password.
  * @returns the ID of the server, or undefined if the server rejects the password
  * @throws if the server does not respond
  */
@@ -73,7 +77,10 @@ export function targetOf(address: string): { readonly host: string; readonly por
   return { host: url.hostname.replace(/^\[|\]$/g, ''), port: Number(url.port) };
 }
 
-/** On a route, the TLS handshake comes before the greeting. @param ip chooses among the addresses of the host */
+/**
+ * Opens a socket to a server's route port. With TLS, the handshake comes before the server's greeting.
+ * @param ip the address to connect to if the host has several
+ */
 export function openRouteSocket(address: string, { tls }: ProbeSettings, ip?: string): Socket {
   const { host, port } = targetOf(address);
   const target = { host: ip ?? host, port };

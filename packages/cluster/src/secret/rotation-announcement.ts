@@ -14,8 +14,8 @@ export interface RotationAnnouncement extends PeerState {
 }
 
 /**
- * The parameters for the fingerprint. Each guess of the secret costs 32 MB of memory, and the fingerprint is too short to confirm
- * more than a likely match.
+ * The scrypt parameters for the fingerprint of a secret. They make guessing expensive: each guess costs 32 MB of memory, and the
+ * fingerprint is too short to confirm a guess with certainty.
  */
 const SCRYPT = { N: 2 ** 15, r: 8, p: 1, maxmem: 64 * 1024 * 1024 } as const;
 const FINGERPRINT_BYTES = 4;

@@ -8,7 +8,7 @@ export interface DialledRoute {
 }
 
 export interface RoutePasswords {
-  /** A server accepts one password only. It also dials with that one, except for the routes in `dialled`. */
+  /** The only password that the server accepts. The server also dials with this password, except on the routes in `dialled`. */
   readonly accepted: string;
   /** The routes with their own password, by `host:port`. An address that is not a contact point becomes an additional route. */
   readonly dialled: ReadonlyMap<string, DialledRoute>;

@@ -181,7 +181,10 @@ export class SecretRotation {
     return address === undefined ? [] : [address.advertised ?? hostAndPort(ip, address.port)];
   }
 
-  /** A broker announces its switch just before it reloads. Its route is rewritten as soon as it accepts the new password. */
+  /**
+   * Handles another process's announcement. A broker announces its switch just before it reloads, so it is probed until it
+   * accepts the new password, and its route is then updated.
+   */
   async #hear(announcement: RotationAnnouncement, rotated: RotatedServer): Promise<void> {
     const { runtime, wanted } = this.#options;
     const { serverId, fingerprint, hasSwitched } = announcement;

@@ -36,7 +36,7 @@ interface SnapshotName {
   readonly writer: string;
 }
 
-/** The last part of the subject that completes a snapshot. */
+/** The last token in the subject of a snapshot's end message. */
 type Ending = 'end' | 'history';
 
 export interface JetStreamSnapshotsOptions {
@@ -64,8 +64,8 @@ export class JetStreamSnapshots implements SnapshotStore {
   }
 
   /**
-   * The erasure of this stream. It moves only the partition metadata, which shares the stream, because the next snapshot replaces
-   * everything else.
+   * Erases purged messages from this stream's files. Only the partition metadata in the stream has to be moved for that, because
+   * the next snapshot replaces everything else.
    */
   get erasure(): StreamErasure {
     return new StreamErasure(this.connection, this.stream, this.subject, `${this.subject}.note.>`);
@@ -218,7 +218,10 @@ function numberBytes(number: number): Uint8Array {
   return bytes;
 }
 
-/** All chunks but the last have the full size, so that a reader can compute which chunk has an offset. */
+/**
+ * Splits the bytes into chunks. All chunks but the last have the full size, so that a reader can compute which chunk contains an
+ * offset.
+ */
 async function* chunksOf(bytes: AsyncIterable<Uint8Array>): AsyncGenerator<Uint8Array> {
   let pieces: Uint8Array[] = [];
   let length = 0;

@@ -20,11 +20,13 @@ export async function* readChunks(
     hash.update(piece);
     receivedBytes += piece.length;
   }
-  // A restore by 1.3 wrote smaller chunks, whose offsets are found only by reading them.
+  // Version 1.3 wrote smaller chunks during a restore. Their offsets cannot be computed, so such a snapshot is read from its
+  // first chunk.
   const hasFullChunks = end.chunks === Math.ceil(end.byteLength / SNAPSHOT_CHUNK_BYTES);
   let next = hasFullChunks ? Math.floor(receivedBytes / SNAPSHOT_CHUNK_BYTES) : 0;
   let offset = next * SNAPSHOT_CHUNK_BYTES;
-  // A chunk can overtake only the chunks that were in flight with it.
+  // The search starts `SNAPSHOT_CHUNKS_AT_ONCE` chunks early, because chunks that were in flight together may have been stored
+  // out of order.
   const skipped = next - SNAPSHOT_CHUNKS_AT_ONCE;
   let from = skipped > 0 ? (await nextChunk(1)).entry + skipped : 1;
   /** The sequences of chunks that were stored before their turn. They are read again, so they take no memory meanwhile. */

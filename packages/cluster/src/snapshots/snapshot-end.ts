@@ -14,7 +14,10 @@ export function encodeSnapshotEnd({ cursor, ...end }: SnapshotEnd): Uint8Array {
   return new TextEncoder().encode(JSON.stringify({ ...end, cursor: { ...cursor, hash } }));
 }
 
-/** @throws {Error} if the bytes are not a snapshot's end message */
+/**
+ * Parses the end message of a snapshot.
+ * @throws {Error} if the bytes are not a snapshot's end message
+ */
 export function decodeSnapshotEnd(bytes: Uint8Array): SnapshotEnd {
   const end: unknown = JSON.parse(new TextDecoder().decode(bytes));
   const cursor = isObject(end) ? end['cursor'] : undefined;

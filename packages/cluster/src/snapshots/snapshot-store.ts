@@ -19,7 +19,7 @@ export class SnapshotChecksumError extends Error {
 }
 
 export interface StoredSnapshot extends SnapshotContent {
-  /** The state reflects the log up to here. */
+  /** The log cursor up to which the snapshot's state reflects the log. */
   readonly cursor: LogCursor;
 }
 
@@ -31,6 +31,9 @@ export interface SnapshotStore {
   /** The complete snapshot with the highest position. */
   newest(): Promise<StoredSnapshot | undefined>;
   write(cursor: LogCursor, bytes: AsyncIterable<Uint8Array>): Promise<void>;
-  /** @param position of a complete snapshot */
+  /**
+   * Deletes the snapshots that are older than a complete snapshot.
+   * @param position the position of that complete snapshot
+   */
   deleteBefore(position: number): Promise<void>;
 }

@@ -5,7 +5,7 @@ import type { ClientAccess } from '../nats/server-configuration.js';
 import type { LeadershipSettings } from '../roles/leadership-settings.js';
 import type { BrokerIdentity, PartitionHeartbeat } from '../roles/node-heartbeat.js';
 
-/** The program that runs a thread of replicas by `serveReplicas`, and plain data for it. */
+/** The entry module of a replica thread, which calls `serveReplicas`, and the plain data that is passed to that module. */
 export interface ReplicaProgram<Own = unknown> {
   readonly entry: URL;
   readonly own: Own;

@@ -32,8 +32,8 @@ export class ReplicaThreads {
     cancelled: AbortSignal | undefined,
   ): Promise<readonly PartitionPort[]> {
     const { cluster, mayJoin, stopped } = this.options;
-    // A response from a stream shows that the other brokers are reachable. The metadata stream is used because only the replica
-    // knows whether it may create the log.
+    // This waits until the other brokers are reachable, which a response from any stream shows. It uses the metadata stream and
+    // not the log, because only the replica knows whether it may create the log.
     await untilCancelled(Promise.all(partitionIds.map((id) => cluster.metadata(id))), cancelled);
     await mayJoin();
     stopped?.throwIfAborted();

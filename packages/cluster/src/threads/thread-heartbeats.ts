@@ -44,7 +44,7 @@ export class ThreadHeartbeats {
     this.#added.delete(partitionId);
   }
 
-  /** The thread has exited. Its remaining replicas are reported as failed. */
+  /** Notes that the thread has exited. Its remaining replicas are reported as failed from then on. */
   ended(): void {
     this.#hasEnded = true;
     if (this.#partitions.length > 0) this.membership.announce();
