@@ -4,7 +4,7 @@ import { VERSION_8_9, VERSION_8_10 } from '@grevy/gateway';
 /** The Zeebe release whose protocol and behaviour Grevy implements. Clients check this version. */
 export const COMPATIBLE_VERSION = '8.3.13';
 
-/** What a server reports with each value of `grevy.compatibility`. */
+/** The version that a server reports for each value of `grevy.compatibility`. */
 export const REPORTED_VERSIONS = {
   '8.3': COMPATIBLE_VERSION,
   '8.9': VERSION_8_9,

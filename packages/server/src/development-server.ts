@@ -16,7 +16,7 @@ const OWNER: Caller = { access: FULL_ACCESS, gone: false };
 
 export interface JobRelease {
   readonly released: number;
-  /** The workers that keep their jobs. */
+  /** The workers whose jobs were not released, because they are still connected. */
   readonly kept: readonly { readonly worker: string; readonly jobType: string }[];
 }
 
@@ -30,7 +30,7 @@ export class DevelopmentServer {
 
   static async start(options: ServerOptions): Promise<DevelopmentServer> {
     const served: RestApiOptions[] = [];
-    // There is only one gateway process, because this class could not see the job polls in further ones.
+    // The server gets only one gateway process, because this class could not see the job polls of other gateway processes.
     const gateway = { ...options.gateway, processes: 1 };
     const running = await startListening({ ...options, gateway }, (api) => served.push(api));
     const [api] = served;

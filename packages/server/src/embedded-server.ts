@@ -10,7 +10,10 @@ import { inProcessFrontend } from './assembly/in-process-frontend.js';
 import type { EmbeddedOptions, EmbeddedServer } from './embedded-options.js';
 import { withRateLimitedLogs } from './logging/rate-limited-logs.js';
 
-/** @throws when the data directory is locked, damaged or of a newer format */
+/**
+ * Starts an engine without ports inside this process.
+ * @throws when the data directory is locked, damaged or of a newer format
+ */
 export function startEmbedded(options: EmbeddedOptions): Promise<EmbeddedServer> {
   return withRateLimitedLogs({ logger: options.logger ?? ERROR_OUTPUT }, ({ logger }) =>
     assemble(new EngineBackend({ ...options, logger }), inProcessFrontend(options.gateway, logger)),

@@ -24,7 +24,10 @@ export const READ_MODEL_SYNC_BYTES = 16 * READ_MODEL_PIECE_BYTES;
  */
 export const READ_MODEL_PIECE_RETRY_MS = 10_000;
 
-/** The maximum extension of a transfer's timeouts. Both sides extend them by the time for which the transfer has run. */
+/**
+ * The maximum extension of the timeouts of a read model transfer. Both sides extend their timeouts by the time for which the
+ * transfer has run.
+ */
 export const READ_MODEL_MAX_SILENCE_MS = 5 * 60_000;
 
 /** The pause before a replica tries again to fetch a read model for which its disk had no space. */
@@ -142,7 +145,7 @@ export const ERASURE = {
   maxRetryMs: 15 * 60_000,
   /** A pass that is held up for this long is logged. Exporters and replicas usually need some seconds. */
   warnAfterMs: 30_000,
-  /** The delay of the extra pass after a jump in time, by which the retention and the document sweep have run. */
+  /** The delay of the extra erasure pass after a jump in time. By then, the retention and the document sweep have run. */
   repeatAfterJumpMs: 90_000,
   /** A temporary copy that has not changed for this long belongs to no running transfer. */
   abandonedCopyMs: 24 * 3_600_000,
@@ -152,8 +155,8 @@ export const ERASURE = {
 export const DOCUMENT_FAILOVER_TIMEOUT_MS = 20_000;
 export const DOCUMENT_RETRY_DELAY_MS = 200;
 /**
- * The maximum headroom above the free space that commands need. Uploads leave it free, and old notifications are dropped once the
- * disk is within it.
+ * The maximum headroom that is kept above the free disk space which commands need. Document uploads may not use it, and old
+ * notifications are dropped once the free space falls into it.
  */
 export const MAX_LOG_HEADROOM_BYTES = 1024 ** 3;
 /** How often a gateway with uploads asks the brokers that hold documents for their free space, and how long it waits for them. */
@@ -226,7 +229,9 @@ export const NOTIFICATION_CATCH_UP_MS = 10_000;
  */
 export const MAX_PROBLEM_GROUPS = 20_000;
 
-/** Problems of each kind that the REST API lists. Its totals, the alerts and the metrics count the others too. */
+/**
+ * The maximum number of problems of each kind that the REST API lists. Its totals, the alerts and the metrics count all problems.
+ */
 export const MAX_LISTED_PROBLEMS = 200;
 
 /** The maximum length of a connector's or the server's error message in an alert. */
@@ -238,7 +243,10 @@ export const MAX_PROBLEM_LAG_MS = 5_000;
 /** The hourly samples from which a broker predicts when its disk is full. Older ones are dropped. */
 export const MAX_DISK_SAMPLES = 100 * 24;
 
-/** How long a survey of workers waits for the other gateways, how long it serves further callers, and how long a response counts. */
+/**
+ * The timing of a survey of workers: how long it waits for the other gateways, how long its result is reused, and how long a
+ * gateway's response stays valid.
+ */
 export const WORKER_SURVEY = { waitMs: 250, reusedMs: 2_000, keptMs: 45_000 } as const;
 
 /** The maximum number of records that the log retains for a notification exporter that has failed permanently. */

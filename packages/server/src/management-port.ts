@@ -6,7 +6,10 @@ import { isLoopback } from './loopback.js';
 import { isProtected } from './open-to-others.js';
 import type { ServerOptions } from './server-options.js';
 
-/** @throws Error when the address cannot be bound, or the token is not valid */
+/**
+ * Starts the management server on its port.
+ * @throws Error when the address cannot be bound, or the token is not valid
+ */
 export function openManagementPort(
   options: ServerOptions,
   endpoints: ManagementOptions['endpoints'],

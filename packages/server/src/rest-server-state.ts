@@ -10,7 +10,10 @@ import { brokerReport, diskOf, refreshStatuses, type ReportingBroker } from './b
 import { partitionsOfCluster, reportsOfBrokers } from './cluster/cluster-state.js';
 import { connectorReportsOfBrokers } from './cluster/connector-reports-of-brokers.js';
 
-/** @param cluster reaches the other partitions; it is undefined if all partitions are on this broker */
+/**
+ * Returns the view of the broker that the REST API uses.
+ * @param cluster reaches the other partitions; it is undefined if all partitions are on this broker
+ */
 export function restServerState(
   own: ReportingBroker,
   cluster: BrokerRequests | undefined,

@@ -74,8 +74,8 @@ function chainOf(port: ServedCertificate['port'], pem: string): readonly ServedC
     return { expiresMs: Date.parse(validTo), lifeMs: Date.parse(validTo) - Date.parse(validFrom) };
   });
   return chain.map(({ expiresMs, lifeMs }, index) => {
-    // A chain is only renewed with its first certificate, so a shorter-lived issuer gets at least that certificate's warning
-    // time.
+    // An issuer with a shorter lifetime than the first certificate gets that certificate's warning time, because the chain is
+    // renewed only together with its first certificate.
     const leftMs = Math.max(lifeMs, chain[0]?.lifeMs ?? 0) * OVERDUE.shareLeft;
     return {
       port,

@@ -9,7 +9,10 @@ import { withRateLimitedLogs } from './logging/rate-limited-logs.js';
 import { StepTimes } from './metrics/step-times.js';
 import type { Server, ServerOptions } from './server-options.js';
 
-/** See `startServer`. `onRestApi` gets the parts behind the REST API, for callers in this process. */
+/**
+ * Starts a server that listens on ports (see `startServer`). `onRestApi` gets the parts behind the REST API, for callers in this
+ * process.
+ */
 export function startListening(
   given: ServerOptions,
   onRestApi?: (api: RestApiOptions) => void,

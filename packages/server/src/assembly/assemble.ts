@@ -1,6 +1,7 @@
 /**
- * Starts and stops a server, a standalone gateway or an embedded engine. Each is a backend, which leads to partitions, and a
- * frontend, which offers them to clients (ADR 26). Neither is imported here, so each program loads only its own two.
+ * Starts and stops a server, a standalone gateway or an embedded engine. Each consists of a backend, which gives access to the
+ * partitions, and a frontend, which serves clients (ADR 26). This file imports neither, so each program loads only the ones that
+ * it uses.
  */
 import type { Bus, CommandTarget } from '@grevy/protocol';
 import type { ReadModel } from '@grevy/read-model';

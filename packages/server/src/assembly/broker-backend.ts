@@ -308,7 +308,8 @@ export class BrokerBackend implements ServedBackend {
       };
       handleRequests(cluster.requests, asked);
     }
-    // This broker already handles requests of other replicas, so brokers that start together cannot wait for each other for ever.
+    // This wait comes after the request handlers are installed, so that brokers that start together do not deadlock waiting for
+    // each other's read models.
     await whileWaiting(this.#history?.start() ?? Promise.resolve(), SYSTEM_RUNTIME, () =>
       logger.info({}, 'Waiting for the read models to be checked, and completed from other replicas'),
     );

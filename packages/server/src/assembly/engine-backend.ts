@@ -1,4 +1,4 @@
-/** A broker with its read model. It is the whole backend of an embedded engine, and the core of a server's. */
+/** The backend of an embedded engine: a broker with its read model. A server's backend is built on it too. */
 import { Broker, type BrokerOptions } from '@grevy/broker';
 import { COPY_NOTICE } from '@grevy/protocol/restored-copy';
 import { refuseUnfinishedRestore } from '../backup/restore-progress.js';
@@ -40,7 +40,10 @@ export class EngineBackend implements Backend<RunningEngine> {
     return this.#postgresql;
   }
 
-  /** @param ofServer the broker options with which a server overrides the defaults of an embedded engine */
+  /**
+   * Starts the broker and its read model.
+   * @param ofServer the broker options with which a server overrides the defaults of an embedded engine
+   */
   async start(
     ofServer: Partial<BrokerOptions> = {},
     startReadModel: (context: ReadModelContext) => Promise<ServerReadModel> = startSingleBrokerReadModel,

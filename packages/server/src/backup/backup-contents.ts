@@ -43,7 +43,10 @@ export async function wholeBackup(
   });
 }
 
-/** @param directory the directory into which `verifyPartition` has downloaded the checkpoint */
+/**
+ * Describes a partition's backup as the source of an import.
+ * @param directory the directory into which `verifyPartition` has downloaded the checkpoint
+ */
 export function sourceOf(meter: RestoreMeter, manifest: Manifest, directory: string): PartitionSource {
   const { brokerId, firstPosition = 1, checkpointPosition = 0 } = manifest;
   return {

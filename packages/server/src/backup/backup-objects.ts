@@ -5,7 +5,10 @@ import { READ_MODEL_FILE } from '@grevy/read-model';
 import { DOCUMENTS_ARCHIVE } from './documents-archive.js';
 import { type Manifest, nameOf } from './manifest.js';
 
-/** @returns the manifest with the object's checksum */
+/**
+ * Writes an object of a backup.
+ * @returns the manifest with the object's checksum added
+ */
 export async function writeObject(
   store: BackupStore,
   manifest: Manifest,
@@ -17,7 +20,10 @@ export async function writeObject(
   return { ...manifest, checksums: { ...manifest.checksums, [object]: hash.digest('hex') } };
 }
 
-/** @throws after the last byte if the object has changed since it was written */
+/**
+ * Reads an object of a backup, and verifies its checksum.
+ * @throws after the last byte if the object has changed since it was written
+ */
 export async function* readObject(
   store: Pick<BackupStore, 'read'>,
   manifest: Manifest,
@@ -30,7 +36,10 @@ export async function* readObject(
     throw new Error(`The object ${name} of the backup is damaged: its checksum differs.`);
 }
 
-/** @throws if a restore would leave out an object that was written */
+/**
+ * Checks that the manifest lists every object for which it has a checksum.
+ * @throws if a restore would leave out an object that was written
+ */
 export function requireAllObjects(manifest: Manifest): void {
   const { snapshotFiles, readModel, hasDocuments, checksums = {} } = manifest;
   const restored = [

@@ -12,8 +12,8 @@ export interface BackupRetention {
 }
 
 /**
- * Returns the expired backups. Three never expire: the newest complete backup, the newest complete scheduled one, from which the
- * schedule counts, and the one from which missing history can be restored.
+ * Returns the expired backups. The newest complete backup never expires. Neither does the newest complete scheduled backup, from
+ * which the schedule counts, nor the last backup from which missing history can be restored.
  * @param backups sorted with the newest first
  */
 export function expiredBackups(
@@ -40,8 +40,8 @@ export function expiredBackups(
 }
 
 /**
- * Returns the last backup with a complete history if the newest backups lack some. It may return several, because manifests of
- * older releases do not say what they lack.
+ * Returns the last backup with a complete history, if the newest backups have gaps in their history. It may return several
+ * candidates, because the manifests of older releases do not record gaps.
  * @param complete the completed backups, the newest first
  */
 function lastWithCompleteHistory(complete: readonly StoredBackup[]): readonly StoredBackup[] {

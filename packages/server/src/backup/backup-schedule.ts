@@ -9,7 +9,10 @@ import type { StoredBackup } from './stored-backups.js';
  */
 export type Schedule = { readonly intervalMs: number } | { readonly cron: string; readonly zone: string };
 
-/** @throws RangeError for a cron expression that is malformed or never applies */
+/**
+ * Returns the schedule's first time after `afterMs`.
+ * @throws RangeError for a cron expression that is malformed or never applies
+ */
 export function nextTime(schedule: Schedule, afterMs: number): number {
   if ('intervalMs' in schedule) return afterMs + schedule.intervalMs;
   const { cron, zone } = schedule;

@@ -96,8 +96,8 @@ export async function serverBackups(options: ServerBackupOptions): Promise<Serve
       return backups.schedule(backupId);
     },
     async remove({ manifests }) {
-      // The manifests marked as scheduled are removed last, so that the rest of an interrupted deletion is still known as
-      // scheduled.
+      // The manifests that are marked as scheduled are removed last, so that a partly deleted backup is still recognized as a
+      // scheduled backup.
       const ordered = [...manifests].sort(
         (one, other) => Number(one.isScheduled ?? 0) - Number(other.isScheduled ?? 0),
       );

@@ -115,7 +115,10 @@ export class BrokerBackup {
     this.#mayHaveInterrupted = false;
   }
 
-  /** @returns the partitions for which the step is done */
+  /**
+   * Carries out one step of a backup for the partitions that this broker leads.
+   * @returns the partitions for which the step is done
+   */
   async carryOut(step: BackupStep, backupId: number): Promise<readonly number[]> {
     if (step === 'plan') await this.#plan(backupId);
     else if (this.#backupId !== backupId || (this.#isCancelled && step !== 'cancel')) {
@@ -264,7 +267,10 @@ export class BrokerBackup {
     await this.#end();
   }
 
-  /** The documents are listed after the barrier, so each document that the logs refer to has been uploaded by now. */
+  /**
+   * Uploads the documents into the backup. They are listed after the backup's barrier, so the list includes every document that
+   * the backed-up logs refer to.
+   */
   async #copyDocuments(part: PartitionBackup): Promise<void> {
     const { documents, areDocumentsDamaged } = this.options;
     const keys = await documents.list('entries');
@@ -280,7 +286,7 @@ export class BrokerBackup {
   async #copyPartition(part: PartitionBackup): Promise<void> {
     const { partition, manifest, image } = part;
     const directory = this.#copyOf(partition);
-    // The image comes first, because it takes more disk space the longer it is open.
+    // The read model's image is uploaded first, because it takes more disk space the longer it is open.
     if (image !== undefined)
       await this.#upload(part, READ_MODEL_FILE, piecesOf(image)).finally(() => image.close());
     const snapshotFiles = await readdir(directory);

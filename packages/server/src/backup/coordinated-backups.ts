@@ -36,7 +36,8 @@ export class CoordinatedBackups implements Backups {
         "Partitions are being added. Take the backup when that is complete; 'grevy cluster status' shows the progress.",
       );
     }
-    // A manifest that cannot be read reserves its own ID, but does not block the lower ones.
+    // An unreadable manifest blocks only its own backup ID. It does not count as the latest backup, which would block all lower
+    // IDs.
     const manifests = await this.#manifests();
     const [latest] = backupInfos(
       manifests.filter((each) => each.isUnreadable !== true || each.backupId === backupId),

@@ -53,7 +53,10 @@ export async function* archiveOf(
   yield Buffer.from(`${END}\n`);
 }
 
-/** Documents that fit into one slice together are read at once. A larger document is streamed. */
+/**
+ * Yields the archive entries of several documents. Documents that together fit into one slice are read concurrently, and a larger
+ * document is streamed.
+ */
 async function* archivedDocuments(
   storage: ObjectStorage,
   entries: readonly DocumentEntry[],

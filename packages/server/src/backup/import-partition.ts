@@ -36,7 +36,10 @@ export async function importIntoStreams(
   await importRecords(log, source, start);
 }
 
-/** @param start the current end of the log; the source's records up to there are skipped */
+/**
+ * Appends the source's records to the log.
+ * @param start the current end of the log; the source's records up to there are skipped
+ */
 export async function importRecords(
   log: PartitionLog,
   source: PartitionSource,
@@ -80,7 +83,10 @@ async function appendBatches(
   return appended;
 }
 
-/** Appends the records of a skip, or the ones that the log still lacks. */
+/**
+ * Appends the batches that skip the positions of lost records. After an interrupted attempt, it appends only the batches that are
+ * still missing.
+ */
 export async function appendSkip(log: PartitionLog, nodeId: number, skip: Skip): Promise<void> {
   const end = await log.find(Number.MAX_SAFE_INTEGER);
   await appendBatches(log, end, nodeId, batchesOfSkip({ ...skip, position: end.position }));

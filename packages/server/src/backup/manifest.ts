@@ -32,7 +32,7 @@ export interface Manifest extends PartitionBackupInfo {
    * field.
    */
   readonly missingHistory?: readonly MissingHistory[];
-  /** Whether this partition's backup has the documents of the built-in store. Only the first partition's can. */
+  /** Whether this partition's backup has the documents of the built-in store. That can be true only for the first partition. */
   readonly hasDocuments?: true;
   /** The SHA-256 of each object, by its name within the partition's backup. Releases before 1.1 store none. */
   readonly checksums?: Readonly<Record<string, string>>;
@@ -40,14 +40,17 @@ export interface Manifest extends PartitionBackupInfo {
   readonly progress?: BackupInfo['progress'];
   /** Whether the schedule has taken the backup. Only the manifests of the broker that has started it have this flag. */
   readonly isScheduled?: true;
-  /** This is a placeholder for a manifest that cannot be read, of which only the name is known. */
+  /** Set if this object is only a placeholder for a manifest that cannot be read. */
   readonly isUnreadable?: true;
 }
 
 const MANIFEST = 'manifest.json';
 const MANIFEST_NAME = /^\d+\/\d+\/\d+\/manifest\.json$/;
 
-/** Only these prefixes are listed. Every name begins with a partition ID, so most unrelated objects in the store are skipped. */
+/**
+ * The name prefixes under which the store is listed. Every name in a backup begins with a partition ID, so this skips most
+ * unrelated objects.
+ */
 const FIRST_DIGITS = ['1', '2', '3', '4', '5', '6', '7', '8', '9'];
 
 /** Returns the name of an object in a backup. It begins with the IDs of the partition, the backup and the broker. */
@@ -140,7 +143,8 @@ function placeholderFor(name: string, partitionsCount: number, error: unknown): 
     error instanceof Error && 'code' in error && ['ENOENT', 'NoSuchKey'].includes(String(error.code));
   if (isDeleted || partitionId > partitionsCount || nameOf(ids, MANIFEST) !== name) return undefined;
   const failureReason = `its manifest ${name}, which cannot be read: ${messageOf(error)}`;
-  // The partition count is the smallest possible one, because the backup may have fewer partitions than the server has today.
+  // The placeholder claims the smallest possible partition count, because the backup may have fewer partitions than the server
+  // has today.
   return {
     ...ids,
     partitionsCount: partitionId,
@@ -229,8 +233,8 @@ function infoOf(backupId: number, manifests: readonly Manifest[]): BackupInfo {
 }
 
 /**
- * Returns the progress of a backup. It is empty until a running partition has stored some, because the completed partitions alone
- * would show 100 %.
+ * Returns the upload progress of a backup. The result is empty until a running partition has reported its progress, because the
+ * completed partitions alone would show 100 %.
  */
 function progressOf(manifests: readonly Manifest[]): Pick<BackupInfo, 'progress'> {
   if (!manifests.some(({ state, progress }) => state === 'IN_PROGRESS' && progress !== undefined)) return {};

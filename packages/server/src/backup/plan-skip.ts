@@ -21,7 +21,8 @@ export interface SkipOptions {
 }
 
 /**
- * Plans the skip of a partition. A store that is read-only or down does not prevent the recovery.
+ * Chooses the value above which a partition's keys and positions continue, and records it in the backup store. A store that is
+ * read-only or down only causes a warning.
  * @throws the errors of `floorOfSkip`
  */
 export async function planSkip(

@@ -105,7 +105,7 @@ async function measure(
   const whole = historyOfAllPartitions(manifests);
   const { state, log, documents } = await objectBytes(store, own);
   const { history } = await objectBytes(store, whole === undefined ? own : [whole]);
-  // The streams of an interrupted restore have taken their space already.
+  // No space is required for the streams if they already exist from an interrupted restore.
   const addsStreams = settings.existingNats === undefined && !existsSync(join(dataDirectory, 'nats'));
   await spaceCheck(dataDirectory)(
     history + state + (addsStreams ? state + log + documents : 0),
@@ -177,8 +177,8 @@ async function noteOf(
 }
 
 /**
- * Connects to the other brokers that run the same restore command. Brokers that disagree about `--copy` wait for each other, and
- * restore nothing.
+ * Runs `work` together with the other brokers that run the same restore command. Brokers that disagree about `--copy` keep
+ * waiting for each other, and restore nothing.
  */
 async function withRestoringBrokers(
   { backupId, isCopy }: Omit<RestoreProgress, 'phase'>,

@@ -74,7 +74,10 @@ interface Restore extends HistoryRestoreOptions {
   readonly context: ReadModelContext;
 }
 
-/** @throws Error which says why the backup does not fit, or that the broker still runs */
+/**
+ * Fills the gaps in a stopped broker's history from a backup.
+ * @throws Error which says why the backup does not fit, or that the broker still runs
+ */
 export async function restoreHistory(options: HistoryRestoreOptions): Promise<RestoredHistory> {
   const { dataDirectory, isReplica, partitionCount, report } = options;
   if (!existsSync(join(dataDirectory, 'partitions'))) {
@@ -137,7 +140,10 @@ async function chooseBackup(store: BackupStore, options: HistoryRestoreOptions, 
   return { backupId, manifests: partitionIds.flatMap((id) => manifestOf(backup.manifests, id) ?? []) };
 }
 
-/** @param fileId the ID of the file's partition, or undefined for the file that has all partitions */
+/**
+ * Fills the gaps in one read model file from the backup.
+ * @param fileId the ID of the file's partition, or undefined for the file that has all partitions
+ */
 async function restoreFile(restore: Restore, partitions: LocalPartitions, fileId: number | undefined) {
   const { context, dataDirectory, isReplica, manifests } = restore;
   if (isReplica && !existsSync(join(readModelDirectory(dataDirectory, fileId), READ_MODEL_FILE))) {
@@ -169,7 +175,10 @@ async function restoreFile(restore: Restore, partitions: LocalPartitions, fileId
   }
 }
 
-/** @param logs the partitions of the backup whose logs continue the read model of `source` */
+/**
+ * Merges one read model of the backup into the broker's read model.
+ * @param logs the partitions of the backup whose logs continue the read model of `source`
+ */
 async function mergeBackup(
   { store, context, dataDirectory, isReplica, report, onProgress }: Restore,
   readModel: StartedReadModel,

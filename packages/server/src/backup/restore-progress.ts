@@ -47,7 +47,7 @@ export function writeProgress(dataDirectory: string, progress: RestoreProgress):
   return writeFileAtomically(join(dataDirectory, PROGRESS_FILE), `${JSON.stringify(progress)}\n`);
 }
 
-/** @throws when the directory has only a part of a backup */
+/** Throws if a restore into the data directory was interrupted, so that the directory has only a part of a backup. */
 export async function refuseUnfinishedRestore(dataDirectory: string | undefined): Promise<void> {
   const progress = dataDirectory === undefined ? undefined : await readProgress(dataDirectory);
   if (progress?.phase !== 'copying') return;

@@ -27,8 +27,8 @@ import { verifyPartition } from './verify-partition.js';
 const RESTORED_FILES = ['partitions', 'read-model', 'cluster-configuration.json', SCRATCH];
 
 /**
- * The data directory must have no partitions, unless an earlier attempt has put them there. The brokers of a cluster have to
- * restore at the same time.
+ * Restores a backup into a data directory that has no partitions, except from an earlier attempt. The brokers of a cluster have
+ * to restore at the same time.
  * @returns false if the backup had been restored into this directory before, which is then left as it is
  * @throws Error which says what is missing
  */

@@ -53,7 +53,7 @@ export class S3BackupStore implements BackupStore {
 
   /** Aborts the unfinished uploads of an object. Their parts take space, although no listing of objects shows them. */
   async abortWrite(name: string): Promise<void> {
-    // MinIO finds uploads only by the whole key.
+    // The whole key is used as the prefix, because MinIO finds uploads only by their whole key.
     const key = this.#keyOf(name);
     const url = this.#urlOf(undefined, { uploads: '', prefix: key });
     const { text } = await this.#connection.call({ method: 'GET', url });
@@ -64,7 +64,10 @@ export class S3BackupStore implements BackupStore {
     }
   }
 
-  /** @returns false if the name is taken, and then nothing has changed */
+  /**
+   * Writes an object unless it already exists.
+   * @returns false if the name is taken, in which case nothing has changed
+   */
   async writeIfAbsent(name: string, body: Uint8Array): Promise<boolean> {
     try {
       const headers = { 'if-none-match': '*' };

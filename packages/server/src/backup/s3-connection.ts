@@ -55,7 +55,10 @@ export class S3Connection {
     this.#credentials = credentialsOf(access);
   }
 
-  /** @throws Error when the server rejects the request, or the last attempt fails */
+  /**
+   * Sends a request with retries, and returns the headers and the text of the response.
+   * @throws Error when the server rejects the request, or the last attempt fails
+   */
   call(request: S3Request): Promise<S3Response> {
     const { resultElement } = request;
     return this.#withRetries(request, async (response) => {
@@ -139,7 +142,7 @@ export class S3Connection {
   }
 
   async #sign({ method, url, headers: given = {} }: S3Request): Promise<Pick<S3Request, 'url' | 'headers'>> {
-    // For S3 the signer leaves the body out of the signature.
+    // The body is not passed to the signer, because it leaves the body out of the signature for S3 anyway.
     const signer = new AwsV4Signer({
       method,
       url: url.href,

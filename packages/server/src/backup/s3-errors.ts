@@ -22,7 +22,7 @@ const NOT_IMPLEMENTED = 501;
 /** How much of a response without an error message is quoted. */
 const EXCERPT_LENGTH = 200;
 
-/** The server has responded, but not with success. */
+/** The error for an S3 response that reports a failure. */
 export class S3StatusError extends Error {
   override readonly name = 'S3StatusError';
   /** The S3 error code, such as `NoSuchKey`. */

@@ -41,7 +41,10 @@ export interface VerifiedBackup {
   readonly hasChecksums: boolean;
 }
 
-/** @throws Error which names the part that is damaged or missing */
+/**
+ * Restores a backup into a temporary directory to check that it is complete and intact.
+ * @throws Error which names the part that is damaged or missing
+ */
 export async function verifyBackup(options: VerifyOptions): Promise<VerifiedBackup> {
   const store = openBackupStore(options.backups);
   const backupId =

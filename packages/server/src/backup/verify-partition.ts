@@ -46,7 +46,10 @@ export async function verifyPartition(
   }
 }
 
-/** @throws when an entity is damaged, or the log of the backup does not go back to the checkpoint */
+/**
+ * Checks the downloaded checkpoint of a partition's backup.
+ * @throws when an entity is damaged, or the log of the backup does not go back to the checkpoint
+ */
 export async function verifyCheckpoint(
   { snapshotFiles, firstPosition = 1 }: Manifest,
   directory: string,

@@ -34,8 +34,8 @@ export interface AcceptLossOptions extends SkipOptions, StoppableCommand {
 }
 
 /**
- * The steps at which the brokers wait for each other. The skip is appended before any state is moved aside, because until then a
- * state with lost records must prevent a start.
+ * The steps at which the brokers wait for each other. The records that skip the lost positions are appended before any state is
+ * moved aside, because until then a state with lost records must keep its broker from starting.
  */
 const STEPS = { present: 1, checked: 2, skipped: 3, done: 4 } as const;
 
@@ -95,8 +95,8 @@ async function accept(options: AcceptLossOptions, cluster: Cluster, barrier: Bro
 }
 
 /**
- * Runs work on a log, and retries it across elections. A broker that repeats the command restarts its `nats-server`, which may
- * have led the stream.
+ * Runs work on a log, and retries it if the stream elects a new leader. That can happen when a broker repeats the command, which
+ * restarts its `nats-server`.
  */
 function withLog(
   cluster: Cluster,

@@ -52,7 +52,7 @@ export type BrokerRequest =
   | { readonly kind: 'missing-history'; readonly acceptsLoss: boolean }
   /** Accesses the built-in document storage, which the brokers of partition 1 hold. */
   | { readonly kind: 'documents'; readonly request: StorageRequest }
-  /** Requests the broker's secret of the installation: see `session-secret/shared-secret.ts`. */
+  /** Requests the secret with which the broker seals sessions: see `session-secret/shared-secret.ts`. */
   | { readonly kind: 'session-secret' }
   /** Releases a restored copy, which any broker can do: see `copy/release-copy.ts`. */
   | { readonly kind: 'release-copy' }

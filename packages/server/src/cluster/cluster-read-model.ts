@@ -77,7 +77,8 @@ class PartReadModel extends RequestingReadModel {
         return await this.#ask(nodeId, request, signal);
       } catch (error) {
         if (error instanceof ReadModelUnavailableError) reasons.push(error.message);
-        // During a rolling upgrade, a broker may not know a query that the next replica knows.
+        // The next replica is tried after this error too, because during a rolling upgrade it may know a query that this broker
+        // does not.
         else if (error instanceof ReadModelError) failure ??= error;
         else throw error;
       }

@@ -1,4 +1,6 @@
-/** Every broker keeps the reports of the connectors, so that each gateway shows them while any broker is up (ADR 160). */
+/**
+ * Stores the reports of the connectors on every broker, so that each gateway can show them as long as any broker is up (ADR 160).
+ */
 import type { BrokerRequests } from '@grevy/cluster';
 import type { Runtime } from '@grevy/protocol';
 import type { AgedConnectorReport, ConnectorReportStore } from '@grevy/rest';

@@ -31,7 +31,10 @@ interface Transfer {
   timer?: Timer;
 }
 
-/** A transfer waits longer for a silent peer the longer it has run, because a new start would lose more work. */
+/**
+ * Returns how long a transfer waits for a silent peer. The wait grows with the transfer's duration, because starting over would
+ * lose more work.
+ */
 export function allowedSilenceMs(atLeastMs: number, elapsedMs: number): number {
   return atLeastMs + Math.min(elapsedMs, READ_MODEL_MAX_SILENCE_MS);
 }
@@ -53,6 +56,7 @@ export class ReadModelCopies {
   }
 
   /**
+   * Returns the requested piece of a read model's image.
    * @returns `pending` while the piece is not ready; the replica then repeats its request
    * @throws when the image has been closed, or cannot be opened or read
    */

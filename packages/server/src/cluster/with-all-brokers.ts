@@ -14,7 +14,10 @@ export interface StoppableCommand {
   readonly whileConnected?: ((run: (stopped: AbortSignal) => Promise<void>) => Promise<void>) | undefined;
 }
 
-/** @param work must end with a barrier, because a broker that leaves early breaks the majority that the others still need */
+/**
+ * Connects to the cluster and runs `work`, with a barrier at which it can wait for the other brokers.
+ * @param work must end at the barrier, because a broker that leaves early breaks the majority that the others still need
+ */
 export async function withAllBrokers(
   command: string,
   settings: ConfiguredCluster['settings'],

@@ -7,8 +7,8 @@ import { ALL_ADDRESSES } from './listen-hosts.js';
 type Listening = Pick<ServerOptions, 'host' | 'port' | 'cluster'>;
 
 /**
- * A single broker reports Zeebe's default, on which nothing listens. An operator has to tell the brokers of a cluster apart, so each
- * reports an address at which it really listens, unless the settings name another one.
+ * Returns the address that a broker advertises. Unless the settings name one, a single broker reports Zeebe's default, on which
+ * nothing listens. In a cluster, each broker reports a real address, so that an operator can tell the brokers apart.
  */
 export function advertisedAddress(
   configuration: Configuration,
@@ -38,7 +38,8 @@ function addressInCluster(
 ): { readonly host: string; readonly port: number | undefined } | undefined {
   if (cluster === undefined) return undefined;
   const { existingNats, internalApi } = cluster.settings;
-  // With an external NATS, the port between brokers is closed. A gRPC port of 0 is not known before the gateway listens.
+  // With an external NATS, the internal port is closed, so the gRPC address is reported instead. That is not possible for gRPC
+  // port 0, whose real number is unknown until the gateway listens.
   if (existingNats !== undefined) return port === 0 ? { ...internalApi, port: undefined } : { host, port };
   return {
     host:

@@ -119,7 +119,10 @@ function internalApi(configuration: Configuration): ClusterSettings['internalApi
 
 type TlsPrefix = 'zeebe.broker.network.security' | 'zeebe.broker.gateway.cluster.security';
 
-/** @throws ConfigurationError when TLS is enabled without its files */
+/**
+ * Returns the TLS settings for the traffic between the cluster's processes.
+ * @throws ConfigurationError when TLS is enabled without its files
+ */
 function tls(configuration: Configuration, prefix: TlsPrefix): Pick<ClusterSettings, 'tls'> {
   if (!configuration.value(SETTINGS[`${prefix}.enabled`])) return {};
   const certificateChainPath = configuration.value(SETTINGS[`${prefix}.certificateChainPath`]);

@@ -25,7 +25,7 @@ export function configurationFile(flag: string | undefined, environment: Environ
   return namedFile(flag, environment) ?? (existsSync(USUAL_FILE) ? USUAL_FILE : undefined);
 }
 
-/** The sources of the settings, and what else decides the defaults. */
+/** The sources of the settings, and whether the server runs in a container, which affects some defaults. */
 export interface ServerSources extends ConfigurationSources {
   readonly isContainer?: boolean;
 }

@@ -15,7 +15,10 @@ export interface ChosenDirectory {
   readonly notices: readonly string[];
 }
 
-/** @throws ConfigurationError when the data of an earlier start would be left behind */
+/**
+ * Returns the data directory that the server uses, with notices for the user.
+ * @throws ConfigurationError when the data of an earlier start would be left behind
+ */
 export function chooseDataDirectory(configuration: Configuration): ChosenDirectory {
   if (configuration.value(SETTINGS['grevy.data.ephemeral'])) return { path: undefined, notices: [] };
   const path = configuration.value(DIRECTORY);
@@ -78,7 +81,8 @@ function checkEarlierSingleBroker(configuration: Configuration, path: string): v
   const name = configuration.given(size)?.unified?.name;
   const hasOwnNats =
     configuration.value(size) > 1 && configuration.value(SETTINGS['grevy.nats.url']).length === 0;
-  // With contact points, the broker converts its data, or says why it cannot (ADR 163).
+  // A broker with contact points is not rejected here, because it converts its data for the cluster, or reports why it cannot
+  // (ADR 163).
   if (configuration.value(SETTINGS['zeebe.broker.cluster.initialContactPoints']).length > 0) return;
   if (name === undefined || !hasOwnNats || !hasData(path) || existsSync(join(path, 'nats'))) return;
   throw new ConfigurationError([

@@ -27,7 +27,10 @@ class GivenStore {
     private readonly values: ReadonlyMap<string, string>,
   ) {}
 
-  /** @param name the suffix of the store's environment variable, such as `BUCKET_PATH` */
+  /**
+   * Returns the value of one of the store's settings.
+   * @param name the suffix of the store's environment variable, such as `BUCKET_PATH`
+   */
   value(name: string): string | undefined {
     return this.values.get(relaxed(name));
   }
@@ -41,7 +44,10 @@ class GivenStore {
   }
 }
 
-/** @throws ConfigurationError for a store that is not supported, or that lacks something */
+/**
+ * Reads the document stores from the configuration.
+ * @throws ConfigurationError for a store that is not supported, or that lacks a required setting
+ */
 export function documentOptions(configuration: Configuration): DocumentSettings {
   const given = givenStores(configuration);
   const stores = {

@@ -1,4 +1,4 @@
-/** The exporters of the configuration: which JavaScript module each of them is (spec 15 §8.1). */
+/** Finds the JavaScript module of each exporter in the configuration (spec 15 §8.1). */
 import { isAbsolute, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import type { ExporterSpec } from '@grevy/broker';
@@ -35,7 +35,10 @@ const PACKAGES: Readonly<Record<string, string>> = {
 type Tree = ReturnType<Configuration['tree']>;
 type Entry = readonly [id: string, exporter: Tree[string]];
 
-/** @throws ConfigurationError for an exporter that names no module that is here */
+/**
+ * Returns the specs of the configured exporters.
+ * @throws ConfigurationError for an exporter whose module cannot be found
+ */
 export function exporterSpecs(configuration: Configuration): readonly ExporterSpec[] {
   const configured = entriesOf(configuration)
     .filter((entry) => !isReplaced(entry))
@@ -62,7 +65,7 @@ export function isRecordFormatImplied(configuration: Configuration): boolean {
   );
 }
 
-/** Names the exporters that are left out. */
+/** Returns a notice that names the configured exporters which are not started, because the read model replaces them. */
 export function exporterNotices(configuration: Configuration): readonly string[] {
   const ids = entriesOf(configuration)
     .filter(isReplaced)

@@ -35,7 +35,10 @@ export interface ConfiguredGateway {
   readonly processes?: number;
 }
 
-/** @throws ConfigurationError if the TLS files are missing or invalid */
+/**
+ * Reads the gateway's options from the configuration.
+ * @throws ConfigurationError if the TLS files are missing or invalid
+ */
 export function gatewayOptions(configuration: Configuration): ConfiguredGateway {
   const { gateway, tls: tlsFiles } = sectionsOf(configuration);
   const tls = tlsKeys(tlsFiles);
@@ -118,7 +121,7 @@ function authentication(configuration: Configuration): AuthenticationSettings {
   };
 }
 
-/** Lists of tenants by client id; a text is split at commas. */
+/** Returns the configured tenants of each client ID. A value that is a single string is split at commas. */
 function tenantsOfClients(configuration: Configuration): Readonly<Record<string, readonly string[]>> {
   const leaves = configuration.givenLeaves(
     SETTINGS['zeebe.broker.gateway.security.authentication.identity.tenants.ofClients'],

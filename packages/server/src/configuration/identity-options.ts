@@ -24,7 +24,10 @@ import { readyRolesOf } from './ready-role-options.js';
 
 const ID_PATTERN = 'camunda.security.id-validation-pattern';
 
-/** @throws ConfigurationError */
+/**
+ * Reads the settings of the stored users, groups, roles and tenants.
+ * @throws ConfigurationError if they are invalid
+ */
 export function identityDataSettings(
   configuration: Configuration,
   authentication: AuthenticationSettings,

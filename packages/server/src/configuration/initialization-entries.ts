@@ -92,7 +92,10 @@ export function readyRoleEntries(configuration: Configuration): InitializationEn
   return entriesOf(configuration.givenLeaves(SETTINGS[READY_ROLES]), ['ready-roles'], 'ready-roles.');
 }
 
-/** @param prefix names the list, if the setting is a single list */
+/**
+ * Groups the given settings into the entries of the known lists, and collects the unknown names.
+ * @param prefix names the list if the setting itself is a single list, and is otherwise empty
+ */
 function entriesOf(
   given: ReturnType<Configuration['givenLeaves']>,
   known: readonly List[],

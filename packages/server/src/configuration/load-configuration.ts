@@ -94,7 +94,7 @@ function compatibilityOf(configuration: Configuration): LoadedConfiguration['com
   };
 }
 
-/** The known settings below prefixes for which the table of settings accepts any name. */
+/** For each prefix below which the table of settings accepts any name, a pattern of the names that really have an effect. */
 const KNOWN_LEAVES = [
   ['zeebe.broker.exporters', /^[^.]+\.(classname|jarpath|recordformat|args\..+)$/],
   ['document.store', /^[^.]+\.(class|path|bucket|bucketpath|bucketttl|endpoint|forcepathstyle)$/],

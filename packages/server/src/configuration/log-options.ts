@@ -10,7 +10,10 @@ const FORMATS: Readonly<Record<string, LogSettings['format']>> = {
   stackdriver: 'stackdriver',
 };
 
-/** @throws ConfigurationError for a level or format that does not exist */
+/**
+ * Reads the levels and the format of the server's log from the configuration.
+ * @throws ConfigurationError for a level or format that does not exist
+ */
 export function logSettings(configuration: Configuration): LogSettings {
   const levels = new Map(
     leavesOf(configuration.tree(SETTINGS['logging.level'])).map(([name, level]) => [
@@ -28,7 +31,7 @@ export function logSettings(configuration: Configuration): LogSettings {
 }
 
 function levelOf(setting: string, text: string): LoggerLevel {
-  // YAML reads a bare `off` as false.
+  // `false` means OFF, because YAML reads an unquoted `off` as false.
   const name = text.toLowerCase() === 'false' ? 'OFF' : text.toUpperCase();
   const level = LOGGER_LEVELS.find((each) => each === name);
   if (level !== undefined) return level;

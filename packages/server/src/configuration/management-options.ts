@@ -11,8 +11,8 @@ import { CLUSTER_CHANGES_IDS } from '@grevy/management';
 import { MIN_MANAGEMENT_TOKEN_LENGTH } from '../limits.js';
 
 /**
- * The endpoints that are enabled unless their own setting disables them. A purge has a separate setting, which its rejection
- * names.
+ * The endpoints that are enabled unless their own setting disables them. A purge additionally needs a separate setting, which is
+ * named in its rejection message.
  */
 const ALWAYS: ReadonlySet<string> = new Set(['health', 'prometheus', 'loggers', 'cluster']);
 
@@ -61,7 +61,10 @@ export function managementToken(configuration: Configuration): string | undefine
   return token;
 }
 
-/** @throws ConfigurationError whose message does not repeat the token */
+/**
+ * Checks the length and the characters of the management token.
+ * @throws ConfigurationError whose message does not repeat the token
+ */
 export function checkManagementToken(token: string): void {
   if (token.length >= MIN_MANAGEMENT_TOKEN_LENGTH && /^[!-~]+$/.test(token)) return;
   throw new ConfigurationError([

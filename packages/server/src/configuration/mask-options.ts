@@ -2,7 +2,10 @@
 import { type Configuration, ConfigurationError, SETTINGS } from '@grevy/configuration';
 import { masksWith } from '@grevy/protocol';
 
-/** @throws ConfigurationError if an entry hides by name only, but is not among the masked variables */
+/**
+ * Returns the masks for variable values from the configuration.
+ * @throws ConfigurationError if an entry of `maskedByNameOnly` is not among the masked variables
+ */
 export function maskedVariablesOf(configuration: Configuration): readonly string[] {
   const names = configuration.value(SETTINGS['grevy.rest.maskedVariables']);
   const byNameOnly = configuration.value(SETTINGS['grevy.rest.maskedByNameOnly']).map((entry) => {

@@ -3,7 +3,10 @@ import { type Configuration, ConfigurationError, SETTINGS } from '@grevy/configu
 import type { PublicAddressSettings } from '@grevy/rest';
 import { isPathPrefix } from '@grevy/runtime';
 
-/** @throws ConfigurationError if the URL or the path is invalid */
+/**
+ * Reads the public URL and the context path of the REST port.
+ * @throws ConfigurationError if the URL or the path is invalid
+ */
 export function publicAddressOptions(configuration: Configuration): PublicAddressSettings {
   return { serverAddress: serverAddress(configuration), contextPath: contextPath(configuration) };
 }

@@ -54,8 +54,8 @@ export function retentionWarnings(configuration: Configuration): readonly string
 }
 
 /**
- * Returns the retention of each process. As a setting, `order` is overridden by `Order` or `order.v2`, although these may be
- * different processes. Earlier releases ignored an overridden entry, so it may only lengthen the retention.
+ * Returns the retention of each process. The settings let `Order` or `order.v2` override `order`, although these may be different
+ * processes. Such an overridden entry counts only if it lengthens the retention, because earlier releases ignored it.
  */
 function retentionOfProcesses(configuration: Configuration, afterEndMs: number | null) {
   const leaves = configuration.givenLeaves(SETTINGS[OF_PROCESS]);

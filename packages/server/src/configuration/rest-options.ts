@@ -68,7 +68,7 @@ function formOrigins(configuration: Configuration): readonly string[] {
   ]);
 }
 
-/** The monitor needs the read model, whose data it shows. */
+/** Whether the monitor is served. It needs the read model, whose data it shows. */
 function hasMonitor(configuration: Configuration): boolean {
   return (
     configuration.value(SETTINGS['grevy.monitor.enabled']) &&

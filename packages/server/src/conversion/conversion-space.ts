@@ -10,7 +10,10 @@ import type { ConversionOptions } from './conversion-options.js';
 /** The temporary copies of an interrupted attempt, which the next attempt replaces. */
 const TEMPORARY = /^(state\.)?leaving$/;
 
-/** @throws {InsufficientSpaceError} */
+/**
+ * Checks that the disk has space for converting a single broker's data into streams.
+ * @throws {InsufficientSpaceError} if the space is lacking
+ */
 export async function requireConversionSpace(options: ConversionOptions): Promise<void> {
   const { dataDirectory, settings, reservedBytes } = options;
   const partitions = await bytesBelow(join(dataDirectory, 'partitions'));

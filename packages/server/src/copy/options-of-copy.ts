@@ -22,8 +22,8 @@ const IN_COPY: Readonly<Record<keyof ServerOptions | keyof EmbeddedOptions, InCo
   /** The notifications include alerts. */
   notifications: 'off',
   /**
-   * This includes the schedule and the retention. Even a listing would mark the original's running backups with the same node ID
-   * as failed.
+   * Backups are off, including their schedule and retention. Even listing the store would mark the original's running backups
+   * with the same node ID as failed.
    */
   backups: 'off',
   /** A copy only reads shared document stores: see `documents/shared-storage.ts`. */
@@ -66,7 +66,11 @@ export function optionsOfCopy<Options extends EmbeddedOptions>(options: Options)
   return { ...options, ...Object.fromEntries(off.map(([name]) => [name, undefined])) };
 }
 
-/** @param joined the configuration of a cluster, which a new or emptied broker has learnt from the others by now */
+/**
+ * Whether the server starts as a restored copy.
+ * @param joined the cluster's configuration, if any. It takes precedence, because a new or emptied broker has learnt it from the
+ * other brokers.
+ */
 export async function startsAsCopy(
   dataDirectory: string | undefined,
   joined: ConfigurationSource | undefined,

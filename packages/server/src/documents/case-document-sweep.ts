@@ -27,13 +27,13 @@ export class CaseDocumentSweep {
   #releasedSinceMs = 1;
   #hasSeenDocuments = false;
   /**
-   * The next examination time of each reference that the next sweep will read again. A controlled clock may date references days
-   * ahead, and each sweep reads them until the system clock has caught up.
+   * For each document reference that the next sweep will read again, the time of its next examination. Under a controlled clock,
+   * references may be dated days ahead, and each sweep rereads them until the system clock has caught up.
    */
   #dueTimes = new Map<string, number>();
   /**
-   * The checksum of the reread references of each partition. While it is unchanged, the frequent sweeps under a controlled clock
-   * read them only once a period.
+   * For each partition, the checksum of the document references that are reread. While it is unchanged, the frequent sweeps under
+   * a controlled clock reread them only once per sweep period.
    */
   #checksums = new Map<number, number>();
   #nextReadMs = 0;
@@ -115,7 +115,8 @@ export class CaseDocumentSweep {
     const dueTimes = new Map(references.map((each) => [each, this.#dueTimes.get(idOf(each)) ?? nowMs]));
     const due = [...dueTimes].filter(([, dueMs]) => dueMs <= nowMs).map(([reference]) => reference);
     const holders = await this.#delete(documents, due);
-    // Found documents are examined again later, because a lagging replica may still have listed a holder that kept them.
+    // A reference whose documents were found is examined again later, because a lagging replica may still have listed an instance
+    // or message that kept them from being deleted.
     for (const each of due)
       dueTimes.set(each, holders.has(each.holder) ? nowMs + DOCUMENT_SWEEP_PERIOD_MS : Infinity);
     return dueTimes;
@@ -137,14 +138,17 @@ export class CaseDocumentSweep {
     return new Set(own.flatMap(({ holders }) => holders));
   }
 
-  /** @throws unless every partition has a leader, and its history is current */
+  /**
+   * Waits until the read model has reached the end of every log, and returns those ends.
+   * @throws unless every partition has a leader, and its history is current
+   */
   async #catchUp(): Promise<LogEnds> {
     const logEnds = await this.history.logEnds();
     await catchUp(this.history.readModel, logEnds);
     return logEnds;
   }
 
-  /** Returns whether any store has had a document. It spares a server without documents the threads that queries would start. */
+  /** Returns whether any store has had a document. If none has, the sweep is skipped, so that its queries start no threads. */
   async #hasDocuments(): Promise<boolean> {
     for (const { storage } of distinctStores(this.stores))
       this.#hasSeenDocuments ||= (await storage.list('entries')).length > 0;

@@ -22,7 +22,9 @@ export interface LogDisk extends Pick<ObjectStorage, 'checkSpace'> {
 export class FileStorage implements ObjectStorage {
   #creating: Promise<void> = Promise.resolve();
 
-  /** @param logDisk its space check applies only if both directories are on the same file system */
+  /**
+   * @param logDisk the broker's data directory, whose space check applies only if it is on the same file system as `directory`
+   */
   constructor(
     private readonly directory: string,
     private readonly logDisk?: LogDisk,

@@ -93,7 +93,8 @@ export class ErasureSchedule {
     const { runtime, times, now, deadlineMs } = this.options;
     const [id, lagMs, beganMs] = [idOf(store), this.lagMs(store), runtime.monotonicMs()];
     if (lagMs < this.#periodMs && beganMs < (this.#repeatAtMs.get(id) ?? Infinity)) return undefined;
-    // After a long stop or a clock jump, long-expired values are only now being deleted, so another pass follows soon.
+    // After a long stop or a clock jump, a second pass is scheduled soon, because values that expired long ago are only now being
+    // deleted.
     this.#repeatAtMs.set(id, lagMs < deadlineMs ? Infinity : beganMs + ERASURE.repeatAfterJumpMs);
     return {
       began: now(),

@@ -23,7 +23,7 @@ export class ErasureTimes {
       const stored = JSON.parse(await readFile(file, 'utf8')) as Record<string, Partial<ClockReading> | null>;
       return new ErasureTimes(file, new Map(Object.entries(stored)));
     } catch (error) {
-      // With an unreadable file, all stores are due.
+      // If the file is unreadable, no times are known, so every store is due for a pass.
       const times = new ErasureTimes(file, new Map());
       // A full disk must not prevent the start.
       if (systemErrorCode(error) === 'ENOENT') await times.set(FIRST_START, now).catch(() => undefined);

@@ -1,6 +1,6 @@
 /**
- * One broker's part in handling refused records. Their files stay on the broker that led the partition at the time. Only the
- * current leader has a running exporter, so it fetches them from that broker in pieces.
+ * One broker's part in handling refused records. Their files stay on the broker that led the partition when they were refused.
+ * Only the current leader has a running exporter, so the leader fetches the records from that broker in pieces.
  */
 import { type Broker, RefusedBacklog } from '@grevy/broker';
 import type { RefusedRecordsFile } from '@grevy/management';

@@ -5,8 +5,8 @@ import type { ServerOptions } from '../server-options.js';
 import { builtInExporter } from './built-in-exporters.js';
 
 /**
- * Returns the exporter for `--records`. It includes job variables, because `grevy replay` completes jobs with those of `JOB
- * COMPLETED`.
+ * Returns the exporter for `--records`. It includes job variables, because `grevy replay` completes each job with the variables
+ * of its `JOB COMPLETED` record.
  */
 export function recordsExporter(
   file: string,

@@ -42,6 +42,6 @@ export function sendStep<Step extends RefusedRecordsStep>(
   brokerId: number,
   step: Step,
 ): Promise<Steps[Step['name']]['result']> {
-  // The broker's `carryOut` returns the result type of this step.
+  // The result needs no check, because the broker's `carryOut` returns the result type of this step.
   return send(brokerId, step);
 }

@@ -25,7 +25,7 @@ export class ServerRefusedRecords {
   #exporterIds: readonly string[] = [];
   #transfer: RefusedRecordsTransfer | undefined;
 
-  /** Without a data directory, a temporary one is created with the first refused record. */
+  /** @param dataDirectory if undefined, a temporary directory is created when the first record is refused */
   constructor(dataDirectory: string | undefined) {
     this.#isTemporary = dataDirectory === undefined;
     this.#directory = dataDirectory ?? join(tmpdir(), `grevy-refused-${randomUUID()}`);

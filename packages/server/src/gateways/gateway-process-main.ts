@@ -88,7 +88,10 @@ class GatewayProcessMain {
     }
   }
 
-  /** @param connection the socket, or undefined if it has closed in transit */
+  /**
+   * Serves a connection that the server has handed over, and tells the server when it ends.
+   * @param connection the socket, or undefined if it has closed in transit
+   */
   #serve(connection: Socket | undefined): void {
     if (connection === undefined) {
       tell({ kind: 'connection-ended' });

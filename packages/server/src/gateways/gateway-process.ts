@@ -42,7 +42,10 @@ export class GatewayProcess implements ConnectionTaker {
   #connections = 0;
   #isRunning = true;
 
-  /** @throws Error with the reason of the gateway when it cannot serve */
+  /**
+   * Starts a gateway process, and resolves once it serves.
+   * @throws Error with the gateway's reason if it cannot serve
+   */
   static async start(options: GatewayProcessOptions): Promise<GatewayProcess> {
     const gateway = new GatewayProcess(options);
     try {

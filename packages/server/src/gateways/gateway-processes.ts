@@ -19,7 +19,10 @@ import { OwnConnections } from './own-connections.js';
 import { shareOf } from './share-of-limits.js';
 import type { GatewaysOptions, RunningGateways } from './running-gateways.js';
 
-/** @throws Error if the address cannot be bound, or a gateway cannot serve */
+/**
+ * Starts `count` gateways that share one port.
+ * @throws Error if the address cannot be bound, or a gateway cannot serve
+ */
 export async function startGatewayProcesses(
   options: GatewaysOptions,
   count: number,

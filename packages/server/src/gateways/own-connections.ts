@@ -6,7 +6,7 @@ export class OwnConnections implements ConnectionTaker {
   #serve: (connection: Socket) => void = (connection) => connection.destroy();
   #connections = 0;
 
-  /** The gateway's option `accepted`, through which it registers the function that serves a connection. */
+  /** The value of the gateway's `accepted` option. The gateway calls it with the function that serves a connection. */
   readonly accepted = (serve: (connection: Socket) => void): void => {
     this.#serve = serve;
   };
@@ -18,7 +18,7 @@ export class OwnConnections implements ConnectionTaker {
   take(connection: Socket): void {
     this.#connections += 1;
     connection.once('close', () => (this.#connections -= 1));
-    // The connection was accepted in paused mode, in case another process would read it.
+    // The connection is resumed here. It was accepted in paused mode, because it might have been handed to another process.
     this.#serve(connection.resume());
   }
 }

@@ -1,12 +1,15 @@
 /** Divides the server's memory limits among its gateways. */
 import type { ConnectionSettings, GatewaySettings } from '@grevy/gateway';
 
-/** @param gateways the number of gateways that share the limits */
+/**
+ * Returns one gateway's share of the server's memory limits for connections.
+ * @param gateways the number of gateways that share the limits
+ */
 export function shareOf(
   { connections, maxMessageSizeBytes }: Pick<GatewaySettings, 'connections' | 'maxMessageSizeBytes'>,
   gateways: number,
 ): ConnectionSettings {
-  // One message must fit, however many gateways there are.
+  // Each share must fit at least one message, however many gateways there are.
   const share = (bytes: number): number =>
     Math.min(bytes, Math.max(Math.ceil(bytes / gateways), maxMessageSizeBytes));
   return {

@@ -4,6 +4,7 @@ import { createReaderThread } from '@grevy/gateway/reader-thread';
 import type { GatewaysOptions, RunningGateways } from './running-gateways.js';
 
 /**
+ * Starts the gateways of a server.
  * @param processes the total number of gateway processes, including this one
  * @throws Error if the address cannot be bound
  */

@@ -22,7 +22,10 @@ export class IncidentLog {
     private readonly maskedVariables: readonly string[] = [],
   ) {}
 
-  /** @param readModel a read model that already contains the incidents */
+  /**
+   * Logs the incidents that were created recently, up to the rate limit.
+   * @param readModel a read model that already contains the incidents
+   */
   report({ named, count }: NewIncidents, readModel: ReadModel): void {
     const nowMs = this.now();
     // Old incidents are skipped, because a read model that is rebuilt reports them again.

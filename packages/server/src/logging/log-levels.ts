@@ -20,7 +20,7 @@ export class LogLevels implements Loggers {
     { level, levels }: Pick<LogSettings, 'level' | 'levels'>,
     private readonly create: (name: string) => Logger,
   ) {
-    // The product's logger gets its own level besides that of the root, as in Zeebe.
+    // The configured level is set on the logger `grevy` as well as on the root logger, as in Zeebe.
     this.#configured.set(PRODUCT, level);
     for (const [name, each] of levels) this.#configured.set(canonical(name), each);
     this.#configured.set(ROOT, level);
@@ -54,7 +54,10 @@ export class LogLevels implements Loggers {
     return this.#configured.get(ROOT) ?? 'INFO';
   }
 
-  /** @throws RangeError when too many names have levels */
+  /**
+   * Sets a logger's level, or resets it if the level is undefined.
+   * @throws RangeError when too many names have levels
+   */
   configure(name: string, level: LoggerLevel | undefined): void {
     const known = canonical(name);
     if (level !== undefined) {

@@ -16,7 +16,10 @@ export interface ServerLog {
   readonly management: Logger;
 }
 
-/** @param destination standard output by default */
+/**
+ * Creates the server's log.
+ * @param destination where the lines are written; standard output by default
+ */
 export function serverLog(settings: LogSettings, destination?: DestinationStream): ServerLog {
   // Each child logger has its own level, so the root logger lets everything pass.
   const options: LoggerOptions = {

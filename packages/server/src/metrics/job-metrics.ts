@@ -10,8 +10,8 @@ import { MAX_MEASURED_JOB_TYPES } from '../limits.js';
 import { registerScrapedMetrics, resultInTime, type Sample, type ScrapedMetric } from './scraped-metrics.js';
 
 /**
- * The label of the summed remaining job types. Its series always exist, so that a query can distinguish a type without jobs from
- * a failed scrape.
+ * The label under which the job types without their own series are summed. Its series always exist, so that a query can
+ * distinguish a type without jobs from a failed scrape.
  */
 const OTHER_TYPES = '(other)';
 

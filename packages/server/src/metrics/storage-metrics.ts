@@ -23,7 +23,7 @@ const METRICS: readonly ScrapedMetric<readonly StoreReport[]>[] = [
  */
 export function storageMetrics(cluster: JoinedCluster | undefined): Registry {
   const load = () => Promise.resolve(cluster?.storeReports?.() ?? []);
-  // A registry of its own lets other parts of the broker report their stores under the same names.
+  // These metrics get a separate registry, so that other parts of the broker can report their stores under the same metric names.
   const registry = new Registry();
   registerScrapedMetrics(registry, load, METRICS);
   return registry;

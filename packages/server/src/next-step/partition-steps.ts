@@ -26,8 +26,8 @@ export class PartitionSteps {
   readonly #queued: (() => void)[] = [];
   #readsInFlight = 0;
   /**
-   * The position that the leader has last reported, and the number of waits that had begun before that request. Those waits can
-   * all use it.
+   * The log position that the leader has last reported, and the number of waits that had begun before it was requested. All those
+   * waits can use this position.
    */
   #confirmed = { position: 0, waits: 0 };
   #waits = 0;

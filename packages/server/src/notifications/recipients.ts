@@ -15,6 +15,7 @@ type RecipientRules = Pick<NotificationSettings, 'userAddresses' | 'groupAddress
 type AddressedTask = Pick<UserTask, 'assignee' | 'candidateUsers' | 'candidateGroups' | 'tenantId'>;
 
 /**
+ * Returns the recipients of the e-mail about a task.
  * @param actor the user who has caused the event, and is not notified of it
  * @param shown the masked task. The logged reasons use it, so that they name nobody whom the masks hide.
  */
@@ -84,7 +85,10 @@ class RecipientList {
     };
   }
 
-  /** @param isNamed whether the task names the user directly; a missing tenant is not reported for a mere member of a group */
+  /**
+   * Adds a user as a recipient, unless the user has left or lacks the task's tenant.
+   * @param isNamed whether the task names the user directly; a missing tenant is not reported for a mere member of a group
+   */
   addUser(username: string, isNamed = true): void {
     if (this.#seenUsernames.has(username)) return;
     this.#seenUsernames.add(username);

@@ -65,7 +65,7 @@ export async function checkProblems(
     let unchecked = lag;
     const ask: CheckContext['ask'] = async (name, fields) => {
       const query = { ...fields, limit: MAX_PROBLEM_GROUPS } as Queries[typeof name]['query'];
-      // Kinds that share a query see the same result.
+      // Query results are cached, so that all kinds of problems that share a query see the same result.
       const id = name + JSON.stringify(fields);
       if (!results.has(id))
         results.set(

@@ -51,7 +51,10 @@ export class HistoryProblems {
     return [this.#outage(subject), this.#gap(subject)].filter((problem) => problem !== undefined);
   }
 
-  /** Returns the first of the history's possible outages, because each one causes those that are checked after it. */
+  /**
+   * Returns the history's outage, if it has one. Only the first one found is reported, because it also causes the outages that
+   * are checked later.
+   */
   #outage(subject: string): ServerProblem | undefined {
     const { partitions } = this.broker;
     if (partitions.some(({ status }) => cannotBeWritten(status))) {

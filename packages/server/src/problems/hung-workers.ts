@@ -5,8 +5,8 @@ import type { CheckContext } from './problem-check.js';
 import { maxBy, sumOf } from './summed-groups.js';
 
 /**
- * The time that a job may take, or twice as long as the worker's last job. Extending the job's timeout shows that the worker is
- * alive.
+ * A worker counts as hung if it finishes no job for this long, or for twice the duration of its last job if that is longer.
+ * Extending a job's timeout shows that the worker is alive.
  */
 const LONG_JOB_MS = 12 * 3_600_000;
 /**

@@ -39,7 +39,10 @@ export async function listProblems(sources: ProblemSources, access: Access): Pro
   };
 }
 
-/** The findings are filtered rather than the queries, because a worker may be busy with a process that the caller cannot read. */
+/**
+ * Returns the problems that the caller may see. The checks query all processes and only their findings are filtered, because a
+ * worker may be busy with a process that the caller cannot read.
+ */
 async function visibleKinds(sources: ProblemSources, access: Access): Promise<readonly CheckedKind[]> {
   const { permissions, sender } = access;
   const readsAll = isPermitted(permissions, READ);

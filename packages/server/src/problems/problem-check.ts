@@ -69,8 +69,8 @@ export interface ProblemCheck {
    */
   readonly featureLevel?: number;
   /**
-   * Whether the check is valid on a lagging read model. Its incidents have really happened, whereas its jobs and instances may
-   * have ended since.
+   * Whether the check is still valid if the read model lags. That is so for incidents, which have really happened, but not for
+   * jobs and instances, which may have ended since.
    */
   readonly toleratesLag?: true;
   readonly needsNoReadModel?: true;

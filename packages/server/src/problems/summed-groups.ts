@@ -7,7 +7,7 @@ import type { Finding } from './problem-check.js';
 /** The value of the search term `state` that selects running instances. */
 export const RUNNING = 'active,suspended';
 
-/** Where no search term finds the instances of a problem, the search names this many of them. */
+/** The number of instance keys that a problem's search lists if no search term can find its instances. */
 export const SEARCHED_KEYS = 20;
 
 /** The groups of one problem, from all partitions and versions. */
@@ -18,7 +18,10 @@ interface Summed<Group> {
   readonly oldestMs: number;
 }
 
-/** @param identityOf returns the values that distinguish the problems of one process */
+/**
+ * Merges the groups that belong to the same problem into one finding.
+ * @param identityOf returns the values that distinguish the problems of one process
+ */
 export function summed<Group extends ProblemGroup>(
   all: readonly Group[],
   identityOf: (group: Group) => readonly unknown[],
@@ -76,7 +79,7 @@ export function sumOf<Item>(items: readonly Item[], valueOf: (item: Item) => num
   return items.reduce((sum, item) => sum + valueOf(item), 0);
 }
 
-/** @param items must not be empty */
+/** Returns the item with the highest value. The list must not be empty. */
 export function maxBy<Item>(items: readonly Item[], valueOf: (item: Item) => number): Item {
   return items.reduce((max, item) => (valueOf(item) > valueOf(max) ? item : max));
 }

@@ -30,7 +30,7 @@ export class TaskAudience {
   readonly #readers: TaskReaders;
   /**
    * The IDs of the known users and groups. With an identity provider, having a role does not make a user known, because the role
-   * may have gone to a wrong name too.
+   * may have been granted to a misspelled name too.
    */
   readonly #known: Readonly<Record<PersonType, ReadonlySet<string>>>;
   /**

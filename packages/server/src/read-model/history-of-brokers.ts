@@ -21,7 +21,10 @@ export async function missingHistoryHere(
   return missing;
 }
 
-/** @param own undefined without a read model */
+/**
+ * Returns the operations on the missing history of a single broker.
+ * @param own the broker's read model; undefined if it has none
+ */
 export function historyOfSingleBroker(own: OwnHistory | undefined): HistoryControl {
   return controlOf(async (acceptsLoss) => {
     const missing = await missingHistoryHere(own, acceptsLoss);

@@ -21,7 +21,7 @@ import { ArrivingFile } from './arriving-file.js';
 
 /** How much history a read model has. */
 export interface Completeness {
-  /** Epoch milliseconds since which its history has no gap; 0 if it never had one. */
+  /** The time since which the read model has no gap, in epoch milliseconds; 0 if it never had a gap. */
   readonly completeSinceMs: number;
   /** The number of records in the read model's gaps. */
   readonly missingRecords: number;

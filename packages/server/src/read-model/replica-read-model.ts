@@ -134,7 +134,10 @@ export class ReplicaReadModel {
     return this.#repairing;
   }
 
-  /** @throws {ReadModelUnavailableError} when another replica has to answer */
+  /**
+   * Returns the read model for a query, once it has caught up with the log.
+   * @throws {ReadModelUnavailableError} when another replica has to answer
+   */
   async forQueries(): Promise<ReadModel> {
     const { failure } = this;
     if (failure === undefined && !this.isCaughtUp) throw this.#catchingUpError();
@@ -169,7 +172,7 @@ export class ReplicaReadModel {
   }
 
   async acceptLoss(): Promise<void> {
-    // A repair may be about to replace the file.
+    // This waits for a running repair, which may be about to replace the file.
     await this.#repairing;
     await this.#started.acceptLoss(this.options.partitionId);
   }
@@ -195,7 +198,7 @@ export class ReplicaReadModel {
   }
 
   get #mayBeIncomplete(): boolean {
-    // `completeSinceMs` may return to 0, because a purge ends a gap.
+    // The test for 0 is needed because a purge ends a gap, and resets `completeSinceMs` to 0.
     return this.#isNew || (this.#completeSinceMs > 0 && this.#completeSinceMs !== this.#acceptedSinceMs);
   }
 
@@ -246,7 +249,8 @@ export class ReplicaReadModel {
 
   async #check(): Promise<void> {
     const { runtime, logger, partitionId, isJoining } = this.options;
-    // Back-pressure ignores a follower's read model, so it may be far behind when the replica leads again.
+    // A follower no longer counts as caught up, because back-pressure ignores its read model, which may thus be far behind when
+    // the replica leads again.
     if (this.#partition?.status.isFollower === true) this.#isLevelLeader = false;
     // A replica with a gap keeps asking the others, because a replica that was down may return with the complete history.
     const isWhole = !this.#isNew && this.#completeSinceMs === 0;
@@ -305,7 +309,7 @@ export class ReplicaReadModel {
     else if (this.#isExporterStopped)
       await this.#partition?.operate({ kind: 'resume-replica-exporters', defersGap: !this.#mayBeIncomplete });
     else return this.#accept();
-    // Opening the exporter may have revealed a gap, and the fetched file may have one.
+    // Completeness is checked again, because opening the exporter may have revealed a gap, and the fetched file may have one.
     if (this.#isExporterStopped || !this.#mayBeIncomplete) return;
     if ((await this.#betterOffers(untilMs)).length === 0) this.#accept();
   }

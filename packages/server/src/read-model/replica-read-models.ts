@@ -12,7 +12,10 @@ import { ReplicaReadModel } from './replica-read-model.js';
 import type { ServerReadModel } from './server-read-model.js';
 import { readModelDirectory, startReadModelFile, type ReadModelContext } from './start-read-model.js';
 
-/** @param stopped aborts if the server is stopped before its start has finished */
+/**
+ * Starts the read models of a broker's replicas.
+ * @param stopped aborts if the server is stopped before its start has finished
+ */
 export function startReplicaReadModels(
   context: ReadModelContext & { readonly dataDirectory: string; readonly transfers: Transfers },
   { requests, replicaSetOf }: JoinedCluster,

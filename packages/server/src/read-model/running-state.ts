@@ -11,7 +11,10 @@ const JOB_PHASES = {
   ERROR_THROWN: 'BLOCKED',
 } as const;
 
-/** @param position the position of the last record that the state has applied */
+/**
+ * Returns a view of the engine's state from which the read model can fill a gap.
+ * @param position the position of the last record that the state has applied
+ */
 export function runningState(state: EngineState, position: number): RunningState {
   const { purgedId, purgedKey, commandPosition } = state.purges.status;
   const each = tableReader(state);
@@ -61,7 +64,10 @@ interface Table<Stored> {
   get(key: number): Stored | undefined;
 }
 
-/** The returned function maps the entities of a table, and leaves out those that are mapped to undefined. */
+/**
+ * Returns a function that maps the entities of a table, and skips entities that are mapped to undefined. It evicts entities as it
+ * reads, to limit memory.
+ */
 function tableReader({ tables }: EngineState) {
   let limitBytes = tables.budgetBytes;
   const evictIfFull = (): void => {

@@ -25,7 +25,10 @@ import { writeFailure } from './write-failure.js';
 /** The files by partition ID. The file that has all partitions has the key `undefined`. */
 type Files = ReadonlyMap<number | undefined, StartedReadModel>;
 
-/** Each file restores what it has missed before its partitions open. Missing history and new incidents are logged. */
+/**
+ * Starts the read model of a single broker. Each file fills its gaps before its partitions open. Missing history and new
+ * incidents are logged.
+ */
 export async function startSingleBrokerReadModel(context: ReadModelContext): Promise<ServerReadModel> {
   const isOneFile = !hasFileForEachPartition(context);
   const files = new Map<number | undefined, StartedReadModel>();

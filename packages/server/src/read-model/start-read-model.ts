@@ -67,12 +67,18 @@ export function spaceCheck(directory: string, reservedBytes = 0): RequireSpace {
   return (bytes, purpose) => requireSpace({ directory, reservedBytes, bytes, purpose });
 }
 
-/** @param partitionId the ID of the read model's partition, or undefined for the read model of all partitions */
+/**
+ * Returns the directory of a read model.
+ * @param partitionId the ID of the read model's partition, or undefined for the read model of all partitions
+ */
 export function readModelDirectory(dataDirectory: string, partitionId?: number): string {
   return join(dataDirectory, 'read-model', String(partitionId ?? ''));
 }
 
-/** @param partitionId the ID of the file's partition, or undefined for the file that has all partitions */
+/**
+ * Opens one file of the read model.
+ * @param partitionId the ID of the file's partition, or undefined for the file that has all partitions
+ */
 export async function startReadModelFile(
   {
     settings,

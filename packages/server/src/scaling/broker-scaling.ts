@@ -17,7 +17,10 @@ export class BrokerScaling {
     this.#onConfiguration();
   }
 
-  /** The changes whose end this broker has seen since it started. A client may still poll one after the next has ended. */
+  /**
+   * The cluster changes that this broker has seen end since it started. They are remembered because a client may still poll a
+   * change after the next one has ended.
+   */
   get endedChanges(): Iterable<CompletedChange> {
     return this.#endedChanges.values();
   }

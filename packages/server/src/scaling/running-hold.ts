@@ -1,4 +1,7 @@
-/** A partition that is on hold rejects the command that adds partitions, so no change of the cluster begins during a hold. */
+/**
+ * Keeps a change of the cluster from beginning during an import or export hold, because a partition on hold rejects the command
+ * that adds partitions.
+ */
 import {
   DEFAULT_TENANT_ID,
   holdReason,
@@ -11,8 +14,8 @@ import { refusal, type Refusal } from '@grevy/scaling';
 import { PURGE_TIMEOUT_MS } from '../limits.js';
 
 /**
- * Returns a conflict if the server is on hold. An unreachable partition counts as not on hold, because the check for a purge has
- * just queried it.
+ * Returns a conflict if the server is on hold for an import or export. If the partition is unreachable, it returns no conflict,
+ * because the preceding check for a running purge has just queried that partition.
  */
 export async function runningHold(bus: Bus): Promise<Refusal | undefined> {
   const request = {

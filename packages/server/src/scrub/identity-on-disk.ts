@@ -5,10 +5,11 @@ export function identityOnDisk(path: string): string {
   try {
     const { ino, birthtimeNs, ctimeNs } = statSync(path, { bigint: true });
     // The creation time is added, because file systems reuse inodes. It is ignored if it equals the change time, which Node.js
-    // reports where none is stored.
+    // reports instead on file systems that store no creation time.
     return `${ino}@${birthtimeNs === ctimeNs ? 0 : birthtimeNs}`;
   } catch {
-    // A document directory exists only after its first document, and the scrub itself reports any other error.
+    // Errors are ignored: a document directory exists only after its first document, and the scrub itself reports any other
+    // error.
     return 'missing';
   }
 }

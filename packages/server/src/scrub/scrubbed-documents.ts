@@ -10,7 +10,9 @@ import { MAX_NAMED_DAMAGED_DOCUMENTS } from '../limits.js';
 import { identityOnDisk } from './identity-on-disk.js';
 import { type ProgressPlace, type ScrubbedPart, StoredPasses } from './stored-passes.js';
 
-/** Keeps the scrubber from removing an expired document, which is the job of the sweep. */
+/**
+ * A clock at which no document has expired. It keeps the scrubber from removing expired documents, which is the job of the sweep.
+ */
 const STOPPED_CLOCK = { now: () => 0 };
 
 export function scrubbedDocuments(directories: readonly string[], place: ProgressPlace): ScrubbedStore {
@@ -63,7 +65,7 @@ async function damageOf(store: DocumentStore, key: string, pace: Pace): Promise<
   try {
     const entry = await readEntry(store.storage, key);
     if (entry === undefined) return undefined;
-    // Reading the last chunk compares the hash.
+    // The content is read only to verify it: the store compares the document's hash at the last chunk.
     for await (const chunk of store.contentOf(entry)) await pace({ requests: 1, copiedBytes: chunk.length });
   } catch (error) {
     if (error instanceof DamagedDocumentError) return error.message;

@@ -21,7 +21,7 @@ const TRENDS = [
  */
 const LASTING_PERIODS = 3;
 
-/** Returns the hours until the disk is full, or undefined if the spare bytes last beyond every horizon. */
+/** Returns the hours until the disk is full, or undefined if the free space outlasts the forecast horizon of every trend. */
 export function hoursUntilFull(
   spare: Series,
   retained: readonly RetainedData[],
@@ -55,8 +55,8 @@ function growthsOf(bytes: Series, end: number, periodHours: number, periods: num
 }
 
 /**
- * Returns the growth rate that enough periods have reached. It is capped by the mean, which allows for quiet weekends and freed
- * space.
+ * Returns the growth rate that at least `LASTING_PERIODS` periods have reached. It is capped at the mean of all periods, so that
+ * quiet weekends and freed space count too.
  */
 function lastingRate(growths: readonly number[]): number {
   const repeated = growths.toSorted((one, other) => other - one)[LASTING_PERIODS - 1] ?? 0;

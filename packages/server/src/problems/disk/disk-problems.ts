@@ -23,8 +23,8 @@ interface DiskProblemsOptions {
 
 const HOUR_MS = 3_600_000;
 /**
- * The ages, in hours, of the samples among which a backup store's largest free space is taken. A store is briefly fullest between
- * a backup and the deletion of the oldest one.
+ * The ages, in hours, of the samples from which a backup store's free space is taken. The largest value counts, because a store
+ * is briefly fuller between a new backup and the deletion of the oldest.
  */
 const CLEANUP_HOURS = [0, 1, 2];
 
@@ -32,7 +32,7 @@ export class DiskProblems {
   #problems: readonly ServerProblem[] = [];
   #samples: readonly DiskSample[] | undefined;
   #sampledHour: number | undefined;
-  /** The sizes of the other data, as measured in the current hour. */
+  /** The sizes of the data other than history and backups, as measured in the current hour. */
   #otherData: Readonly<Record<string, number>> | undefined;
   #checking: Promise<void> | undefined;
 

@@ -1,7 +1,7 @@
 /**
- * Jobs that keep failing or timing out, and still have retries. An outage fails consecutive jobs, whereas transient failures are
- * scattered among successes. The problem therefore lasts until the failed jobs have been retried, even if newer jobs succeed.
- * A timeout that is too short leaves few open jobs, because each is completed after all. It shows in the completed jobs.
+ * Finds jobs that keep failing or timing out, and still have retries. Consecutive failures indicate an outage, whereas transient
+ * failures are scattered among successes. The problem lasts until the failed jobs have been retried, even if newer jobs succeed.
+ * A timeout that is too short is detected from the completed jobs, because such jobs finish late but do not stay open.
  */
 import { FEATURE_LEVELS } from '@grevy/protocol';
 import { groupBy } from '@grevy/protocol/group-by';
@@ -62,7 +62,7 @@ function sampleOf(groups: readonly RetriedJobs[]): readonly RetriedJob[] {
 function keepsFailing(sample: readonly RetriedJob[]): boolean {
   if (sample.some(({ failures }) => failures >= MIN_FAILURES)) return true;
   const inStreaks = sample.filter(({ isInStreak }) => isInStreak);
-  // A worker that is restarted lets all its jobs time out once, so one failure is excused once the retry is due.
+  // One failure of each job is not counted once its retry is due, because restarting a worker makes all its jobs time out once.
   const counted = sumOf(inStreaks, ({ failures, isBackingOff }) => (isBackingOff ? failures : failures - 1));
   return counted >= MIN_FAILURES && inStreaks.length >= sample.length * MIN_FAILURE_RATE;
 }
@@ -85,7 +85,8 @@ function keepsTimingOut(groups: readonly LateJobs[]): boolean {
   if (sumOf(late, ({ count }) => count) < Math.max(LATE.minJobs, inTime.length)) return false;
   const { lastEndedMs } = maxBy(late, (group) => group.lastEndedMs);
   if (inTime.filter((endedMs) => endedMs > lastEndedMs).length >= LATE.inTimeToClear) return false;
-  // The timeouts must span a longer time, because the jobs of a restarted worker all time out within one timeout period.
+  // The late jobs must be spread over more than two timeout periods, because a mere restart of a worker makes all its jobs time
+  // out within one period.
   const spanMs =
     Math.max(...late.map(({ newestMs }) => newestMs)) - Math.min(...late.map(({ oldestMs }) => oldestMs));
   return spanMs > 2 * Math.max(LATE.resolutionMs, ...late.map(({ timeoutMs }) => timeoutMs ?? 0));

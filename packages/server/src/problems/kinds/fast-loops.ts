@@ -6,13 +6,13 @@ import { searchOfKeys, summed } from '../summed-groups.js';
 export const FAST_LOOPS: ProblemCheck = {
   featureLevel: FEATURE_LEVELS.GREVY_1_5,
   async find({ ask, nowMs }) {
-    // Each check may meet a loop at another of its elements, so the element does not tell problems apart.
+    // The findings are not grouped by element, because each check may catch the same loop at a different element.
     return summed(await ask('fast-loops', { nowMs }), () => []).map(({ finding, groups, largest }) => ({
       ...finding,
       search: searchOfKeys(groups.map(({ processInstanceKey }) => processInstanceKey)),
       elementId: largest.elementId,
       elementName: largest.elementName ?? undefined,
-      // A loop that reads the pages of a result ends by itself.
+      // The finding may be transient, because a loop that pages through a result ends by itself.
       mayBeTransient: true,
     }));
   },

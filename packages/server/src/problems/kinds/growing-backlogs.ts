@@ -33,7 +33,8 @@ interface Queue {
   readonly oldest: JobQueue;
   readonly waiting: readonly JobQueue[];
   /**
-   * The jobs that workers have activated from this queue, or else from the other queue of its type, which has the same workers.
+   * The jobs that workers have activated from this queue. If there are none, this has the activated jobs of the job type's other
+   * queue, which has the same workers.
    */
   readonly held: readonly JobQueue[];
 }
@@ -139,9 +140,9 @@ function reasonOf(queue: Queue, flows: readonly QueueFlow[], nowMs: number): Bac
 }
 
 /**
- * Returns whether long jobs may explain the queue. Until a long job ends, its worker looks hung, and a short queue may grow by
- * chance. Jobs take at least as long as the current ones have been held, so the answer is no if draining would take too long even
- * at that pace.
+ * Returns whether long-running jobs may explain the queue: until such a job ends, its worker looks hung, and a short queue may
+ * grow by chance. The result is false if draining would take too long even if each job took only as long as the current jobs have
+ * been held.
  */
 function mayBeLongJobs({ waiting, held }: Queue, isMoving: boolean, nowMs: number): boolean {
   if (held.length === 0) return false;

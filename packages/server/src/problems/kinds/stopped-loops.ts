@@ -13,7 +13,7 @@ export const STOPPED_LOOPS: ProblemCheck = {
   toleratesLag: true,
   async find({ ask }) {
     const causes = await ask('incident-causes', { isPeriodic: true });
-    // A loop may be stopped at any of its elements, so the element does not tell problems apart.
+    // The findings are not grouped by element, because the same loop may be stopped at any of its elements.
     return summed(causes.filter(isLoop), () => []).map(({ finding, groups }) => ({
       ...finding,
       search: searchOf({ state: RUNNING, error: BEGINNING }),

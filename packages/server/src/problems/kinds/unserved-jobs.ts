@@ -1,4 +1,7 @@
-/** Jobs without a worker. Jobs are served while a worker that may take them polls, streams, or holds jobs of their type and may be full. */
+/**
+ * Finds jobs without a worker. Jobs count as served while a worker that may take them polls, has an open stream, or holds jobs of
+ * their type and so may be at full capacity.
+ */
 import { groupBy } from '@grevy/protocol/group-by';
 import type { JobQueue } from '@grevy/read-model';
 import type { SurveyedWorker } from '../../cluster/worker-survey.js';
@@ -32,7 +35,8 @@ function unservedAmong(queues: readonly JobQueue[], known: readonly SurveyedWork
   const present = [
     ...new Set([...known.filter(({ isPolling, isStream }) => isStream ?? isPolling), ...holders.flat()]),
   ];
-  // A restarted gateway does not know the tenants and permissions of a worker that has been too busy to poll since.
+  // The result is uncertain if a worker that holds jobs is unknown. A restarted gateway does not know the tenants and permissions
+  // of a worker that has been too busy to poll since.
   const isUncertain = holders.some((candidates) => candidates.length === 0);
   const busyProcesses = new Set(held.map(processOf));
   const waiting = queues.filter((jobs) => !busyProcesses.has(processOf(jobs)));
