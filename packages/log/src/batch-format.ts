@@ -36,7 +36,7 @@ export const BATCH_HEADER_BYTES = 72;
 export const BATCH_MAGIC = Buffer.from([0xf5, 0x47, 0x52, 0x42]);
 /** Hashes are the first 16 bytes of a SHA-256. */
 export const CHAIN_HASH_BYTES = 16;
-/** The previous hash of the first batch. */
+/** The value that the first batch of a log has in place of its predecessor's hash. */
 export const CHAIN_START: Uint8Array = new Uint8Array(CHAIN_HASH_BYTES);
 
 const CHECKSUM_OFFSET = 4;

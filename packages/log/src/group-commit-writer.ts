@@ -131,7 +131,7 @@ export class GroupCommitWriter implements LogWriter {
   }
 
   async #drain(): Promise<void> {
-    // Appends made in the same turn share the first sync.
+    // The first write is deferred, so that appends made in the same turn of the event loop share its sync.
     await Promise.resolve();
     const { commit, epoch, runtime } = this.#options;
     while (this.#waiting.length > 0 && !this.#isHeld) {

@@ -24,7 +24,10 @@ export class LocalLeadership {
     this.#options = options;
   }
 
-  /** @throws {LogError} LOST, DISK_FULL, IO_FAILED */
+  /**
+   * Tries to become the log's writer after the cursor. Concurrent calls run one after the other.
+   * @throws {LogError} LOST, DISK_FULL, IO_FAILED
+   */
   lead(at: LogCursor): Promise<Leadership> {
     const leading = this.#leading.then(() => this.#lead(at));
     this.#leading = leading.catch(() => undefined);

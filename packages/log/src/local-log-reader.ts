@@ -25,7 +25,7 @@ export class LocalLogReader {
   readonly #directory: string;
   readonly #openFile: OpenSegmentFile;
   #segment: SegmentReader;
-  /** `next` skips the batches that end before this position. */
+  /** The position that the reader was opened at. `next` skips the batches that end before it. */
   #wanted = 0;
   /** A batch that has been read but not returned yet. */
   #held: LogBatch | undefined;
@@ -161,7 +161,8 @@ async function openSegmentWith(
   let oldest: number | undefined;
   for (const segmentNumber of [...segments].reverse()) {
     const segment = await openSegment(directory, segmentNumber, openFile);
-    // An unreadable segment may just be being created. If it is corrupt instead, the reader fails when it gets there.
+    // An unreadable segment is skipped, because the writer may still be creating it. If it is corrupt instead, the reader fails
+    // when it gets there.
     if (typeof segment === 'string') continue;
     if (isBefore(segment.chain)) return segment;
     oldest = segment.chain.nextPosition;
@@ -171,7 +172,10 @@ async function openSegmentWith(
   throw new LogError('TRIMMED', `${wanted} is no longer in the log; it begins at position ${oldest}.`);
 }
 
-/** Opens a segment; `'unreadable'` when its header is damaged, was never written or belongs to an earlier use. */
+/**
+ * Opens a segment. Returns `'unreadable'` if its header is damaged, was never written, or is left over from an earlier use of the
+ * file.
+ */
 export async function openSegment(
   directory: string,
   segmentNumber: number,

@@ -196,7 +196,7 @@ async function holdsGroupFrom(
         if (group !== undefined && group >= batchNumber) return true;
         found = window.indexOf(BATCH_MAGIC, found + 1);
       }
-      // Windows overlap, so that a magic number on the border is not missed.
+      // Consecutive reads overlap, so that a magic number that spans two of them is not missed.
       at += Math.max(window.length - BATCH_MAGIC.length + 1, 1);
     }
     return false;

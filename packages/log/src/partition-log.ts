@@ -107,7 +107,7 @@ export interface PartitionLog {
   close(): Promise<void>;
 }
 
-/** Only a replicated log uses these options. */
+/** The options for following a log. Only a replicated log uses them. */
 export interface FollowOptions {
   /** Whether the caller knows from elsewhere that it has missed no batch, so that the log need not poll for one. */
   readonly isAtEnd?: () => boolean;

@@ -79,7 +79,7 @@ export class SegmentLog implements PartitionLog {
   #chain: ChainPosition;
   #isWriting = false;
   #trimming: Promise<void> = Promise.resolve();
-  /** Nothing more is appended to the segments up to this number, and their files are not recycled. */
+  /** The number of the last sealed segment. Nothing more is appended to sealed segments, and their files are not recycled. */
   #sealedSegment = 0;
   #startingSegment: Promise<void> | undefined;
   #closing: Promise<void> | undefined;
@@ -220,7 +220,8 @@ export class SegmentLog implements PartitionLog {
       } catch (error) {
         if (!(error instanceof CorruptLogError)) throw error;
         await this.#trimming;
-        // A segment that was compacted meanwhile may have been overwritten under the reader.
+        // The verification restarts if the log was compacted meanwhile, because a recycled segment may have been overwritten
+        // while it was being read.
         if (this.#segments[0] !== oldest) continue;
         if (error.location.segment === segmentName(this.#newestSegment))
           this.#sealedSegment = this.#newestSegment;
@@ -241,7 +242,7 @@ export class SegmentLog implements PartitionLog {
   seal(): Promise<void> {
     return this.#trim(async () => {
       await this.#spares.discard();
-      // A segment that is being started may have taken a recycled file.
+      // A segment that is just being started is sealed too, because it may have taken a recycled file with old batches.
       await this.#startingSegment;
       this.#sealedSegment = this.#newestSegment;
     });

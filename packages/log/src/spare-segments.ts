@@ -67,7 +67,7 @@ export class SpareSegments {
         () => {
           this.#spares.push(spare);
         },
-        // If the disk is full, the log's own write reports that.
+        // A spare that cannot be written is deleted without an error. If the disk is full, the log's own write reports that.
         () => unlink(sparePath(this.#directory, spare)).catch(() => undefined),
       )
       .then(() => {

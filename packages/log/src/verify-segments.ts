@@ -3,7 +3,10 @@ import type { Pace } from '@grevy/runtime';
 import { VERIFIED_BYTES_PER_STEP } from './limits.js';
 import { LocalLogReader, type LocalLogReaderOptions } from './local-log-reader.js';
 
-/** @throws {LogError} CORRUPT */
+/**
+ * Reads all batches up to `lastBatchNumber`, at the given pace.
+ * @throws {LogError} CORRUPT if a checksum or the hash chain is wrong
+ */
 export async function verifySegments(
   options: LocalLogReaderOptions,
   lastBatchNumber: number,

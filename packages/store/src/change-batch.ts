@@ -18,7 +18,10 @@ const STRING = 1;
 /** The value length that marks a deletion. */
 const DELETED = 0xffff_ffff;
 
-/** @throws RangeError when a value is too large. */
+/**
+ * Packs the changes into one buffer.
+ * @throws RangeError when a value is too large.
+ */
 export function packChanges(changes: readonly EntityChange[]): ArrayBuffer {
   let length = 0;
   for (const { key, bytes } of changes) {

@@ -71,7 +71,10 @@ export class CheckpointStore implements Checkpoints {
   #rewrite: { readonly cancelled: AbortController; readonly done: Promise<void> } | undefined;
   /** Whether nothing has been written since the last rewrite. */
   #isRewritten = false;
-  /** Syncs the directory. It is set from the rename of a rewritten file until that rename is durable. */
+  /**
+   * The function that syncs the directory. It is set only between the rename of a rewritten file and the sync that makes this
+   * rename durable.
+   */
   #syncFileName: (() => Promise<void>) | undefined;
   readonly #closed = new AbortController();
   /** The damage that a verification or a read has found. */

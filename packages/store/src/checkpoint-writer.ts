@@ -38,7 +38,9 @@ export class CheckpointWriter implements NextCheckpoint, WriterListener {
   #ending: Waiter | undefined;
   #lastReply: Promise<void> | undefined;
 
-  /** @param syncFileName syncs the directory; it is given while a power cut could still undo the rename of a rewritten file */
+  /**
+   * @param syncFileName syncs the directory. It is passed only while a power cut could still undo the rename of a rewritten file.
+   */
   constructor(
     thread: WriterThread,
     ended: WriterEnd,
@@ -118,7 +120,8 @@ export class CheckpointWriter implements NextCheckpoint, WriterListener {
   #requireOpen(): void {
     if (this.#failure !== undefined) throw this.#failure;
     invariant(!this.#isCommitRequested, 'The checkpoint was already committed');
-    // Closing the store aborts a checkpoint that the partition may still be writing.
+    // This is an ordinary error and not a broken invariant, because closing the store aborts a checkpoint that the partition may
+    // still be writing.
     if (this.#state !== 'open') throw new CheckpointWriteError('The checkpoint was aborted');
   }
 

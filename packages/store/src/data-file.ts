@@ -29,7 +29,10 @@ const PAGE_SIZE_AFTER_MAGIC = 24;
 const PAGE_SIZES = [512, 1024, 2048, 4096, 8192, 16384, 32768, 65536];
 const SMALLEST_SYSTEM_PAGE_BYTES = 4096;
 
-/** @throws CheckpointCorruptionError when the data file is missing, shorter than it was or no LMDB file. */
+/**
+ * Checks that LMDB can open the data file without crashing.
+ * @throws CheckpointCorruptionError when the data file is missing, shorter than it was, or not an LMDB file.
+ */
 export function requireReadableDataFile(directory: string): void {
   const file = join(directory, DATA_FILE);
   const actual = statSync(file, { throwIfNoEntry: false })?.size ?? 0;

@@ -51,7 +51,10 @@ export function afterTable(prefix: Buffer): Buffer {
   return end;
 }
 
-/** @throws RangeError if a numeric key is not a non-negative safe integer. */
+/**
+ * Builds the LMDB key for an entity from its table's prefix and its own key.
+ * @throws RangeError if a numeric key is not a non-negative safe integer.
+ */
 export function entryKey(prefix: Buffer, key: EntityKey): Buffer {
   if (typeof key === 'number') {
     if (!Number.isSafeInteger(key) || key < 0) throw new RangeError(`${key} is not a key of an entity`);

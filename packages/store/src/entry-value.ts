@@ -7,7 +7,7 @@
 import zlib from 'node:zlib';
 import tableCrc from 'crc-32';
 
-/** Node 21, 22.0 and 22.1 have no `zlib.crc32`. */
+/** Computes a CRC-32. It falls back to a library, because Node.js 21, 22.0 and 22.1 have no `zlib.crc32`. */
 const crc32: (bytes: Uint8Array, seed: number) => number =
   zlib.crc32 ?? ((bytes: Uint8Array, seed: number) => tableCrc.buf(bytes, seed | 0) >>> 0);
 

@@ -9,8 +9,8 @@ export const DATA_FILE = 'data.mdb';
 export const LOCK_FILE = 'lock.mdb';
 
 /**
- * lmdb 3.5 can save a list of free pages that it has retained from an earlier commit only in part, and then fails the commit with
- * `MDB_BAD_TXN` (ADR 330). The library reads this option, but does not declare it.
+ * Keeps LMDB from retaining its list of free pages between commits. lmdb 3.5 may save a retained list only in part, and then
+ * fails the commit with `MDB_BAD_TXN` (ADR 330). The library reads this option, but does not declare it.
  */
 const FREE_LIST_OPTIONS = { maxFreeSpaceToRetain: 0 };
 
@@ -40,7 +40,7 @@ interface Statistics extends Record<
 }
 
 export function statisticsOf(environment: Environment): Statistics {
-  // The library declares the statistics as an empty object.
+  // The cast is needed because the library declares the statistics as an empty object.
   return environment.getStats() as Statistics;
 }
 

@@ -31,7 +31,7 @@ export function seedFreeList(environment: Environment): void {
 export function loadFreeList(environment: Environment): void {
   const { pageSize } = statisticsOf(environment);
   for (const pages of FREE_LIST_PROBE_PAGES) {
-    // Half a page leaves space for LMDB's own header.
+    // The value is half a page short of the full size, to leave space for LMDB's own header.
     environment.putSync(HEADER_KEY, Buffer.alloc((pages - 0.5) * pageSize));
     environment.removeSync(HEADER_KEY);
   }

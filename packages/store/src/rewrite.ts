@@ -20,7 +20,7 @@ export function copyEntries(source: Environment, target: Environment): void {
       }
     });
   }
-  // Without its header, the copy would be verified as an empty checkpoint.
+  // The header is checked here, because the verification would accept a copy without a header as an empty checkpoint.
   if (!target.doesExist(HEADER_KEY)) throw new Error('the header is missing');
 }
 
@@ -30,7 +30,8 @@ export function copyEntries(source: Environment, target: Environment): void {
  */
 export function replaceDataFile(directory: string, copy: string): void {
   try {
-    // Freeing a large file takes long. With this link, that happens when the copy's directory is removed in the background.
+    // The old file gets a hard link in the copy's directory, because freeing a large file takes long. It is then freed when that
+    // directory is removed in the background.
     linkSync(join(directory, DATA_FILE), join(copy, 'replaced'));
   } catch {
     // The error is ignored, because some file systems have no hard links.

@@ -42,7 +42,7 @@ export class WriterThread {
         resolve();
       });
     });
-    // This comes last, because adding a message listener makes the worker keep the process alive again.
+    // `unref` is called last, because adding a message listener makes the worker keep the process alive again.
     this.#worker.unref();
   }
 
@@ -60,7 +60,7 @@ export class WriterThread {
     return (request) => this.#worker.postMessage({ checkpointId, request } satisfies ToWriterThread);
   }
 
-  /** Must be called only while the thread has no checkpoint. */
+  /** Ends the thread. This must be called only while the thread is writing no checkpoint. */
   exit(): Promise<void> {
     this.#worker.ref();
     this.#worker.postMessage('exit' satisfies ToWriterThread);

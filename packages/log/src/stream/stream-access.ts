@@ -134,7 +134,10 @@ export class StreamAccess {
     }
   }
 
-  /** @throws {LogError} CLOSED */
+  /**
+   * Throws if the log is closed.
+   * @throws {LogError} CLOSED
+   */
   refuseClosed(): void {
     if (this.closed.aborted) throw new LogError('CLOSED', 'The log is closed.');
   }

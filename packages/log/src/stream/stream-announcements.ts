@@ -14,7 +14,7 @@ export class StreamAnnouncements {
 
   constructor(private readonly stream: Pick<EntryStream, 'onTail'>) {}
 
-  /** @returns a function that stops the calls */
+  /** Calls the listener with each announced entry, and returns a function that unsubscribes. */
   listen(listener: (entry: StreamEntry) => void): () => void {
     this.#listeners.add(listener);
     this.#updateSubscription();
@@ -29,7 +29,9 @@ export class StreamAnnouncements {
     for (const listener of this.#listeners) listener(entry);
   }
 
-  /** From now on, this writer announces the entries instead of the stream. */
+  /**
+   * Notes that a writer has started. From then on, the writer announces new entries, and the stream's subscription is not needed.
+   */
   writerStarted(writer: LogWriter): void {
     this.#writer = writer;
     this.#updateSubscription();

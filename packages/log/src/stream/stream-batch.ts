@@ -1,6 +1,6 @@
 /**
- * Encodes a batch as one entry of a stream, with header and payload together. The salt is 0, since a stream contains only
- * batches.
+ * Encodes a batch as one entry of a stream, with header and payload together. The checksum needs no secret salt, because the
+ * stream delimits its entries, so user data can never be mistaken for a batch.
  */
 import { chainHashOfWhole, decodeBatch, encodeBatchHeader, type DecodedBatch } from '../batch-format.js';
 import { LogError } from '../log-error.js';
@@ -45,7 +45,10 @@ export function nextBatch(
   };
 }
 
-/** @throws {LogError} CORRUPT when the entry is not one whole batch, NEWER_FORMAT */
+/**
+ * Decodes the batch in an entry of the stream.
+ * @throws {LogError} CORRUPT when the entry is not one whole batch, NEWER_FORMAT
+ */
 export function decodeEntry(partitionId: number, entry: number, bytes: Uint8Array): DecodedBatch {
   const buffer = Buffer.from(bytes.buffer, bytes.byteOffset, bytes.byteLength);
   const decoding = decodeBatch(buffer, 0, SALT);

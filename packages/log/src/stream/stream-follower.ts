@@ -7,7 +7,10 @@ import type { StreamAccess } from './stream-access.js';
 import { StreamChain } from './stream-chain.js';
 import { StreamTail } from './stream-tail.js';
 
-/** @throws {LogError} TRIMMED, CORRUPT, LOST, NEWER_FORMAT, CLOSED */
+/**
+ * Yields the batches after a cursor, and then waits for new batches until the signal aborts.
+ * @throws {LogError} TRIMMED, CORRUPT, LOST, NEWER_FORMAT, CLOSED
+ */
 export async function* followStream(
   access: StreamAccess,
   from: LogCursor,

@@ -40,7 +40,10 @@ export class StreamLeadership {
 
   constructor(private readonly access: StreamAccess) {}
 
-  /** @throws {LogError} CORRUPT, LOST, CLOSED */
+  /**
+   * Tries once to become the leader by appending an initial entry after the cursor.
+   * @throws {LogError} CORRUPT, LOST, CLOSED
+   */
   async take(
     at: LogCursor,
     leader: LeaderInfo,

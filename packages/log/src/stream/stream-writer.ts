@@ -189,7 +189,10 @@ export class StreamWriter implements LogWriter {
     while (await this.#probeOldest());
   }
 
-  /** @returns whether the next append has to be probed as well */
+  /**
+   * Resends the oldest unconfirmed append until its outcome is known.
+   * @returns whether the next append has to be probed as well
+   */
   async #probeOldest(): Promise<boolean> {
     invariant(this.#inFlight === 0, 'A probe must be the only request in flight');
     const oldest = this.#pending[0];
