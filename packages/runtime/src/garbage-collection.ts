@@ -2,10 +2,10 @@
 import { getHeapStatistics, setFlagsFromString } from 'node:v8';
 
 const FLAGS = [
-  // On a machine with much memory, V8 would let the heap grow to four times its live size.
+  // Without this flag, V8 lets the heap grow to four times its live size on a machine with much memory.
   { setting: '--heap-growing-percent=70', unless: /heap-growing-percent/ },
-  // After a burst in which requests have waited, V8 would permanently allocate their objects in the old generation. Each dead
-  // object then keeps its request and its variables alive until the next full collection.
+  // Without this flag, a burst of waiting requests makes V8 allocate request objects in the old generation from then on. Each
+  // dead object then keeps its request and its variables alive until the next full collection.
   { setting: '--no-allocation-site-pretenuring', unless: /allocation-site-pretenuring/ },
 ];
 

@@ -26,7 +26,10 @@ export const MAX_DISCARDED_BODY_BYTES = 64 * 1024 * 1024;
 /** Redirects that one outgoing request follows. */
 export const MAX_REDIRECTS = 10;
 
-/** The longest pause that a server can ask for with `Retry-After`. An exporter that pauses holds back the log. */
+/**
+ * The longest pause that a server can ask for with `Retry-After`. It is limited because the log cannot be compacted while an
+ * exporter pauses.
+ */
 export const MAX_REQUESTED_PAUSE_MS = 10 * 60_000;
 
 /** How long an unused outgoing connection is kept. Many servers close theirs after five seconds. */
@@ -51,7 +54,10 @@ export const MAX_LINE_KIND_LENGTH = 1_000;
 /** The maximum total length of the keys of one `BoundedMap`. Clients choose many of these keys, such as the names of workers. */
 export const MAX_MAP_KEYS_LENGTH = 8 * 1024 * 1024;
 
-/** Reservations of up to so many bytes have a share of their own in a `FairBudget`. */
+/**
+ * The largest reservation that counts as small. A `FairBudget` counts an owner's small reservations separately from its large
+ * ones.
+ */
 export const MAX_SMALL_RESERVATION_BYTES = 64 * 1024;
 
 /** How long a rename waits on Windows for others to close the file, and the pause between its attempts. */
@@ -64,7 +70,7 @@ export const FORM_SLICE_BYTES = 16 * 1024;
 /** The longest multipart boundary that the splitter accepts. RFC 2046 §5.1.1 allows 70 characters. */
 export const MAX_FORM_BOUNDARY_LENGTH = 252;
 
-/** How long a library may work on the last bytes of a closed socket. */
+/** How long a library may keep processing the data that it has received, after its socket has closed. */
 export const CLOSED_SOCKET_GRACE_MS = 1_000;
 
 /** The share of one core that a housekeeping task may use, and how much work it may do before its first pause. */
@@ -116,10 +122,15 @@ export const LONG_POLL_GRACE_MS = 10_000;
 /** The average pause after a request of a long poll has failed, in ms. */
 export const LONG_POLL_RETRY_MS = 1_000;
 
-/** A shorter secret is masked only where it is a whole string, because it occurs in most texts by chance. */
+/**
+ * A secret that is shorter than this is masked only if it is the whole string, because it would occur in most texts by chance.
+ */
 export const MIN_MASKED_PART_CHARACTERS = 4;
 
-/** A shorter credential is masked in results only as a whole word, because longer words may contain it by chance. */
+/**
+ * A credential that is shorter than this is masked in results only as a whole word, because longer words may contain it by
+ * chance.
+ */
 export const MIN_UNIQUE_CHARACTERS = 11;
 
 /** The longest user name that is expected before a secret password, in a URL or in base64. */

@@ -10,7 +10,10 @@ export interface ListenAddress {
 /** The error codes of binding to `::` on a machine without IPv6. */
 const NO_IPV6 = ['EAFNOSUPPORT', 'EADDRNOTAVAIL'];
 
-/** Resolves to the port. @throws Error that names the address, if it cannot be bound */
+/**
+ * Makes the server listen on an address, and resolves to the bound port.
+ * @throws Error that names the address, if it cannot be bound
+ */
 export async function listen(server: Server, { host, port }: ListenAddress): Promise<number> {
   try {
     if (host !== '0.0.0.0') return await bind(server, { host, port });

@@ -22,6 +22,6 @@ export function catchParserErrors(connection: EventEmitter & { readonly stream: 
     };
   };
   guard();
-  // TLS replaces the stream.
+  // The guard is installed again after the switch to TLS, which replaces the connection's stream.
   connection.once('sslconnect', guard);
 }

@@ -14,7 +14,7 @@ export function renewedTls(read: () => ConnectionOptions): () => ConnectionOptio
       createSecureContext(renewed);
       if ([renewed.ca, renewed.cert, renewed.key].every((pem) => pem?.length !== 0)) options = renewed;
     } catch {
-      // The files are being replaced.
+      // The files are probably being replaced, so the last valid options stay in use.
     }
     return options;
   };

@@ -34,7 +34,10 @@ export function mayStayUnlisted(error: unknown): boolean {
   return process.platform === 'linux' && error instanceof Error && 'code' in error && error.code === 'EACCES';
 }
 
-/** With two underscores in a row or one at its start, a name could spell the variable of another tenant. */
+/**
+ * Whether a secret's name could form the environment variable of another tenant, because it starts with an underscore or has two
+ * in a row.
+ */
 export function maySpellOtherTenant(name: string): boolean {
   return /^_|__/.test(name);
 }

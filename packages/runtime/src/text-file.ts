@@ -20,7 +20,10 @@ export function encodingOf([first, second]: Uint8Array): TextEncoding {
   return 'utf-8';
 }
 
-/** The text without its byte order mark. @throws UndecodableText */
+/**
+ * Decodes the bytes to text, without the byte order mark.
+ * @throws UndecodableText
+ */
 export function decodeText(bytes: Uint8Array, encoding = encodingOf(bytes)): string {
   return decoded(bytes, encoding) ?? refuse(bytes, encoding);
 }

@@ -10,7 +10,10 @@ export interface AwsCredentials {
 }
 
 export interface AwsCredentialProvider {
-  /** Temporary credentials are cached, and renewed before they expire. @throws {AwsCredentialsError} */
+  /**
+   * Returns the credentials. Temporary credentials are cached, and renewed before they expire.
+   * @throws {AwsCredentialsError}
+   */
   get(): Promise<AwsCredentials>;
   /** Drops the cached credentials, because the service has said that they have expired. */
   invalidate(): void;
@@ -23,9 +26,9 @@ export class AwsCredentialsError extends Error {
 type Chain = () => Promise<AwsCredentials & { readonly expiration?: Date }>;
 
 /**
- * Looks in the environment variables, the profile, the web identity token, the container's credentials and the instance's
- * role, in this order. The library is loaded by the first call.
- * @param region where roles are assumed
+ * Returns a provider that looks for credentials in the environment variables, the profile, the web identity token, the
+ * container's credentials and the instance's role, in this order. The AWS library is loaded on first use.
+ * @param region the region in which roles are assumed
  */
 export function defaultAwsCredentials(region: string): AwsCredentialProvider {
   let chain: Promise<Chain> | undefined;
@@ -66,6 +69,6 @@ async function openChain(region: string): Promise<Chain> {
     connectionTimeout: AWS_CREDENTIALS_TIMEOUT_MS,
     socketTimeout: AWS_CREDENTIALS_TIMEOUT_MS,
   };
-  // Otherwise the library reads the file of a profile once for the whole process, and never sees renewed keys.
+  // Without `ignoreCache`, the library reads a profile's file once for the whole process, and never sees renewed keys.
   return defaultProvider({ ignoreCache: true, clientConfig: { region, requestHandler } });
 }

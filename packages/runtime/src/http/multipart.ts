@@ -53,7 +53,10 @@ export async function readWholeForm(
   return parts.map(({ received, ...part }) => ({ ...part, content: compacted(received.take()) }));
 }
 
-/** @throws MalformedFormError, also for a form that is cut off */
+/**
+ * Parses a form while its body arrives, and yields its parts piece by piece.
+ * @throws MalformedFormError, also for a form that is cut off
+ */
 export async function* readForm(
   contentType: string,
   body: AsyncIterable<Uint8Array> | Iterable<Uint8Array>,
@@ -69,7 +72,7 @@ export async function* readForm(
   splitter.on('part', (stream) => {
     const part: OpenPart = { stream, headers: undefined, isAnnounced: false };
     stream.on('header', (headers) => (part.headers = headers as RawHeaders));
-    // The splitter reports the same error.
+    // A part's error is ignored here, because the splitter reports the same error.
     stream.on('error', () => undefined);
     parts.push(part);
   });
@@ -125,19 +128,22 @@ function parametersOf(value: string): ReadonlyMap<string, string> {
   return new Map(
     Array.from(matches, ([, name = '', quoted, plain = '']) => [
       name.toLowerCase(),
-      // Other backslashes stay, because browsers do not escape them.
+      // Only escaped quotes and backslashes are unescaped. Other backslashes are kept, because browsers send them unescaped.
       quoted?.replaceAll(/\\(["\\])/g, '$1') ?? plain.trim(),
     ]),
   );
 }
 
-/** Reads `UTF-8''M%C3%A4rz.pdf` (RFC 8187). */
+/** Decodes an extended header parameter, such as `UTF-8''M%C3%A4rz.pdf` (RFC 8187). */
 function extendedValue(value: string | undefined): string | undefined {
   const encoded = /^[\w-]+'[\w-]*'(.*)$/.exec(value ?? '')?.[1];
   return encoded === undefined ? undefined : decoded(encoded.replaceAll(/%[\da-f]{2}/gi, byteOfEscape));
 }
 
-/** Browsers escape exactly these three characters (HTML, "multipart/form-data encoding algorithm"). */
+/**
+ * Unescapes the quotes, line feeds and carriage returns in a file name. Browsers escape only these three characters (HTML,
+ * "multipart/form-data encoding algorithm").
+ */
 function unescapedFileName(fileName: string | undefined): string | undefined {
   return fileName?.replaceAll(/%(?:22|0A|0D)/g, byteOfEscape);
 }

@@ -3,7 +3,7 @@
  * cannot grow the cache.
  */
 
-/** @param parse a pure function */
+/** Wraps a pure parse function so that it caches its last result. */
 export function rememberLast<Result>(parse: (text: string) => Result): (text: string) => Result {
   let last: { readonly text: string; readonly result: Result } | undefined;
   return (text) => {

@@ -7,9 +7,9 @@ import { MAX_SMALL_RESERVATION_BYTES } from '../limits.js';
 
 /** The memory of one request. It starts empty. */
 export interface Reservation {
-  /** Returns false, and releases the reservation, if the owner may not hold that much more. */
+  /** Reserves more bytes. Returns false, and releases the reservation, if the owner may not hold that much more. */
   grow(bytes: number): boolean;
-  /** A released reservation cannot grow again. Further calls do nothing. */
+  /** Frees the reserved bytes, after which the reservation cannot grow again. Further calls do nothing. */
   release(): void;
 }
 

@@ -15,7 +15,7 @@ export interface RequestSlot {
   protect(): void;
   /** Makes the request evictable again, because it is waiting for its client. */
   expose(): void;
-  /** The request is over. Further calls do nothing. */
+  /** Frees the slot when the request is over. Further calls do nothing. */
   release(): void;
 }
 

@@ -8,7 +8,7 @@ import { type Endpoint, formatEndpoint } from './host-pattern.js';
 import { type HttpProxy, proxyOfProcess } from './proxies.js';
 import { connectThroughProxy } from './proxy-connection.js';
 
-/** Node.js passes the options of a request on to its agent. */
+/** The options of a request, as Node.js passes them on to its agent. */
 interface ConnectOptions {
   readonly host: string;
   readonly port: number | string;
@@ -47,7 +47,7 @@ export function agentOf(protocol: string, { agents, options }: ConnectionPool = 
 
 function createAgent(protocol: string, pool: PoolOptions): Agent {
   const { guard, tls, idleMs = IDLE_CONNECTION_MS } = pool;
-  // Other runtimes may connect without asking the agent, and so without the guard.
+  // Bun and Deno are rejected, because they may connect without asking the agent, which would bypass the guard.
   if (guard !== undefined && ('bun' in process.versions || 'deno' in process.versions))
     throw new Error('addresses can only be checked on Node.js');
   const reuse = idleMs > 0 ? { keepAlive: true, timeout: idleMs } : {};

@@ -43,7 +43,8 @@ export class Exchange {
     signal?.addEventListener('abort', this.#onAborted);
     sent.on('socket', (socket) => this.#onSocket(socket));
     sent.on('error', (error) => {
-      // A server may respond and close the connection before it has read the whole request.
+      // An error after a complete response is ignored, because a server may respond and close the connection before it has read
+      // the whole request.
       if (this.#message?.complete !== true) this.#fail(failureOf(url, error));
     });
     sent.on('close', () => {
@@ -80,7 +81,7 @@ export class Exchange {
     const onReady = (): void => {
       clearTimeout(this.#connecting);
       if (silenceTimeoutMs <= 0) return;
-      // Unlike a timer, the socket's own timeout sees that an upload makes progress.
+      // The socket's own timeout is used instead of a timer, because it restarts whenever an upload makes progress.
       socket.setTimeout(Math.min(silenceTimeoutMs, LONGEST_TIMER_MS)).on('timeout', onSilence);
       this.#sent.once('response', () => socket.off('timeout', onSilence));
     };

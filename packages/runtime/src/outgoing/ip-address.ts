@@ -1,7 +1,7 @@
 /** IP addresses as numbers, and which of them belong to the public internet (the IANA special-purpose registries). */
 import { isIPv4, isIPv6 } from 'node:net';
 
-/** Addresses have 128 bits here; those of IPv4 are mapped into `::ffff:0:0/96`. */
+/** A range of IP addresses. Every address has 128 bits, and IPv4 addresses are mapped into `::ffff:0:0/96`. */
 export interface IpRange {
   readonly first: bigint;
   readonly hostBits: bigint;
@@ -15,7 +15,7 @@ const IPV4_PREFIX = 0xffffn << 32n;
 export function parseIp(text: string): bigint | undefined {
   if (isIPv4(text)) return IPV4_PREFIX | joined(text.split('.').map(Number), 8n);
   if (!isIPv6(text)) return undefined;
-  // A URL spells every address in hexadecimal groups, also one that ends in IPv4's notation.
+  // The URL parser normalizes the address to hexadecimal groups, even if it ends in dotted IPv4 notation.
   const canonical = new URL(`http://[${text.replace(/%.*/, '')}]`).hostname.slice(1, -1);
   const [head = [], tail = []] = canonical
     .split('::')
@@ -45,9 +45,9 @@ function ranges(...texts: readonly string[]): readonly IpRange[] {
 
 /** The address ranges of each kind. The first match wins, and an address without a match is reserved. */
 const KINDS: readonly (readonly [AddressKind, readonly IpRange[]])[] = [
-  // A connection to the unspecified address reaches this machine.
+  // The unspecified addresses count as loopback, because a connection to them reaches this machine.
   ['loopback', ranges('127.0.0.0/8', '0.0.0.0/8', '::1', '::')],
-  // Clouds serve the credentials of a machine here. The single address is Azure's.
+  // Cloud providers serve a machine's credentials at link-local addresses. `168.63.129.16` is Azure's platform address.
   ['link-local', ranges('169.254.0.0/16', 'fe80::/10', '168.63.129.16')],
   ['private', ranges('10.0.0.0/8', '172.16.0.0/12', '192.168.0.0/16', '100.64.0.0/10', 'fc00::/7')],
   ['reserved', ranges('192.0.0.0/24', '192.0.2.0/24', '192.88.99.0/24', '198.18.0.0/15', '198.51.100.0/24')],

@@ -52,7 +52,10 @@ export interface StreamOptions extends Pick<OutgoingRequest, 'silenceTimeoutMs'>
   readonly isRaw?: boolean;
 }
 
-/** The connection stays in use until the body has been read, or the response is closed. */
+/**
+ * A response whose body has not been read yet. Its connection stays in use until the body has been read, or the response is
+ * closed.
+ */
 export interface OpenResponse extends ResponseHead {
   stream(options?: StreamOptions): AsyncGenerator<Buffer, void>;
   read(maxBytes: number): Promise<Buffer>;

@@ -21,7 +21,10 @@ export class Proxies {
   readonly #https: HttpProxy | undefined;
   readonly #exceptions: readonly HostPattern[];
 
-  /** @throws TypeError for a variable that names no HTTP proxy */
+  /**
+   * Reads the proxies from environment variables.
+   * @throws TypeError for a variable that names no HTTP proxy
+   */
   constructor(environment: Environment = {}) {
     const exceptions = exceptionsOf(environment);
     const isOff = exceptions.includes('*');

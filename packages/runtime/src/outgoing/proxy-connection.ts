@@ -46,7 +46,7 @@ export async function connectThroughProxy(
   );
 }
 
-/** @returns the status of the proxy's response */
+/** Sends a CONNECT request to the proxy, and returns the status of its response. */
 async function requestTunnel(socket: Socket, { headers }: HttpProxy, authority: string): Promise<number> {
   const sent = request({
     method: 'CONNECT',

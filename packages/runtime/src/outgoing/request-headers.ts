@@ -5,7 +5,10 @@ import { validateHeaderName, validateHeaderValue } from 'node:http';
 const FRAMING_HEADER =
   /^((transfer-encoding|trailer|upgrade|expect|keep-alive):|connection:(?!(close|keep-alive)$))/i;
 
-/** @throws Error that names the header, but not its value */
+/**
+ * Checks that the headers are valid, and that none of them controls the framing of the request.
+ * @throws Error that names the header, but not its value
+ */
 export function checkRequestHeaders(fields: readonly (readonly [name: string, value: string])[]): void {
   for (const [name, value] of fields) {
     validateHeaderName(name);

@@ -10,7 +10,10 @@ const CLOSED_CODES: ReadonlySet<string> = new Set(['ECONNRESET', 'EPIPE']);
 /** The headers that are kept in a redirect to another origin. Any other header may be a credential. */
 const HEADERS_FOR_ANY_ORIGIN = /^(accept(-.+)?|content-type|user-agent)$/i;
 
-/** Resolves with the headers of the response, and follows no redirect. @throws HttpFailure */
+/**
+ * Sends a request, and resolves once the response's headers have arrived. It follows no redirect.
+ * @throws HttpFailure
+ */
 export async function openRequest(url: URL, request: OutgoingRequest): Promise<OpenResponse> {
   const startedMs = performance.now();
   const exchange = new Exchange(url, request);
@@ -26,7 +29,10 @@ export async function openRequest(url: URL, request: OutgoingRequest): Promise<O
   }
 }
 
-/** Resolves with the whole response. @throws HttpFailure */
+/**
+ * Sends a request, and resolves with the whole response.
+ * @throws HttpFailure
+ */
 export async function sendRequest(firstUrl: URL, first: BufferedRequest): Promise<BufferedResponse> {
   for (let url = firstUrl, request = first, redirects = 0; ; redirects++) {
     const response = await openRequest(url, request);

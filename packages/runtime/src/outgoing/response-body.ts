@@ -25,7 +25,7 @@ export async function* decodedBody(
   const received = limited(chunks);
   const createDecompressor = DECOMPRESSORS.get(encoding?.trim().toLowerCase() ?? '');
   if (createDecompressor === undefined) return yield* received;
-  // A response without a body may still name an encoding, and a decompressor would call it truncated.
+  // An empty body is not decompressed. It may still name an encoding, and a decompressor would report it as truncated.
   const first = await received.next();
   if (first.done === true) return;
   const decompressor = createDecompressor();

@@ -1,7 +1,7 @@
 /** Decides from the name of a field, a header, a parameter or a secret whether its value is a credential (ADR 157). */
 import { MIN_UNIQUE_CHARACTERS } from '../limits.js';
 
-/** Only the last word counts: `accessToken` is a credential, and `tokenUrl` is not. */
+/** Matches the names of credentials. Only the last word counts: `accessToken` is a credential, and `tokenUrl` is not. */
 const CREDENTIAL =
   /(pass(word|wd|phrase|code)|secret|token|apikey|credentials?|authorization|authentication|signature|cookie|session ?id| (pass|pwd?|pin|auth|bearer|jwt|sig|session|pat|key))$/;
 /** Matches names that only look like credentials: keys of business data, and pagination tokens. */
@@ -49,7 +49,10 @@ export function labelBefore(text: string, offset: number): string | undefined {
   return name ?? scheme;
 }
 
-/** `X-Api-Key`, `xApiKey` and `X_API_KEY_2` all become ` x api key`. */
+/**
+ * Splits a name into lower-case words, each preceded by a space. `X-Api-Key`, `xApiKey` and `X_API_KEY_2` all become ` x api
+ * key`.
+ */
 function wordsOf(name: string): string {
   const spaced = name.slice(-LABEL_CHARACTERS).replace(/([a-z])([A-Z])/g, '$1 $2');
   return ` ${spaced

@@ -14,7 +14,7 @@ const PATTERNS = new BoundedMap<string, RegExp>(MAX_CACHED_SECRET_PATTERNS);
 /** Returns the places where the secret occurs in plain form, URL-encoded, or escaped for JSON or HTML. */
 export function occurrencesIn(text: string, secret: string): readonly Occurrence[] {
   if (text.length < Math.min(secret.length, SECRET_PATTERN_CHARACTERS)) return [];
-  // Node reads the bytes of a header as Latin-1.
+  // The secret is also searched for in its Latin-1 form, because that is how Node.js decodes the bytes of a header.
   const forms = new Set([secret, Buffer.from(secret).toString('latin1')]);
   return [...forms].flatMap((form) => occurrencesOfForm(text, form, spellingsOf));
 }
@@ -62,7 +62,7 @@ function endOfPiece(text: string, offset: number, piece: string, spell: Spelling
   return pattern.test(text) ? pattern.lastIndex : undefined;
 }
 
-/** Gives the pattern for one character. */
+/** Returns the regular expression for all spellings of one character. */
 type Spelling = (character: string) => string;
 
 function patternOf(piece: string, spell: Spelling, flags: 'g' | 'y'): RegExp {
@@ -93,7 +93,10 @@ function base64SpellingsOf(character: string): string {
   return urlSafe === undefined ? spellingsOf(character) : `(?:${spellingsOf(character)}|${urlSafe})`;
 }
 
-/** Encoders disagree about which characters they escape, so each may be plain, URL-encoded, or escaped for JSON or HTML. */
+/**
+ * Returns a pattern that matches a character in plain form, URL-encoded, or escaped for JSON or HTML. Each character is matched
+ * separately, because encoders disagree about which characters they escape.
+ */
 function spellingsOf(character: string): string {
   const percent = [...Buffer.from(character)].map((byte) => `%(?:25)?${hexPattern(byte, 2)}`).join('');
   if (/[a-z\d]/i.test(character)) return `(?:${character}|${percent})`;

@@ -26,14 +26,20 @@ interface Replacement {
 }
 
 const WORD_CHARACTER = /[A-Za-z\d\u00c0-\u024f]/;
-/** An escape such as `%20` or `\n` ends in a letter or a digit, but separates words. */
+/**
+ * Matches an escape such as `%20` or `\n` at the end of a text. Such an escape separates words, although it ends in a letter or a
+ * digit.
+ */
 const ENDING_ESCAPE = /(?:%(?:25)?[\dA-Fa-f]{2}|\\[nrt]|\\u[\dA-Fa-f]{4})$/;
 const LONGEST_ESCAPE = 6;
 
-/** Base64 may be URL-encoded in turn, and JSON may escape its slashes. */
+/** Matches a string that consists only of Base64, which may also be URL-encoded. */
 const WHOLE_BASE64 = /^[\w+/=%-]+$/;
 const BASIC_CREDENTIALS = /(Basic(?: +|\+|%20))([\w+/%-]+(?:\\\/[\w+%-]*){0,99}={0,2})/gi;
-/** A character has up to three bytes, and each may be URL-encoded before and after it is put into base64. */
+/**
+ * The most Base64 text that one character of a secret can take. A character has up to three bytes, and each may be URL-encoded
+ * before and after the Base64 encoding.
+ */
 const MAX_BASE64_PER_CHARACTER = 36;
 
 /** Masks the secrets in an error message or a log line. */
@@ -71,7 +77,10 @@ export function withoutEchoes(text: string, secrets: readonly MaskedSecret[]): s
   return replaced(text, [...echoes, ...basicCredentialsIn(text, secrets)]);
 }
 
-/** Returns whether a number in a result that equals a credential should be masked. An amount may equal a PIN by chance. */
+/**
+ * Returns whether a number in a result should be masked because it equals a credential. A short number is masked only in a field
+ * that is named like a credential, because an amount may equal a PIN by chance.
+ */
 export function isEchoedNumber(digits: string, fieldName: string): boolean {
   return !isOrdinary(digits) || isCredentialName(fieldName);
 }
