@@ -42,7 +42,7 @@ export interface LastChangeJson extends Pick<CompletedChange, 'id' | 'status'> {
   readonly waitingFor?: string | undefined;
 }
 
-/** A change that has ended no longer has its steps. */
+/** The JSON of a pending or ended change. For an ended change, both lists of steps are empty. */
 export type ChangeJson =
   | PendingChangeJson
   | (LastChangeJson & { readonly completed: readonly never[]; readonly pending: readonly never[] });

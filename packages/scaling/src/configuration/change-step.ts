@@ -55,7 +55,7 @@ export interface PartitionForceReconfigure {
   readonly brokers: readonly number[];
 }
 
-/** Makes sure that the engine can take new partitions. */
+/** The step that makes sure that the engine can take new partitions. */
 export interface StartPartitionScaleUp {
   readonly operation: 'START_PARTITION_SCALE_UP';
   readonly brokerId: number;

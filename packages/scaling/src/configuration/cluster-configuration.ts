@@ -31,8 +31,8 @@ export interface Restore {
    */
   readonly isCopy: boolean;
   /**
-   * The installation derives its route passwords from the ID, also after a restored copy is released. Restores of 1.5.0 lack this
-   * field (ADR 76).
+   * Set if the installation derives its route passwords from the restore's ID, which it keeps doing after a restored copy is
+   * released. Restores made by 1.5.0 lack this field (ADR 76).
    */
   readonly isIsolated?: true;
   /** The time of the restore in epoch milliseconds. Restores made by 1.5.0 lack this field. */

@@ -10,7 +10,10 @@ import type {
   PartitionConfiguration,
 } from '../configuration/cluster-configuration.js';
 
-/** `waitingFor` completes the sentence "Waiting for …", which the log and the progress of a change show. */
+/**
+ * The result of one attempt at an action. `waitingFor` names the awaited event, and follows "Waiting for" in the log and in the
+ * progress of a change.
+ */
 export type Progress = { readonly isDone: true } | { readonly isDone: false; readonly waitingFor: string };
 
 export const DONE: Progress = { isDone: true };

@@ -59,7 +59,10 @@ export class StepAttempt {
     this.#observed = actions.observe();
   }
 
-  /** @returns undefined when only `applyStep` is left to do */
+  /**
+   * Makes one attempt at a step.
+   * @returns undefined if the step's actions are done, so that only `applyStep` is left to do
+   */
   async run(step: ChangeStep): Promise<Next> {
     const { partitions } = this.actions;
     switch (step.operation) {
@@ -170,7 +173,7 @@ export class StepAttempt {
     const partition = partitionOfStep(configuration, step);
     const lost = lostBrokers(partition, step.brokers);
     if (lost.length > 0) {
-      // A lost broker that comes back must not vote again.
+      // The lost brokers are marked as LEAVING, so that they do not vote again if they come back.
       const marked = lost.reduce((each, id) => withBroker(each, id, 'LEAVING'), configuration);
       const reduced = withPlacement(withoutReplicas(partition, lost), step.brokers, configuration);
       return edited(withPartition(marked, reduced));
@@ -192,7 +195,8 @@ export class StepAttempt {
         ? undefined
         : waiting(`a leader of partition ${partitionId}`);
     }
-    // An earlier, replaced change has begun to create this partition on a broker that is now lost.
+    // The placement can differ if an earlier change, which this one has replaced, began to create the partition on a broker that
+    // is now lost.
     if (!isPlacedOn(partition, brokers)) {
       return this.#edit(
         withPlacement({ ...partition, replicas: created.replicas }, brokers, this.configuration),
@@ -236,7 +240,10 @@ export class StepAttempt {
     return waiting(`${formatBrokers(up)} to catch up with partition ${partitionId}`);
   }
 
-  /** Compare-and-set fences the writes of a deposed coordinator but not its actions, so it checks before each one. */
+  /**
+   * Runs an action after checking that this broker is still the coordinator. The check is needed because compare-and-set stops a
+   * deposed coordinator's writes, but not its actions.
+   */
   async #act(action: () => Promise<Progress>): Promise<Next> {
     if (!(await this.isCurrent())) return waiting('the newest version of the configuration');
     const progress = await action();

@@ -36,7 +36,10 @@ export function cancelChange(
   return withoutPendingChange(configuration, observed, nowMs);
 }
 
-/** Returns the partition count that the pending change may already have announced, until it routes to all of these partitions. */
+/**
+ * Returns the partition count that the pending change may already have announced to the engine. Returns undefined once new
+ * instances are routed to all those partitions.
+ */
 export function announcedPartitionCount({ pendingChange }: ClusterConfiguration): number | undefined {
   if (pendingChange === undefined) return undefined;
   const { pending, announcedPartitionCount: inherited } = pendingChange;

@@ -36,7 +36,7 @@ export function planChange(state: ClusterState, request: ChangeRequest): ChangeP
   if (stored.pendingChange !== undefined && !isForced) return changeInProgress(stored.pendingChange.id);
   const asked = targetOf(stored, request, isSingleBroker);
   if (isRefusal(asked)) return asked;
-  // Only the removal of a lost broker may replace a change.
+  // A forced request may replace the pending change only if it removes a lost broker.
   if (stored.pendingChange !== undefined && asked.brokerIds.length === stored.brokers.length) {
     return changeInProgress(stored.pendingChange.id);
   }

@@ -53,7 +53,7 @@ function problemOfMajorities(configuration: ClusterConfiguration, up: readonly n
     return 2 * down.length < ids.length ? undefined : `${brokersAre(down)} down`;
   };
   for (const { id, state, placement, previousPlacement = placement } of configuration.partitions) {
-    // Streams that are moving may be in either place.
+    // Both placements are checked, because streams that are moving may be on the brokers of either one.
     const loss = lossOf(placement.brokerIds) ?? lossOf(previousPlacement.brokerIds);
     if (state === 'ACTIVE' && loss !== undefined) {
       return `${loss}, so partition ${id} has lost the majority of its replicas, and a change could lose acknowledged commands. ${RESTORE}`;

@@ -5,7 +5,10 @@ import { brokerOf } from '../configuration/queries.js';
 import { roundRobin } from '../configuration/round-robin.js';
 import type { Target } from './target.js';
 
-/** @param up the ids of the brokers that are up */
+/**
+ * Plans the steps that lead from a configuration to the target.
+ * @param up the ids of the brokers that are up
+ */
 export function stepsTo(
   configuration: ClusterConfiguration,
   target: Target,
