@@ -73,7 +73,7 @@ export function managementEndpoints(server: ManagedServer): ManagementEndpoints 
     purge(() => server.purge?.()),
     rebalance(broker),
     backupEndpoint,
-    // Camunda has this path from 8.8 on.
+    // The backup endpoint is also served under the path that Camunda uses from 8.8 on.
     { ...backupEndpoint, path: '/actuator/backupRuntime' },
     history(() => server.history?.()),
   ];

@@ -37,7 +37,10 @@ export class ManagementServer {
     readonly address: { readonly host: string; readonly port: number },
   ) {}
 
-  /** @throws Error when the address cannot be bound */
+  /**
+   * Starts the server, and resolves once it listens.
+   * @throws Error when the address cannot be bound
+   */
   static async start(options: ManagementOptions): Promise<ManagementServer> {
     const server = createServer({
       headersTimeout: REQUEST_RECEIVE_TIMEOUT_MS,

@@ -50,7 +50,8 @@ function isServedHost(
   endpoint: Endpoint | undefined,
   { hostNames, isLoopback }: SiteGuardSettings,
 ): boolean {
-  // Health checks of load balancers speak HTTP/1.0 and name no host. Browsers always name one.
+  // A request without a `Host` header is allowed: the health checks of load balancers use HTTP/1.0 and send none, whereas
+  // browsers always do.
   if (headers.host === undefined) return true;
   const name = hostNameOf(headers.host);
   if (name === undefined) return false;

@@ -31,7 +31,10 @@ export function banning(
   };
 }
 
-/** @throws Error when this broker does not lead the partition of the instance */
+/**
+ * Bans a process instance on this broker.
+ * @throws Error when this broker does not lead the partition of the instance
+ */
 export async function banHere({ partitions }: ManagedBroker, processInstanceKey: Key): Promise<void> {
   const partitionId = partitionOfKey(processInstanceKey);
   const partition = partitions.find((each) => each.partitionId === partitionId);

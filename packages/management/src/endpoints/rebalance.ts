@@ -1,4 +1,6 @@
-/** `/actuator/rebalance`: asks leaders that are not the preferred ones to step down. A single broker has none. */
+/**
+ * `/actuator/rebalance`: asks all leaders that are not the preferred replica to step down. On a single broker, it has no effect.
+ */
 import { NOT_FOUND, NOT_STARTED, type Endpoint } from '../endpoint.js';
 import type { ManagedBroker } from '../managed-broker.js';
 

@@ -13,7 +13,7 @@ export class CreatedSeries {
    * process.
    */
   #sinceByName = new Map<string, number>();
-  /** The creation times from the previous scrape. Keeping only two scrapes lets a removed series be forgotten. */
+  /** The creation times from the previous scrape. Older times are dropped, so that a removed series is forgotten. */
   #previous = new Map<string, number>();
   #isFirstScrape = true;
 

@@ -52,7 +52,10 @@ export class TalliedCounter {
     for (const { labels } of this.#series.remove(lastValue)) this.#counter.remove(labels);
   }
 
-  /** @param values the values of the labels, in the order of their names */
+  /**
+   * Increments one series of the counter.
+   * @param values the values of the labels, in the order of their names
+   */
   inc(values: LabelValues, count = 1): void {
     this.#series.of(values).pending += count;
   }

@@ -41,7 +41,10 @@ export class TalliedHistogram {
     );
   }
 
-  /** @param values the values of the labels, in the order of their names */
+  /**
+   * Records a value in one series of the histogram.
+   * @param values the values of the labels, in the order of their names
+   */
   observe(values: LabelValues, value: number): void {
     const series = this.#series.of(values);
     const { counts } = series;
