@@ -117,8 +117,8 @@ export const READY_ROLES: Readonly<Record<ReadyRoleId, ReadyRole>> = {
       ),
     ],
   },
-  // No permission covers this role's repairs. The gateway allows them by the role itself (see the protocol's
-  // `repair-permission.ts`).
+  // No permission covers the repairs that the support role may make. The gateway allows them to anybody who has this role (see
+  // the protocol's `repair-permission.ts`).
   support: {
     name: 'Support',
     summary: 'Reads cases in the monitor, corrects their variables, retries failed steps and sends messages.',

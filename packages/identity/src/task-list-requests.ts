@@ -31,7 +31,7 @@ export const TASK_LIST_COMMANDS: {
 } = {
   PROCESS_INSTANCE_CREATION: {
     CREATE: { fields: START },
-    // This is safe to allow, because the gateway removes all variables from the result.
+    // Awaiting the result is safe to allow, because the gateway removes all variables from that result.
     CREATE_WITH_AWAITING_RESULT: { fields: [...START, 'fetchVariables'] },
   },
   USER_TASK: {
@@ -43,7 +43,7 @@ export const TASK_LIST_COMMANDS: {
       actions: ['complete'],
     },
   },
-  // gRPC completes a native user task with CompleteJob.
+  // JOB COMPLETE is allowed, because gRPC clients complete a native user task with CompleteJob.
   JOB: { COMPLETE: { fields: ['variables'] } },
 };
 
