@@ -38,7 +38,10 @@ const FIELDS = [
 type Field = (typeof FIELDS)[number];
 type Entry = Partial<Record<Field, string>>;
 
-/** @throws ConfigurationError */
+/**
+ * Returns the job policies from the settings.
+ * @throws ConfigurationError if an entry is invalid
+ */
 export function configuredJobPolicies(configuration: Configuration): readonly JobPolicyValue[] {
   const entries = entriesOf(configuration);
   if (entries.size > MAX_CONFIGURED_JOB_POLICIES)
@@ -58,7 +61,10 @@ export function configuredJobPolicies(configuration: Configuration): readonly Jo
   return policies;
 }
 
-/** The default backoff is checked and completed like the backoff of a policy. @throws ConfigurationError */
+/**
+ * Returns the default job backoff from the settings, which is validated and completed like the backoff of a policy.
+ * @throws ConfigurationError if it is invalid
+ */
 export function configuredDefaultBackoff(configuration: Configuration): EngineSettings['defaultJobBackoff'] {
   const entry: Entry = {};
   for (const { name, raw } of leavesOf(configuration, DEFAULT_PATH)) {
@@ -85,8 +91,8 @@ export function jobDurationNotices(configuration: Configuration): readonly strin
 }
 
 /**
- * Returns the leaves with those from files first, so that environment variables override them. The sort is needed because a
- * variable splits `maxActive` into two names.
+ * Returns the settings below a path, with the values from files first, so that environment variables override them. They are not
+ * overridden earlier, because a variable splits a name such as `maxActive` into two.
  */
 function leavesOf(configuration: Configuration, path: typeof PATH | typeof DEFAULT_PATH) {
   return configuration

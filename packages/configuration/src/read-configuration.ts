@@ -33,7 +33,10 @@ export interface ReadConfiguration {
   readonly notices: readonly string[];
 }
 
-/** @throws ConfigurationError with every problem, when the file cannot be read or a setting cannot work */
+/**
+ * Reads all sources, and returns the validated configuration with notices for the user.
+ * @throws ConfigurationError with every problem, when the file cannot be read or a setting cannot work
+ */
 export function readConfiguration(sources: ConfigurationSources): ReadConfiguration {
   const { given, unread, profiles } = settingsOf(sources);
   const collected = new CollectedSettings(given, profiles);

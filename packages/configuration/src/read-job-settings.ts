@@ -14,7 +14,10 @@ export interface JobSettings {
   readonly defaultBackoff: EngineSettings['defaultJobBackoff'];
 }
 
-/** @throws ConfigurationError */
+/**
+ * Reads the job policies and the default backoff from a configuration file and the environment.
+ * @throws ConfigurationError if a setting is unknown or invalid
+ */
 export function readJobSettings(file: string, environment: Environment): JobSettings {
   const { given, profiles } = settingsOf({ file, environment });
   const ofJobs = given.filter(({ path }) => startsWithAny(flatName(path), ['grevy.jobs']));

@@ -1,11 +1,14 @@
-/** Lists whose items come one by one, as `…_AUDIENCES_0` or `audiences[0]`. */
+/** Joins the lists whose items are given one by one, as in `…_AUDIENCES_0` or `audiences[0]`. */
 import { locate } from '../known-paths.js';
 import type { GivenSetting } from './given-setting.js';
 import { flatName } from './spelling.js';
 
 const INDEX = /^\d{1,3}$/;
 
-/** @param settings the settings of a single source, because a later source's list replaces an earlier list entirely */
+/**
+ * Replaces the separately given items of each list with one setting for the whole list.
+ * @param settings the settings of a single source, because a later source's list replaces an earlier list entirely
+ */
 export function withJoinedLists(settings: readonly GivenSetting[]): readonly GivenSetting[] {
   const others: GivenSetting[] = [];
   const lists = new Map<string, GivenSetting[]>();

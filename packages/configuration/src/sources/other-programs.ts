@@ -30,7 +30,10 @@ const CLIENT_VARIABLE = new RegExp(`^(CAMUNDA|ZEEBE)_(${CLIENT_NAMES.join('|')})
 /** Matches the variables that web servers set. */
 const WEB_SERVER_VARIABLE = /^DOCUMENT_(ROOT|URI)$/;
 
-/** @param variable an upper-case name that is not the variable of a supported setting */
+/**
+ * Whether an environment variable is meant for a client or a web server, or is set by Kubernetes.
+ * @param variable an upper-case name that is not the variable of a supported setting
+ */
 export function isForAnotherProgram(variable: string): boolean {
   return [SERVICE_LINK, CLIENT_VARIABLE, WEB_SERVER_VARIABLE].some((pattern) => pattern.test(variable));
 }

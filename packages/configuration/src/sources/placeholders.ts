@@ -7,7 +7,10 @@ import type { Environment } from './environment-variables.js';
 
 export class MissingVariable extends Error {}
 
-/** @throws MissingVariable when a variable is not set and has no default */
+/**
+ * Replaces the placeholders in a text with the values of environment variables.
+ * @throws MissingVariable when a variable is not set and has no default
+ */
 export function withPlaceholders(text: string, environment: Environment, depth = 0): string {
   if (depth > MAX_FILE_DEPTH) {
     throw new Error(`nests placeholders deeper than ${MAX_FILE_DEPTH} (MAX_FILE_DEPTH)`);

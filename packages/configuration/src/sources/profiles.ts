@@ -8,7 +8,10 @@ const CONDITION = flatName('spring.config.activate.on-profile');
 /** The settings of one YAML document. */
 export type SettingsDocument = readonly GivenSetting[];
 
-/** @param settings the settings of all sources, of which later ones win */
+/**
+ * Returns the active Spring profiles, including the members of profile groups.
+ * @param settings the settings of all sources, of which later ones win
+ */
 export function activeProfiles(settings: readonly GivenSetting[]): ReadonlySet<string> {
   for (const { path, origin, unfilled } of settings) {
     if (unfilled === undefined || !startsWithAny(flatName(path), ['spring.profiles'])) continue;

@@ -5,7 +5,10 @@ import { decodeText } from '@grevy/runtime/text-file';
 import { ConfigurationError } from '../configuration-error.js';
 import { MAX_FILE_BYTES } from '../limits.js';
 
-/** @throws ConfigurationError if the file is too large or cannot be read */
+/**
+ * Returns the text of a configuration file.
+ * @throws ConfigurationError if the file is too large or cannot be read
+ */
 export function readSettingsFile(file: string): string {
   try {
     if (statSync(file).size > MAX_FILE_BYTES) {

@@ -25,7 +25,10 @@ const APPLICATION_JSON = 'SPRING_APPLICATION_JSON';
 const EXTENSIONS = ['.yaml', '.yml', '.properties'];
 const LOCATIONS = ['spring.config.location', 'spring.config.additional-location', 'spring.config.import'];
 
-/** @throws ConfigurationError if `SPRING_APPLICATION_JSON` is not valid JSON */
+/**
+ * Returns the settings in `SPRING_APPLICATION_JSON` and in the Java options.
+ * @throws ConfigurationError if `SPRING_APPLICATION_JSON` is not valid JSON
+ */
 export function settingsOfJavaVariables(environment: Environment): readonly GivenSetting[] {
   const json = documentsOfYaml(environment[APPLICATION_JSON] ?? '', APPLICATION_JSON, undefined).flat();
   const properties = JAVA_OPTIONS.flatMap((variable) =>
@@ -50,7 +53,10 @@ export interface FurtherFiles {
   readonly profiles: ReadonlySet<string>;
 }
 
-/** @throws ConfigurationError if a location cannot be inspected, because it might contain a security setting */
+/**
+ * Returns the settings in the files that Spring would read, but Grevy does not apply.
+ * @throws ConfigurationError if a location cannot be inspected, because it might contain a security setting
+ */
 export function settingsOfFurtherFiles(further: FurtherFiles): readonly GivenSetting[] {
   const { file, directories, settings, profiles } = further;
   const name = settings.findLast(({ path }) => flatName(path) === flatName('spring.config.name'));
@@ -80,7 +86,10 @@ export function settingsOfFurtherFiles(further: FurtherFiles): readonly GivenSet
   return found;
 }
 
-/** @param file the file that contains the settings. An import is relative to this file, or to the working directory. */
+/**
+ * Returns the paths of the further configuration files or directories that the settings name.
+ * @param file the file that contains the settings. An import is relative to this file, or to the working directory.
+ */
 function locationsIn(settings: readonly GivenSetting[], file: string | undefined): readonly string[] {
   return settings
     .filter(({ path }) => startsWithAny(flatName(path), LOCATIONS))

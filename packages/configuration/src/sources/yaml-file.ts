@@ -18,6 +18,7 @@ import { namesOf } from './spelling.js';
 import { isAlias, isMap, isScalar, isSeq, parseYaml } from './yaml-parser.js';
 
 /**
+ * Parses a YAML text into the settings of each of its documents.
  * @param file the file's name, for messages
  * @param environment the values for placeholders. If undefined, placeholders are left as they are.
  * @throws ConfigurationError if the text is not valid YAML, is nested too deeply, or has a meaningless value

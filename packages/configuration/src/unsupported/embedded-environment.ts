@@ -13,8 +13,9 @@ import type { SettingPath } from './newer-names.js';
 const FOR_THE_ENGINE = ['zeebe', 'camunda', 'grevy'];
 
 /**
+ * Checks that the environment requests no protection that the embedded server's options lack.
  * @param protections the security settings that correspond to the server's options
- * @throws ConfigurationError if an environment variable requests a protection that the server will not have
+ * @throws ConfigurationError if it does
  */
 export function checkEmbeddedEnvironment(
   environment: Environment,

@@ -141,7 +141,7 @@ function hasSecurityWord(path: readonly string[]): boolean {
   const isLike = (words: readonly string[]) => (part: string) =>
     words.some((word) => distance(part, word) <= MAX_MISSPELLING_EDITS);
   if (!isLike(ROOTS)(parts[0] ?? '')) return false;
-  // A variable may have an underscore within a word, as in MULTI_TENANCY.
+  // Pairs of adjacent parts are checked too, because a variable may have an underscore within a word, as in MULTI_TENANCY.
   const pairs = parts.map((part, index) => part + (parts[index + 1] ?? ''));
   return (
     [...parts, ...pairs].some(isLike(SECURITY_WORDS)) ||

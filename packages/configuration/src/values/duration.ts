@@ -18,7 +18,10 @@ const UNIT_MS: Readonly<Record<string, number>> = {
 const SIMPLE = /^([+-]?\d+)\s*([a-z]{0,2})$/i;
 const ISO = /^([+-]?)P(?:(\d+)D)?(?:T(?:(\d+)H)?(?:(\d+)M)?(?:(\d+(?:\.\d+)?)S)?)?$/i;
 
-/** @throws ValueFailure */
+/**
+ * Parses a duration, and returns it in milliseconds.
+ * @throws ValueFailure
+ */
 export function parseDurationMs(text: string): number {
   const simple = SIMPLE.exec(text);
   if (simple !== null) {

@@ -6,7 +6,10 @@ import { ValueFailure } from './raw-value.js';
 const KEYS_OF_PARTITION = 2n ** 51n;
 const KEY_LIMIT = 2n ** 63n;
 
-/** @throws ValueFailure */
+/**
+ * Parses the highest key of another engine, and returns the counter above which Grevy issues its own keys.
+ * @throws ValueFailure
+ */
 export function parseLowestKey(text: string): number {
   // The key is parsed as a bigint, because from partition 4 on it is too large for an exact JavaScript number.
   const key = /^\d{16,19}$/.test(text) ? BigInt(text) : 0n;

@@ -14,7 +14,10 @@ export class ValueFailure extends Error {
  */
 const TYPOGRAPHIC_QUOTES = /^[“”„«»‘‚].*[“”»«‘’]$/s;
 
-/** @throws ValueFailure if the value is a list, or is enclosed in typographic quotes */
+/**
+ * Returns a value as a single string, without white space or invisible characters at its ends.
+ * @throws ValueFailure if the value is a list, or is enclosed in typographic quotes
+ */
 export function oneText(raw: RawValue, expected: string): string {
   if (typeof raw === 'string') {
     const text = withoutInvisibleEdges(raw);

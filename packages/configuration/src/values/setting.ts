@@ -42,7 +42,10 @@ export interface Setting<T, Field extends string = string> {
   readonly schema: JsonSchema;
   /** Whether the value is a period after which data is deleted. */
   readonly deletes?: true;
-  /** @throws ValueFailure if the text is not a valid value of the type, or is out of bounds */
+  /**
+   * Parses the value that a source has given.
+   * @throws ValueFailure if the text is not a valid value of the type, or is out of bounds
+   */
   parse(raw: RawValue): T;
 }
 
