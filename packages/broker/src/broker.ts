@@ -36,7 +36,10 @@ export interface BrokerOptions {
    * configuration has been changed.
    */
   readonly partitionCount?: number | undefined;
-  /** The version that is written into records and shown in the topology, as `major.minor.patch`. */
+  /**
+   * The initial cluster ID of a broker that stores its own configuration. The value is ignored once that configuration has been
+   * changed.
+   */
   readonly clusterId?: string | undefined;
   /** See `ClusterTopology`. */
   readonly singleBrokerId?: string | undefined;
@@ -47,7 +50,7 @@ export interface BrokerOptions {
    * gateway.
    */
   readonly maxThreads?: number | undefined;
-  /** Version in records and in the topology, `major.minor.patch`. */
+  /** The version that is written into records and shown in the topology, as `major.minor.patch`. */
   readonly version: string;
   /** Address that the topology shows to clients. */
   readonly advertisedHost: string;

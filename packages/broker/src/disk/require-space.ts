@@ -30,7 +30,7 @@ export class InsufficientSpaceError extends Error {
 
 /**
  * Checks that the disk has enough free space for a copy.
- * @throws {InsufficientSpaceError} if it has not
+ * @throws {InsufficientSpaceError} if the space is lacking
  */
 export async function requireSpace(request: SpaceRequest): Promise<void> {
   const missingBytes = request.bytes + request.reservedBytes - (await freeBytesOf(request.directory));

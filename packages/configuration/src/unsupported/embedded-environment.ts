@@ -15,7 +15,7 @@ const FOR_THE_ENGINE = ['zeebe', 'camunda', 'grevy'];
 /**
  * Checks that the environment requests no protection that the embedded server's options lack.
  * @param protections the security settings that correspond to the server's options
- * @throws ConfigurationError if it does
+ * @throws ConfigurationError if an environment variable requests such a protection
  */
 export function checkEmbeddedEnvironment(
   environment: Environment,

@@ -33,7 +33,10 @@ const WORD_CHARACTER = /[A-Za-z\d\u00c0-\u024f]/;
 const ENDING_ESCAPE = /(?:%(?:25)?[\dA-Fa-f]{2}|\\[nrt]|\\u[\dA-Fa-f]{4})$/;
 const LONGEST_ESCAPE = 6;
 
-/** Matches a string that consists only of Base64, which may also be URL-encoded. */
+/**
+ * Matches a string that consists only of Base64, which may also be URL-encoded. `BASIC_CREDENTIALS` also accepts slashes that
+ * JSON has escaped.
+ */
 const WHOLE_BASE64 = /^[\w+/=%-]+$/;
 const BASIC_CREDENTIALS = /(Basic(?: +|\+|%20))([\w+/%-]+(?:\\\/[\w+%-]*){0,99}={0,2})/gi;
 /**
