@@ -28,12 +28,18 @@ export type ChannelAnswer =
   | { readonly kind: 'unknown'; readonly why: string };
 
 export interface ClusterChannel {
-  /** @param undelivered the subject on which the sender is notified if the message has no subscriber */
+  /**
+   * Publishes a message, which may get lost.
+   * @param undelivered the subject on which the sender is notified if the message has no subscriber
+   */
   publish(subject: string, bytes: Uint8Array, undelivered?: string): void;
   /** Sends the buffered messages now, instead of after the current task. Undefined if the channel has no buffer. */
   flush?(): void;
   request(subject: string, bytes: Uint8Array, timeoutMs: number): Promise<ChannelAnswer>;
-  /** @returns a function that ends the subscription */
+  /**
+   * Calls the listener with each message on a subject.
+   * @returns a function that ends the subscription
+   */
   subscribe(subject: string, listener: (message: ReceivedMessage) => void): () => void;
 }
 
@@ -47,7 +53,10 @@ interface SharedSubscription {
   readonly unsubscribe: () => void;
 }
 
-/** @param prefix keeps clusters on one NATS apart; subjects are relative to it */
+/**
+ * Creates a channel over a NATS connection.
+ * @param prefix keeps clusters on one NATS apart; subjects are relative to it
+ */
 export function natsChannel(connection: NatsConnection, prefix: string): ClusterChannel {
   /**
    * The subscriptions by subject. Listeners of the same subject share a subscription, so that this process receives each message

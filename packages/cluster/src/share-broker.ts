@@ -14,7 +14,10 @@ import { startConnected } from './nats/start-connected.js';
 import { isolatedRestoreId, partitionsToOpen } from '@grevy/scaling';
 import type { PartitionHeartbeat } from './roles/node-heartbeat.js';
 
-/** @throws {ClusterError} SETTINGS, NO_SERVER, SERVER_FAILED */
+/**
+ * Starts a `nats-server` without streams, through which standalone gateways reach a single broker.
+ * @throws {ClusterError} SETTINGS, NO_SERVER, SERVER_FAILED
+ */
 export async function shareBroker(
   settings: ClusterSettings,
   { version, host, port, restore, runtime, logger }: JoiningBroker,

@@ -21,7 +21,10 @@ const SUPPORTED_WITH_PORT = [
   'gateway.tlsFiles',
 ];
 
-/** @throws ConfigurationError for an option or a variable that the server would ignore, although that is unsafe */
+/**
+ * Validates the options of a server or an embedded engine.
+ * @throws ConfigurationError for an option or a variable that the server would ignore, although that is unsafe
+ */
 export function checkOptions(options: ServerOptions | EmbeddedOptions): void {
   const listens = 'port' in options;
   const supported = listens ? SUPPORTED_WITH_PORT : SUPPORTED_WITHOUT_PORT;

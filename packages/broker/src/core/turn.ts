@@ -105,7 +105,10 @@ export class Turn {
     this.#postCommitTasks = [...start.tasks];
   }
 
-  /** @param elapsedMs returns the milliseconds since the turn began; the turn ends after `TURN_MS` */
+  /**
+   * Writes arriving commands to the log, and processes waiting commands until the batch is full or the time is up.
+   * @param elapsedMs returns the milliseconds since the turn began; the turn ends after `TURN_MS`
+   */
   run({ bans, incoming, logged }: TurnQueues, work: TurnWork, elapsedMs: () => number): TurnResult {
     const processes = work !== 'none';
     const { monotonicMs } = this.start.at;

@@ -4,7 +4,10 @@ import { dirname } from 'node:path';
 import { syncDirectory } from '@grevy/log';
 import { rename } from '@grevy/runtime/rename';
 
-/** @param mode the permissions of the new file; by default they follow from the umask */
+/**
+ * Writes a file's new content in one atomic step.
+ * @param mode the permissions of the new file; by default they follow from the umask
+ */
 export async function writeFileAtomically(path: string, content: string, mode?: number): Promise<void> {
   const temporary = `${path}.tmp`;
   const handle = await open(temporary, 'w', mode);

@@ -46,6 +46,7 @@ export class ConfigurationFile implements ConfigurationStore {
   }
 
   /**
+   * Opens the configuration file in a directory.
    * @param directory if undefined, the configuration is kept in memory
    * @param initial the configuration that applies until one is written
    * @throws {DataDirectoryError} CORRUPT

@@ -201,7 +201,7 @@ function writeFormat(path: string, { version, partitionCount }: Format): Promise
 
 interface Format {
   readonly version: number;
-  /** Undefined if the file does not record the count. */
+  /** The number of partitions at the first start; undefined if the file does not record it. */
   readonly partitionCount?: number | undefined;
 }
 

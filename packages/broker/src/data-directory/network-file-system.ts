@@ -25,7 +25,10 @@ export async function networkFileSystemOf(directory: string): Promise<string | u
   return networkFileSystem(type);
 }
 
-/** @param type the 32-bit type from `statfs`, which some platforms report as a negative number */
+/**
+ * Returns the name of a network file system, or undefined for any other type of file system.
+ * @param type the 32-bit type from `statfs`, which some platforms report as a negative number
+ */
 export function networkFileSystem(type: number): string | undefined {
   return NETWORK_FILE_SYSTEMS.get(type >>> 0);
 }

@@ -17,7 +17,10 @@ const USUAL_BLOCK_BYTES = 4096;
 
 const DF_TIMEOUT_MS = 2000;
 
-/** @param readTotalBytes returns the size of the file system from another source, or undefined if that fails */
+/**
+ * Returns the size in bytes of the blocks in which a file system counts its space.
+ * @param readTotalBytes returns the size of the file system from another source, or undefined if that fails
+ */
 export function blockSize(
   { bsize, frsize, blocks }: FileSystemStatus,
   readTotalBytes: () => number | undefined,

@@ -86,7 +86,7 @@ export class SyncProbe {
     return Math.round(durations.length > 0 ? Math.min(...durations) : (this.#pending?.elapsedMs ?? 0));
   }
 
-  /** Does not wait for a sync, which may hang. */
+  /** Stops probing. It does not wait for a running sync, which may hang. */
   close(): void {
     this.#timer.cancel();
     this.#pending?.stop();

@@ -22,7 +22,7 @@ import { startFromDirectories } from './exporting-host.js';
 import type { PartitionExporting } from './partition-exporting.js';
 
 class ExportingOfPartition {
-  /** Undefined until the partition's exporters have been opened. */
+  /** The partition's exporters; undefined until they have been opened. */
   #exporting: PartitionExporting | undefined;
   #isClosed = false;
   #unsentStatus: ExportingStatus | undefined;

@@ -31,7 +31,10 @@ export class RecordFeed {
     this.#openSource = openSource;
   }
 
-  /** @throws {LogError} TRIMMED when the log no longer has the position */
+  /**
+   * Returns a reader that begins at a position, or at the start of the log.
+   * @throws {LogError} TRIMMED when the log no longer has the position
+   */
   async reader(from: number | 'start', form: RecordForm): Promise<FeedReader> {
     const reader = new Reader(this, await this.#openSource(from), from === 'start' ? 0 : from, form);
     this.#readers.add(reader);

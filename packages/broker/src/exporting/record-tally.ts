@@ -33,6 +33,7 @@ export class RecordTally {
   }
 
   /**
+   * Counts the records that all exporters have passed and that are not counted yet.
    * @param records the records that one exporter has just passed
    * @param slowestPosition the position that all exporters have passed
    */

@@ -5,7 +5,10 @@ import { ExporterMetricsRegistry } from './exporter-metrics-registry.js';
 import type { ExporterSpec } from './exporter-spec.js';
 import { configureExporter, loadExporter } from './load-exporter.js';
 
-/** @throws {ExporterLoadError} for the first exporter that cannot be loaded or rejects its configuration */
+/**
+ * Loads and configures a temporary instance of each exporter.
+ * @throws {ExporterLoadError} for the first exporter that cannot be loaded or rejects its configuration
+ */
 export async function validateExporters(
   specs: readonly ExporterSpec[],
   partitionId: number,

@@ -16,7 +16,10 @@ import type { RebuildOptions } from './record-source.js';
  */
 interface NotedBase {
   readonly position: number;
-  /** Undefined if no later record refers to a record up to `position`. */
+  /**
+   * The position of the oldest record that is still referred to; undefined if no later record refers to a record up to
+   * `position`.
+   */
   readonly basePosition: number | undefined;
 }
 

@@ -61,7 +61,10 @@ export class HistoryBacklog {
     if (cause === 'loop') this.#heavyStarts.add(records / GUARANTEED_STARTS.loopRecords);
   }
 
-  /** Must be called before each use of `isFull`, and often while records are written. */
+  /**
+   * Updates the backlog from the positions of the log and the read model. This must be called before each use of `isFull`, and
+   * often while records are written.
+   */
   observe({ logPosition, historyPosition, partitionCount }: HistoryReading, monotonicMs: number): void {
     if (historyPosition === undefined) {
       this.#growth = this.#lastFullMs = this.#lastProgress = undefined;

@@ -24,7 +24,7 @@ import { StandingOperations } from './standing-operations.js';
 export interface HostedPartitionsOptions {
   readonly nodeId: number;
   readonly configuration: ConfigurationSource;
-  /** Undefined when everything is kept in memory. */
+  /** The broker's data directory; undefined when everything is kept in memory. */
   readonly directory: DataDirectory | undefined;
   /** Whether the partitions are replicated, so that other brokers may take them over. */
   readonly isReplicated: boolean;

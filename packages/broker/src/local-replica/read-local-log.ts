@@ -2,7 +2,10 @@
 import { LocalLogReader, type LogBatch } from '@grevy/log';
 import type { PartitionDirectories } from '../data-directory/data-directory.js';
 
-/** @throws Error if the log is kept in memory */
+/**
+ * Yields the batches in a partition's log files, up to a position.
+ * @throws Error if the log is kept in memory
+ */
 export async function* readLocalLog(
   directories: PartitionDirectories | undefined,
   lastPosition: number,

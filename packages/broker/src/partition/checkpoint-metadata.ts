@@ -12,7 +12,10 @@ export function writeCheckpointMetadata(metadata: CheckpointMetadata): Uint8Arra
   return new TextEncoder().encode(JSON.stringify(metadata));
 }
 
-/** @throws Error if the bytes are not valid metadata. The store has verified them, so this means a bug or a newer format. */
+/**
+ * Decodes the metadata of a checkpoint.
+ * @throws Error if the bytes are not valid metadata. The store has verified them, so this means a bug or a newer format.
+ */
 export function readCheckpointMetadata(bytes: Uint8Array): CheckpointMetadata {
   const parsed: unknown = JSON.parse(decoder.decode(bytes));
   if (typeof parsed !== 'object' || parsed === null) throw new Error('The checkpoint has no metadata');

@@ -16,7 +16,10 @@ export class ColdEntities {
     return this.#failure;
   }
 
-  /** @throws CheckpointError when the checkpoint is damaged */
+  /**
+   * Reads the bytes of an evicted entity from the checkpoint.
+   * @throws CheckpointError when the checkpoint is damaged
+   */
   read(table: string, key: number | string): Uint8Array | undefined {
     try {
       return this.checkpoints.read(table, key);

@@ -43,7 +43,7 @@ export interface DistributionWaitEvents {
 interface DelayedResponse {
   readonly response: EngineResponse;
   readonly position: number;
-  /** Undefined if the wait is unlimited. */
+  /** The timeout of the wait; undefined if the wait is unlimited. */
   readonly timer: Timer | undefined;
 }
 

@@ -25,7 +25,7 @@ export interface PartitionSettings extends CommonPartitionSettings {
   readonly exporters: readonly ExporterSpec[];
   /** Whether the clock of the partition can be moved. */
   readonly isClockAdjustable: boolean;
-  /** Undefined if the disk is not monitored. */
+  /** The free space that the disk must have; undefined if the disk is not monitored. */
   readonly diskWatermarks?: DiskWatermarks | undefined;
 }
 

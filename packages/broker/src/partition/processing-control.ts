@@ -15,6 +15,7 @@ export class ProcessingControl {
   #isPaused: boolean;
 
   /**
+   * Creates the control, and restores a pause from before a restart.
    * @param directory the partition's directory, in which a pause is stored across restarts; undefined if everything is kept in
    * memory
    */
@@ -29,7 +30,7 @@ export class ProcessingControl {
     this.#isPaused = isPaused;
   }
 
-  /** Undefined while the replica does not lead. */
+  /** The leading partition; undefined while the replica does not lead. */
   get leader(): Partition | undefined {
     return this.#leader;
   }

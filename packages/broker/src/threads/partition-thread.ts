@@ -92,7 +92,10 @@ export class PartitionThread {
     return this.#isRunning && this.partitionCount > 0;
   }
 
-  /** @throws Error with the thread's reason when the partition cannot be opened */
+  /**
+   * Opens a partition on this thread.
+   * @throws Error with the thread's reason when the partition cannot be opened
+   */
   async open(settings: PartitionSettings, cancelled: AbortSignal | undefined): Promise<PartitionPort> {
     const { partitionId } = settings;
     const cancel = () => void this.#ask(partitionId, { kind: 'cancel-opening' });

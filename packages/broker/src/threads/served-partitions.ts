@@ -4,7 +4,10 @@ import { PassedRequests, type ServedPartitions } from '@grevy/protocol';
 import type { OpenJobStreams } from '../open-job-streams.js';
 import type { PartitionPort } from '../partition/partition-port.js';
 
-/** @param partitions the open partitions, by ID */
+/**
+ * Returns the bus's view of the partitions on this thread.
+ * @param partitions the open partitions, by ID
+ */
 export function servedPartitions(
   partitions: ReadonlyMap<number, PartitionPort>,
   jobStreams: OpenJobStreams,

@@ -161,7 +161,7 @@ function whoIsMissing(own: Candidate, alike: readonly Candidate[], peers: readon
   return [...missing, ...rule].join('; ');
 }
 
-/** @param group brokers with the same settings */
+/** Whether a group of brokers with the same settings is a majority of the cluster that those settings describe. */
 function isMajority(group: readonly Candidate[]): boolean {
   return nodeIdsOf(group).size > (group[0]?.shape.clusterSize ?? 0) / 2;
 }

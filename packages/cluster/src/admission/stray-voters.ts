@@ -110,7 +110,10 @@ export function rescueQuorum({ voters, quorum }: MetaGroup, brokers: readonly st
   return brokers.every(isOnline) ? Math.min(brokers.length, quorum) : undefined;
 }
 
-/** @param report the response to `VARZ`: https://docs.nats.io/running-a-nats-service/nats_admin/monitoring */
+/**
+ * Reads the voters of JetStream from a server's report.
+ * @param report the response to `VARZ`: https://docs.nats.io/running-a-nats-service/nats_admin/monitoring
+ */
 export function metaGroupOf(report: JsonObject): MetaGroup {
   const { jetstream, server_name: ownName } = report;
   const meta = isObject(jetstream) && isObject(jetstream['meta']) ? jetstream['meta'] : {};

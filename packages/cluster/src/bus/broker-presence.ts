@@ -31,7 +31,10 @@ export class BrokerPresence {
     this.view = new ClusterView(options.channel, runtime);
   }
 
-  /** @throws Error before `join` */
+  /**
+   * The membership that sends this broker's heartbeats.
+   * @throws Error before `join`
+   */
   get membership(): Membership {
     if (this.#membership === undefined) throw new Error('Partitions open after the broker has joined.');
     return this.#membership;

@@ -128,6 +128,7 @@ export class BrokerRequests {
   }
 
   /**
+   * Sends a request to a broker, and resolves to its response.
    * @param signal cancels the request at the broker, whose response still reports the outcome
    * @throws {ClusterError} UNREACHABLE when the broker is gone, a message is lost, or the response is late
    */

@@ -86,6 +86,7 @@ export class ConfigurationStream {
   }
 
   /**
+   * Appends a version of the configuration, unless another writer was faster.
    * @param lastSequence the expected last sequence; 0 for an empty stream
    * @returns false if another message has been appended after `lastSequence`
    * @throws when the outcome is unknown

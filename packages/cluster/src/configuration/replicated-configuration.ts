@@ -98,6 +98,7 @@ export class ReplicatedConfiguration implements ConfigurationStore {
   }
 
   /**
+   * Creates the configuration's stream, and stores the first version.
    * @param mayLackBrokers allows a stream with fewer replicas, for a change that removes brokers that are down. That change
    * resizes the stream afterwards.
    * @returns the last sequence of the stream

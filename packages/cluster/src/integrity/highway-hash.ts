@@ -20,7 +20,7 @@ const get = (offset: number): number => state[offset >> 2] ?? 0;
 const set = (offset: number, word: number): void => void (state[offset >> 2] = word);
 const byteAt = (offset: number): number => stateBytes[offset] ?? 0;
 
-/** @param key 32 bytes */
+/** Computes the 64-bit hash of the bytes with a key of 32 bytes. */
 export function highwayHash(key: Buffer, bytes: Buffer): bigint {
   stateBytes.set(INITIAL_MULTIPLIERS, MUL0);
   for (let at = 0; at < PACKET_BYTES; at += 4) {

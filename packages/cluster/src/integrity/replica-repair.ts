@@ -42,7 +42,10 @@ export class ReplicaRepair {
     repeatUntilClosed(SERVER_CHECK_PERIOD_MS, waiting, repair);
   }
 
-  /** @throws while the repair of a replica has to wait */
+  /**
+   * Makes one attempt to repair all damaged replicas.
+   * @throws while the repair of a replica has to wait
+   */
   async #attempt(): Promise<void> {
     const { store, restartServer } = this.options;
     const reasons: string[] = [];

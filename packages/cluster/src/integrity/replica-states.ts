@@ -20,7 +20,10 @@ export interface ReplicaState {
 /** The states of a server's replicas, by replica name. */
 export type ReplicaStates = Readonly<Record<string, ReplicaState>>;
 
-/** @throws when the server does not respond */
+/**
+ * Reads the state of each replica from the broker's own server.
+ * @throws when the server does not respond
+ */
 export async function replicaStates(system: Pick<SystemAccount, 'askOwnServer'>): Promise<ReplicaStates> {
   const groupsOf = async (account: string) =>
     objectOf((await system.askOwnServer('RAFTZ', { account }))[account]);

@@ -38,7 +38,10 @@ export class VerifiedBlocks {
 
   constructor(private readonly runtime: Pick<Runtime, 'monotonicMs'>) {}
 
-  /** @throws if the file cannot be read */
+  /**
+   * Verifies the checksums of a block file, and reuses earlier results where possible.
+   * @throws if the file cannot be read
+   */
   async verify(path: string, pace: Pace): Promise<VerifiedBlock> {
     const nowMs = this.runtime.monotonicMs();
     const previous = this.#byPath.get(path);

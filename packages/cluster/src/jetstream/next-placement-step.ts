@@ -10,7 +10,7 @@ import type { StreamInfo } from './stream-info.js';
 
 export interface WantedPlacement {
   readonly replicas: number;
-  /** Undefined with an external NATS, which chooses the servers itself. */
+  /** The target servers; undefined with an external NATS, which chooses the servers itself. */
   readonly place: WantedPlace | undefined;
 }
 

@@ -45,6 +45,7 @@ export interface Reconfiguration {
 }
 
 /**
+ * Reads a stream's configuration and the state of its servers.
  * @returns undefined if the responding server does not know the stream. The stream may still exist, because a server that has
  * just joined responds in the same way.
  * @throws if no server responds

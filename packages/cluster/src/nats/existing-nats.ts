@@ -48,7 +48,10 @@ function payloadProblem(accepted: unknown, maxMessageSize: number): string | und
   return `NATS accepts messages of ${accepted} bytes, ${needed} are needed: raise max_payload or lower network.maxMessageSize.`;
 }
 
-/** @throws {ClusterError} SETTINGS if NATS could lose acknowledged messages, or offers no JetStream to this user; CLOSED */
+/**
+ * Checks that an external NATS is safe for storing logs.
+ * @throws {ClusterError} SETTINGS if NATS could lose acknowledged messages, or offers no JetStream to this user; CLOSED
+ */
 export async function refuseUnsafeNats(
   nats: ExistingNats,
   connection: NatsConnection,

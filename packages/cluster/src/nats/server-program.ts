@@ -21,6 +21,7 @@ const VERSION_TIMEOUT_MS = 10_000;
 const PROGRAMS = ['grevy-nats-server', 'nats-server'] as const;
 
 /**
+ * Finds the `nats-server` program.
  * @param path the configured path; if it is undefined, the PATH is searched
  * @returns the program to run
  * @throws {ClusterError} NO_SERVER

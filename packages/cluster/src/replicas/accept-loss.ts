@@ -41,7 +41,10 @@ export async function acceptEndOfLog(
   return position;
 }
 
-/** @throws if no state can be rebuilt from the snapshot and the log */
+/**
+ * Replays the log on top of the newest snapshot, and returns the partition's last position and key counter.
+ * @throws if no state can be rebuilt from the snapshot and the log
+ */
 export function replayStreams(cluster: Cluster, log: PartitionLog, scratch: string): Promise<PartitionEnd> {
   return withSnapshot(cluster, log.partitionId, scratch, async (snapshot) =>
     replayToEnd(log.partitionId, snapshot, readLog(log, await log.find('start'), await endOf(log))),

@@ -9,7 +9,10 @@ import { REPLICA_CHECK_PERIOD_MS, REPLICA_BEHIND_MS } from '../limits.js';
 
 export interface StreamReplicaMonitorOptions {
   readonly partitionId: number;
-  /** @throws when the log does not answer */
+  /**
+   * Returns the replicas of the log that are down or lagging.
+   * @throws when the log does not answer
+   */
   readonly missingReplicas: () => Promise<readonly MissingReplica[]>;
   readonly runtime: Pick<Runtime, 'after'>;
   readonly logger: Pick<BrokerLogger, 'info' | 'warn'>;

@@ -11,7 +11,10 @@ export function alertBrokers(channel: Pick<ClusterChannel, 'publish'>): void {
   channel.publish(SUBJECT, NO_BYTES);
 }
 
-/** @returns a function that ends the subscription */
+/**
+ * Calls the listener with each alert.
+ * @returns a function that ends the subscription
+ */
 export function onAlert(channel: ClusterChannel, listener: () => void): () => void {
   return channel.subscribe(SUBJECT, listener);
 }

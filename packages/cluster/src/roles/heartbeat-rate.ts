@@ -17,7 +17,7 @@ export class HeartbeatRate {
     return this.#unchangedHeartbeats >= HEARTBEATS_UNTIL_IDLE;
   }
 
-  /** Call this with the content of each heartbeat before it is sent. */
+  /** Counts the consecutive heartbeats whose content is unchanged. Call this before each heartbeat is sent. */
   reports(partitions: readonly PartitionHeartbeat[]): void {
     const report = JSON.stringify(partitions);
     // The broker is not idle while a replica is catching up. That replica may not know the leader yet, and would try to lead

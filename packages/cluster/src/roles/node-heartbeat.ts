@@ -79,7 +79,7 @@ export interface NodeHeartbeat extends AnnouncedCluster {
   /** Whether heartbeats at the reduced rate are enough for this broker (heartbeat-rate.ts). */
   readonly isIdle?: true;
   readonly fitness?: Fitness | undefined;
-  /** Undefined if the disk is not monitored. */
+  /** The space on the broker's disk; undefined if the disk is not monitored. */
   readonly disk?: DiskSpace | undefined;
   readonly partitions: readonly PartitionHeartbeat[];
 }

@@ -69,7 +69,10 @@ export class ProcessFailureDetector {
     this.alert();
   }
 
-  /** @returns a function that stops the monitoring */
+  /**
+   * Starts monitoring a broker, and calls `ended` when its process has ended.
+   * @returns a function that stops the monitoring
+   */
   add(nodeId: Watched['nodeId'], ended: Watched['ended']): () => void {
     const watched = { nodeId, ended };
     this.#watched.add(watched);

@@ -30,7 +30,10 @@ export function historyOfAllPartitions(manifests: readonly Manifest[]): Manifest
   return manifests.find(({ readModel }) => readModel === 'all-partitions');
 }
 
-/** @param replicas the partitions of this broker in a cluster; undefined for a single broker */
+/**
+ * Copies the read models of a backup into the data directory.
+ * @param replicas the partitions of this broker in a cluster; undefined for a single broker
+ */
 export async function restoreReadModel(
   store: Pick<BackupStore, 'read'>,
   manifests: readonly Manifest[],

@@ -109,7 +109,10 @@ async function restoreAll(options: RestoreOptions): Promise<void> {
   await fillDirectory(directory, existing, options, store, manifests).finally(() => directory.close());
 }
 
-/** @param existing the files that the directory had before this attempt */
+/**
+ * Restores the backup into the locked data directory.
+ * @param existing the files that the directory had before this attempt
+ */
 async function fillDirectory(
   directory: DataDirectory,
   existing: readonly string[],

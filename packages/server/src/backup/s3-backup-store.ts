@@ -183,7 +183,10 @@ export class S3BackupStore implements BackupStore {
     return basePath === '' ? name : `${basePath.replace(/\/+$/, '')}/${name}`;
   }
 
-  /** @param name the name of an object, or undefined for the URL of the bucket itself */
+  /**
+   * Returns the URL of an object or of the bucket.
+   * @param name the name of an object, or undefined for the URL of the bucket itself
+   */
   #urlOf(name: string | undefined, query: Readonly<Record<string, string>> = {}): URL {
     const { bucketName, endpoint, region } = this.settings;
     const url = new URL(

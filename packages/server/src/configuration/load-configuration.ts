@@ -52,7 +52,10 @@ export interface LoadedConfiguration {
   readonly effective: readonly EffectiveSetting[];
 }
 
-/** @throws ConfigurationError with every problem that stops the start */
+/**
+ * Reads all sources of settings, and returns the server's options.
+ * @throws ConfigurationError with every problem that stops the start
+ */
 export function loadConfiguration(sources: ServerSources): LoadedConfiguration {
   const { configuration, notices } = readConfiguration(sources);
   const data = chooseDataDirectory(configuration);

@@ -18,7 +18,10 @@ type Attempt = (pace: Pace) => Promise<void>;
 export interface ErasedStore {
   readonly name: 'log' | 'checkpoint' | 'history' | 'documents' | 'leftovers' | 'kept-files';
   readonly partitionId?: number;
-  /** @param previousMs the system time at which the last complete pass began */
+  /**
+   * Begins an erasure pass, and returns the function that makes one attempt at it.
+   * @param previousMs the system time at which the last complete pass began
+   */
   beginPass(previousMs: number): Attempt;
 }
 

@@ -15,7 +15,10 @@ export interface ScrapedMetric<Source> {
   readonly read: (source: Source) => number | boolean | readonly Sample[] | undefined;
 }
 
-/** @param load is called once for each scrape and must not throw; without a result, the metrics are left out */
+/**
+ * Registers metrics whose values are read from a source at each scrape.
+ * @param load is called once for each scrape and must not throw; without a result, the metrics are left out
+ */
 export function registerScrapedMetrics<Source>(
   registry: Registry,
   load: () => Source | Promise<Source | undefined>,

@@ -42,7 +42,10 @@ export class PartitionSteps {
     this.#changes = new InstanceChanges(partitionId, readModel, runtime);
   }
 
-  /** @throws ReadModelUnavailableError if the partition cannot be read at the timeout */
+  /**
+   * Waits for the next step of a process instance.
+   * @throws ReadModelUnavailableError if the partition cannot be read at the timeout
+   */
   async wait(request: NextStepRequest, access: Access, signal: AbortSignal): Promise<NextStepResult> {
     const { runtime } = this;
     const number = (this.#waits += 1);

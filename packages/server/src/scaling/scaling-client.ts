@@ -92,7 +92,10 @@ export class ScalingClient implements ManagedScaling {
     return [...new Set([...(requests?.partitions?.[0]?.nodeIds ?? []), ...all])];
   }
 
-  /** @param nodeId undefined for the broker in this process */
+  /**
+   * Sends a request to one broker.
+   * @param nodeId undefined for the broker in this process
+   */
   async #send<Request extends ScalingRequest>(
     nodeId: number | undefined,
     request: Request,
