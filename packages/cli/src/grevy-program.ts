@@ -1,6 +1,6 @@
 /**
- * The program `grevy`: its commands, and beside them those of zbctl. What a command needs is loaded when it runs, so
- * that the small ones start fast.
+ * Defines the program `grevy`, with its own commands and zbctl's. The code of a command is loaded only when it runs, so that
+ * small commands start fast.
  */
 import { CommanderError, Option, type Command } from 'commander';
 import { isInteger } from './terminal/key-argument.js';
@@ -121,7 +121,8 @@ function refuseCommand(name: string, program: Command): never {
 }
 
 /**
- * Makes a group fail without a known subcommand. zbctl prints the help and succeeds, which a script could mistake for a result.
+ * Makes a command group fail if its subcommand is missing or unknown. zbctl prints the help and succeeds, which a script could
+ * mistake for a result.
  */
 function refuseUnknown(group: Command): void {
   group.action(([name]: readonly string[]) => {

@@ -42,7 +42,10 @@ export const MAX_LISTED_ROWS = 10_000;
 /** `grevy audit` counts at most this many entries, or as many as it lists if that is more. Each entry may cost a disk read. */
 export const MAX_COUNTED_ENTRIES = 1_000;
 
-/** `grevy audit` searches this many of the newest entries for each row of `--limit`, because no index finds those of a tenant. */
+/**
+ * An unfiltered `grevy audit` searches this many of the newest entries for each row of `--limit`. The search needs a limit,
+ * because no index finds the entries of a tenant.
+ */
 export const AUDIT_ENTRIES_PER_ROW = 1_000;
 
 /** The largest response of a management endpoint that is read, in bytes. */
@@ -51,7 +54,7 @@ export const MAX_MANAGEMENT_RESPONSE_BYTES = 256 * 1024 * 1024;
 /** The maximum number of variables that `grevy instance` shows. */
 export const MAX_SHOWN_VARIABLES = 1_000;
 
-/** Characters of a value in the events of `grevy instance`. `--json` has more. */
+/** The maximum number of characters of a value in the event list of `grevy instance`. `--json` shows longer values. */
 export const MAX_EVENT_VALUE_WIDTH = 120;
 
 /** The interval between two polls of a watched instance, in ms. */
@@ -75,7 +78,7 @@ export const MAX_PREVIEW_VARIABLES_BYTES = 4 * 1024 * 1024;
 /** How often `grevy deploy --watch` and `grevy preview` poll the models, in ms. */
 export const MODEL_POLL_MS = 250;
 
-/** How often `grevy dev` polls at most, in ms. A saved file is applied once two polls agree. */
+/** The shortest polling intervals of `grevy dev`, in ms. A saved file is applied once two successive polls find it unchanged. */
 export const DEV_POLL_MS = { models: 100, code: 250, problems: 1_000 } as const;
 
 /** The share of a CPU that each poller of `grevy dev` may use while no file event arrives. */
@@ -128,13 +131,16 @@ export const RESOLUTION_POLLS = 30;
 /** Largest file of records that `grevy replay` reads, in bytes. */
 export const MAX_REPLAYED_BYTES = 256 * 1024 * 1024;
 
-/** Characters of a message that `grevy check` prints; `--json` has all of them. */
+/** The maximum number of characters of a message that `grevy check` prints. `--json` has the whole message. */
 export const MAX_FINDING_LENGTH = 600;
 
-/** How often `grevy migrate --strict` checks an instance again that has moved on since its last check. */
+/** The maximum number of times that `grevy migrate --strict` rechecks an instance that has advanced since its last check. */
 export const MAX_STRICT_RECHECKS = 5;
 
-/** Instances in one request of `grevy migrate --dry-run`, so that each is answered well within the request timeout. */
+/**
+ * The number of instances in one request of `grevy migrate --dry-run`. It is low enough for a response well within the request
+ * timeout.
+ */
 export const DRY_RUN_INSTANCES_PER_REQUEST = 500;
 
 /**
@@ -145,19 +151,21 @@ export const IMPORT_REQUEST_TIMEOUT_MS = 60_000;
 /** The interval at which the progress of an import is redrawn, in ms. */
 export const IMPORT_PROGRESS_MS = 100;
 
-/** Keys, users or differences that one item of an import's report lists; `--json` has more. */
+/** The maximum number of keys, users or differences that one item of an import report lists. `--json` lists more. */
 export const MAX_LISTED_SUBJECTS = 10;
 
-/** Orders that `grevy demo` places while it runs, so that a forgotten demo does not fill the memory. */
+/** The maximum number of orders that `grevy demo` places, so that a forgotten demo does not fill the memory. */
 export const MAX_DEMO_ORDERS = 1_000;
 
 /** How long `grevy demo` waits for a search to show an incident of its history, in ms. */
 export const DEMO_SEARCH_TIMEOUT_MS = 30_000;
 
-/** The documents that `grevy documents delete` sends in one request, so that each is answered within the request timeout. */
+/**
+ * The number of documents that `grevy documents delete` sends in one request, so that each request finishes within the timeout.
+ */
 export const DOCUMENTS_PER_DELETION = 20;
 
-/** The cases that `grevy erase` sends in one request, so that each response can confirm their erasure. */
+/** The number of cases that `grevy erase` sends in one request, so that each response can confirm their erasure. */
 export const CASES_PER_ERASURE = 100;
 
 /** After this time, a deployment starts no further request for its warnings about running instances. */

@@ -5,8 +5,8 @@ import { GREVY_VERSION } from '@grevy/protocol/grevy-version';
 export { GREVY_VERSION };
 
 /**
- * The release with the commit as SemVer's build metadata, such as `1.6.0+316c0804`. The build writes it beside the bundle;
- * the modules of the workspace have none.
+ * Returns the version with the commit as SemVer build metadata, such as `1.6.0+316c0804`. The build writes it into a file beside
+ * the bundle. Without that file, it returns the plain version.
  */
 export function buildVersion(): string {
   const file = new URL('version.txt', import.meta.url);

@@ -20,7 +20,10 @@ export function versionTagOf(process: XmlElement, semantics: Semantics): string 
   return versionTag !== '' && semantics.enables(VERSION_TAGS) ? versionTag : '';
 }
 
-/** @param reference the extension element that names the target */
+/**
+ * Reads the binding type of a reference to a process, a decision or a form. The default is `latest`.
+ * @param reference the extension element that names the target
+ */
 export function bindingOf(reference: XmlElement | undefined, semantics: Semantics): Binding {
   const type = reference?.attribute('bindingType');
   if ((type !== 'deployment' && type !== 'versionTag') || !semantics.enables(BINDINGS)) return LATEST;

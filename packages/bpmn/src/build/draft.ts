@@ -1,6 +1,6 @@
 /**
- * Elements while they are built. They refer to each other, so they are created first and connected afterwards; the
- * lists below are those of the elements, and only the builder fills them.
+ * Holds the elements of a process while they are being built. Elements refer to each other, so they are created first and
+ * connected afterwards. The lists in this file belong to the finished elements, and only the builder fills them.
  */
 import type {
   BoundaryEvent,

@@ -121,7 +121,10 @@ export class EventDefinitions {
     };
   }
 
-  /** @param referring the event definition or send task that has the `messageRef` */
+  /**
+   * Reads `zeebe:publishMessage`, or returns undefined if the element publishes no message.
+   * @param referring the event definition or send task that has the `messageRef`
+   */
   publication(element: XmlElement, referring: XmlElement): MessagePublication | undefined {
     const { document, expressions } = this;
     const extension = extensionOf(element, 'publishMessage');

@@ -1,4 +1,4 @@
-/** Creates the executable element of a flow node; process.ts connects it with the others. */
+/** Creates the executable element of a flow node. process.ts then connects the elements to each other. */
 import type { XmlElement } from '@grevy/xml';
 import {
   booleanOf,
@@ -50,7 +50,7 @@ import { variableMapping } from './variable-mapping.js';
 const KEY_IN_ACTIVITY_SCOPE = featureOf8_9('correlation keys of boundary events that see input mappings');
 const CALLED_BUSINESS_IDS = featureOf8_10('business ids on call activities');
 
-/** Which mappings an element applies; others are accepted and ignored (spec 10 §4). */
+/** The variable mappings that an element applies. Any other mappings are accepted but ignored (spec 10 §4). */
 type Mappings = 'none' | 'output' | 'both';
 
 /** The properties of a flow node that depend on its position in the model. */
@@ -279,7 +279,7 @@ export class FlowNodeFactory {
     return Object.assign(container, this.#base(xml, place, type, 'both'), { catchEvents });
   }
 
-  /** Creates an ad-hoc sub-process. `inner` is not called before the whole process is built. */
+  /** Creates an ad-hoc sub-process. The callback `inner` is called only after the whole process has been built. */
   adHocSubProcess(
     xml: XmlElement,
     place: Place,
@@ -298,13 +298,19 @@ export class FlowNodeFactory {
     return Object.assign(container, activity, adHocParts(xml, this.expressions, this.document));
   }
 
-  /** @param xml the XML element of the ad-hoc sub-process */
+  /**
+   * Creates the inner instance element of an ad-hoc sub-process.
+   * @param xml the XML element of the ad-hoc sub-process
+   */
   adHocInnerInstance(xml: XmlElement, place: Place): AdHocInnerInstance {
     const base = this.#base(xml, place, 'AD_HOC_SUB_PROCESS_INNER_INSTANCE', 'none');
     return { ...base, id: `${base.id}#innerInstance`, listeners: NO_LISTENERS, compensations: [] };
   }
 
-  /** Creates the body of a multi-instance activity. `inner` is not called before the whole process is built. */
+  /**
+   * Creates the body of a multi-instance activity. The callback `inner` returns the inner activity, and is called only after the
+   * whole process has been built.
+   */
   multiInstanceBody(
     xml: XmlElement,
     place: Place,

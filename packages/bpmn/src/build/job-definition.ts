@@ -35,7 +35,10 @@ export function jobDefinition(
   };
 }
 
-/** @param headers the task headers of the listener's element, merged with the listener's own headers */
+/**
+ * Reads the job definition of a listener.
+ * @param headers the task headers of the listener's element, merged with the listener's own headers
+ */
 export function listenerJobDefinition(
   listener: XmlElement,
   headers: readonly TaskHeader[],
@@ -78,7 +81,10 @@ export function taskHeaders(element: XmlElement): readonly TaskHeader[] {
   return headersIn(extensionOf(element, 'taskHeaders'));
 }
 
-/** @param list a `zeebe:taskHeaders` element */
+/**
+ * Reads the task headers, and skips those with an empty key or value.
+ * @param list a `zeebe:taskHeaders` element
+ */
 export function headersIn(list: XmlElement | undefined): readonly TaskHeader[] {
   const headers = list?.children.filter((child) => isZeebe(child, 'header')) ?? [];
   return headers.flatMap((header) => {

@@ -17,7 +17,10 @@ export function callersByProcessId(
   return groupBy(calls, ({ processId }) => (processId.kind === 'static' ? processId.text : undefined));
 }
 
-/** The codes that are caught at these elements or around them, from the inside out. The empty code catches every error. */
+/**
+ * Returns the error codes that are caught at these elements or in their enclosing scopes, innermost first. The empty code catches
+ * every error.
+ */
 export function caughtErrorCodes(
   elements: readonly ProcessElement[],
   callersOf: (processId: string) => readonly ProcessElement[],

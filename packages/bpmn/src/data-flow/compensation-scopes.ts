@@ -44,8 +44,8 @@ function throwersFor(
     const completed = compensatedBy(thrower, around);
     return completed === undefined ? [] : { thrower, completed };
   });
-  // A throw event that is reachable only by interrupting a sub-process has nothing to compensate there, so prefer the throw
-  // events that can follow the activity's completion.
+  // Prefer the throw events that can run after the activity has completed. One that is reachable only by interrupting the
+  // sub-process has nothing to compensate in it.
   const later = candidates.filter(
     ({ thrower, completed }) =>
       drawnScopeOf(thrower) !== drawnScopeOf(completed) ||

@@ -5,7 +5,10 @@ import { MAX_FINDING_LENGTH } from '../limits.js';
 import { counted } from '../terminal/counted.js';
 import { formatName, joinLines } from '../terminal/format-text.js';
 
-/** Notes come first and errors last, where a terminal still shows them. Workers and built-in connectors are only summed up. */
+/**
+ * Formats the report with notes first and errors last, where a terminal still shows them. The notes about needed workers and
+ * built-in connectors are only summarized.
+ */
 export function formatReport({ findings, summary }: CheckReport): string {
   const { files, rejectedFiles, errors, warnings, jobTypes, connectorTypes } = summary;
   const open = findings.filter(({ accepted }) => accepted === undefined);

@@ -59,7 +59,7 @@ export function printRows<Row>(
     printResult(options, format(items), found);
   }
   if (options.json === true) return;
-  // These notes go to stderr, so programs that read the table do not see them.
+  // The notes about incomplete results go to stderr, so programs that read the table do not see them.
   if (found.searchedSince !== undefined && found.page.totalItems <= items.length) {
     const since = formatDate(found.searchedSince);
     process.stderr.write(

@@ -313,7 +313,7 @@ function eraseCommand(program: Command): Command {
     });
 }
 
-/** `grevy suspend` and `grevy resume`. */
+/** Defines `grevy suspend` and `grevy resume`. */
 function suspensionCommands(program: Command): readonly Command[] {
   const commands = [
     [
@@ -344,7 +344,7 @@ function suspensionCommands(program: Command): readonly Command[] {
   );
 }
 
-/** `grevy tasks`, and the commands below it. */
+/** Defines `grevy tasks` and its subcommands. */
 function taskCommands(program: Command): readonly Command[] {
   const tasks = listing(program, 'tasks', 'Show, claim and complete user tasks')
     .description('Show the open user tasks, the most urgent first')

@@ -4,7 +4,10 @@ import { type Filter, otherSpellingsOf, spellingsRequestOf } from '@grevy/api/se
 import type { RestClient } from '../rest/rest-client.js';
 import { formatLines } from '../terminal/format-text.js';
 
-/** @param words the bare words of the search, each of which may also be meant as a process ID */
+/**
+ * Prints a hint if a word matches a process ID except for upper and lower case.
+ * @param words the bare words of the search, each of which may also be meant as a process ID
+ */
 export async function noteProcessSpelling(
   rest: RestClient,
   { processDefinitionId }: Filter,

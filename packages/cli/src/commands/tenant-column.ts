@@ -1,4 +1,4 @@
-/** The column of the tenant. Tables leave it out if all rows belong to the default tenant. */
+/** Defines the tenant column of tables. A table omits it if all rows belong to the default tenant. */
 import type { Column } from '../terminal/table.js';
 
 export const TENANT_COLUMN: Column<{ readonly tenantId: string }> = {

@@ -1,6 +1,6 @@
 /**
- * Completion of command lines: the candidates for the word at the end, from the commands themselves. The scripts for
- * the shells (completion-script.ts) ask for them with the hidden command `__complete`.
+ * Completes command lines: it finds the candidates for the last word in the command definitions. The shell scripts
+ * (completion-script.ts) request them with the hidden command `__complete`.
  */
 import type { Command, Option } from 'commander';
 import { dashed } from '../terminal/flag-spelling.js';

@@ -1,5 +1,6 @@
 /**
- * The commands behind completion: `completion SHELL` prints a script, the hidden `__complete` answers such a script.
+ * Defines the commands for shell completion: `completion SHELL` prints a script, which calls the hidden `__complete` for
+ * candidates.
  */
 import type { Command } from 'commander';
 import { UsageFailure } from '../terminal/failure.js';

@@ -1,4 +1,8 @@
-/** `grevy start --connectors`: the connectors run in the server's process, and call it like any other client (ADR 157). */
+/**
+ * Validates the connector options before the server starts, and returns the function that starts the connectors once it listens.
+ * @param environment supplies the secrets and proxies
+ * @param clientEnvironment supplies the credentials for the server
+ */
 import { GrevyClient } from '@grevy/client';
 import type { Endpoint, Log, RunningConnectors } from '@grevy/connectors';
 import { isApiProtected, NO_AUTHENTICATION } from '@grevy/gateway';

@@ -43,7 +43,10 @@ export async function optionsOfFlags(flags: ConnectorFlags): Promise<ConnectorsO
   };
 }
 
-/** @throws UsageFailure for an option that is not valid */
+/**
+ * Starts the connectors.
+ * @throws UsageFailure if an option is invalid
+ */
 export async function launchConnectors(options: ConnectorsOptions, log: Log): Promise<RunningConnectors> {
   const connectors = await startConnectors({ ...options, log }).catch((error: unknown) => {
     throw error instanceof TypeError ? new UsageFailure(error.message, { cause: error }) : error;

@@ -1,4 +1,4 @@
-/** The server of the demo: on loopback, without a data directory, and with no setting of the user's (ADR 250). */
+/** Starts the demo's server, which listens on loopback, has no data directory, and ignores the user's settings (ADR 250). */
 import { serverLog, startServer, type Server } from '@grevy/server';
 import { loadConfiguration } from '@grevy/server/configuration';
 import { CommandFailure, reportOf } from '../terminal/failure.js';
@@ -12,7 +12,10 @@ export interface DemoPorts {
   readonly restPort: number | undefined;
 }
 
-/** @throws CommandFailure when a port that the user has named is taken */
+/**
+ * Starts an ephemeral server with a controlled clock.
+ * @throws CommandFailure when a port that the user has named is taken
+ */
 export async function startDemoServer({ port = 0, restPort }: DemoPorts): Promise<Server> {
   const { server: settings, log } = loadConfiguration({
     environment: { ZEEBE_LOG_LEVEL: 'warn', GREVY_MONITOR_PLAY: 'true' },

@@ -1,4 +1,4 @@
-/** The process of the demo, as Camunda Modeler saves one. */
+/** The BPMN XML of the demo's process, in the form in which Camunda Modeler saves it. */
 
 export const PROCESS_ID = 'order-fulfillment';
 

@@ -14,7 +14,10 @@ export class LiveShop {
   readonly #stopped: AbortSignal;
   readonly #onError: (error: unknown) => void;
 
-  /** @param onError receives failed calls; a visitor may, for example, have deleted the process */
+  /**
+   * Creates the simulated shop.
+   * @param onError receives the errors of failed calls, which occur if a visitor has deleted the process, for example
+   */
   constructor(client: GrevyClient, stopped: AbortSignal, onError: (error: unknown) => void) {
     this.#client = client;
     this.#stopped = stopped;
@@ -43,7 +46,7 @@ export class LiveShop {
     });
   }
 
-  /** Resolves after the last order, or when the demo is stopped. */
+  /** Places orders at a fixed interval, until the maximum is reached or the demo is stopped. */
   async placeOrders(): Promise<void> {
     for (let count = 1; count <= MAX_DEMO_ORDERS && !this.#stopped.aborted; count++) {
       await placeOrder(this.#client, orderOf(PAST_ORDERS + count)).catch(this.#onError);
@@ -56,7 +59,7 @@ export class LiveShop {
     if (!this.#stopped.aborted) await payOrder(this.#client, orderId).catch(this.#onError);
   }
 
-  /** Ends early when the demo is stopped. */
+  /** Sleeps for the duration, or until the demo is stopped. */
   async #pause(durationMs: number): Promise<void> {
     // Each pause derives its own signal, because Node.js warns about more than ten listeners on one signal.
     const signal = AbortSignal.any([this.#stopped]);

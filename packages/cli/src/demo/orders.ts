@@ -1,4 +1,4 @@
-/** The made-up orders of the demo. An order follows from its number, so every run shows the same ones. */
+/** Generates the made-up orders of the demo. Each order is derived from its number, so every run shows the same orders. */
 import { createHash } from 'node:crypto';
 import type { GrevyClient } from '@grevy/client';
 import { PROCESS_ID } from './fulfillment-process.js';
@@ -12,7 +12,7 @@ export const PRODUCTS = [
   { name: 'Standing desk', price: 849 },
 ] as const;
 
-/** Every nth order has a postcode that is too short, and this is n. */
+/** One in this many orders has a postcode that is too short. */
 const WRONG_POSTCODE_EVERY = 15;
 
 export interface Order {
@@ -23,7 +23,10 @@ export interface Order {
   readonly postcode: string;
 }
 
-/** A number from 0 up to 1 that looks random, and is always the same for an order and an aspect of it. */
+/**
+ * Returns a pseudo-random number in [0, 1) that depends only on the order number and on `aspect`, the name of what is being
+ * chosen.
+ */
 export function chance(orderNumber: number, aspect: string): number {
   return createHash('sha256').update(`${orderNumber} ${aspect}`).digest().readUInt32BE() / 2 ** 32;
 }
@@ -42,7 +45,7 @@ export function orderOf(number: number): Order {
   };
 }
 
-/** @returns the key of the process instance */
+/** Starts a process instance for the order, and returns its key. */
 export async function placeOrder(client: GrevyClient, order: Order): Promise<string> {
   const request = { bpmnProcessId: PROCESS_ID, variables: { ...order } };
   return (await client.createProcessInstance(request)).processInstanceKey;

@@ -16,7 +16,10 @@ const PAYMENT_TERM_MS = 48 * HOUR_MS;
 const SEARCH_PAUSE_MS = 5;
 
 export const PAST_ORDERS = 140;
-/** The tasks and incidents of the orders after this one are left to the visitor. */
+/**
+ * The number of the last order whose user tasks and incidents the demo handles itself. Those of later orders are left to the
+ * visitor.
+ */
 const LAST_ATTENDED_ORDER = 100;
 
 /** The steps of one order. Each yields the milliseconds that pass until the next. */
@@ -32,7 +35,7 @@ export class PastOrders {
   }
 
   /**
-   * Steps that would come after the present are not taken, so the newest orders are still under way.
+   * Runs the orders of the past week up to the present, so the newest orders are still in progress afterwards.
    * @param deploy is called at the beginning of the week
    * @param stopped ends the run early
    */
@@ -98,7 +101,10 @@ export class PastOrders {
     await this.#client.completeJob({ jobKey });
   }
 
-  /** Every step takes the job that it has caused, so a job that is found belongs to the current order. */
+  /**
+   * Activates one job of the type. It belongs to the current order, because each step of an order activates its own job before
+   * another order runs.
+   */
   async #activateJob(type: string): Promise<string | undefined> {
     const request = { type, worker: 'demo', timeout: HOUR_MS, maxJobsToActivate: 1, requestTimeout: -1 };
     for await (const { jobs } of this.#client.activateJobs(request)) return jobs[0]?.key;
@@ -120,7 +126,7 @@ export class PastOrders {
     await this.#client.resolveIncident({ incidentKey: await this.#incidentOf(jobKey) });
   }
 
-  /** A search may lag behind the command that has raised the incident. */
+  /** Polls for the key of the job's incident, because the search may lag behind the command that has raised the incident. */
   async #incidentOf(jobKey: string): Promise<string> {
     const body = JSON.stringify({ filter: { jobKey } });
     for (let waitedMs = 0; waitedMs < DEMO_SEARCH_TIMEOUT_MS; waitedMs += SEARCH_PAUSE_MS) {

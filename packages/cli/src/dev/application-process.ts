@@ -19,7 +19,7 @@ export class ApplicationProcess {
     this.#child = spawn(program, args, {
       env: { ...process.env, ...variables, [pathName]: path },
       stdio: ['ignore', 'inherit', 'inherit'],
-      // This makes a process group. On Windows it would open a console window instead.
+      // Detaching gives the child its own process group. On Windows it would open a console window instead.
       detached: !IS_WINDOWS,
     });
     const kill = (): void => void this.#signalTree('SIGKILL');
@@ -31,7 +31,8 @@ export class ApplicationProcess {
       this.#child.on('exit', (code, signal) => resolveEnd(`has ended with ${signal ?? `exit code ${code}`}`));
     }).finally(async () => {
       process.off('exit', kill);
-      // A worker that has outlived its launcher still counts as connected until the system has closed its sockets.
+      // Kill the child processes that have outlived the launcher, and wait, because a worker counts as connected until its
+      // sockets are closed.
       if (this.#signalTree('SIGKILL') || IS_WINDOWS) await delay(KILLED_PROCESS_MS);
     });
   }

@@ -1,6 +1,6 @@
 /**
- * The variables that lead each supported client to the server of `grevy dev`. All of them are set, because an application that loads
- * `.env` itself would fill a gap with the address of a shared server, and its unfinished workers would take real jobs.
+ * The environment variables that point each supported client to the server of `grevy dev`. All are set, because an application
+ * that loads `.env` itself could otherwise get the address of a shared server, and take real jobs there.
  */
 import { formatEndpoint } from '@grevy/runtime/outgoing/host-pattern';
 import type { Server } from '@grevy/server';

@@ -1,4 +1,4 @@
-/** The lines of `grevy dev`. All go to standard output, so that they stay in order. */
+/** Prints the messages of `grevy dev`. All go to standard output, so that they stay in order. */
 import { reportOf } from '../terminal/failure.js';
 import { formatLines } from '../terminal/format-text.js';
 

@@ -17,7 +17,10 @@ export class DevProject {
   #application: ApplicationProcess | undefined;
   #queue: Promise<void> = Promise.resolve();
 
-  /** @param command the program of the application and its arguments; empty for none */
+  /**
+   * Creates the project without starting anything.
+   * @param command the application's program and its arguments; empty if there is no application
+   */
   constructor(
     private readonly command: readonly string[],
     modelPaths: readonly string[],

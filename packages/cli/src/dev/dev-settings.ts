@@ -1,4 +1,4 @@
-/** The project's settings for a server on this machine, with generated passwords for its initial users. */
+/** Loads the project's settings for a local server, and generates passwords for its initial users. */
 import { readSettingsFile } from '@grevy/configuration';
 import { configurationFile, type LoadedConfiguration } from '@grevy/server/configuration';
 import { randomBytes } from 'node:crypto';
@@ -25,7 +25,7 @@ export interface DevSettings extends LoadedConfiguration {
   readonly envFiles: EnvFiles;
   /** The variables of the shell and of the files. */
   readonly environment: NodeJS.ProcessEnv;
-  /** The initial users as whom the application and the connectors sign in. */
+  /** The initial users that the application and the connectors use to sign in. */
   readonly programUsers: readonly User[];
   /** The credentials of an initial user who may run connectors. */
   readonly connectorCredentials: NodeJS.ProcessEnv | undefined;
@@ -34,7 +34,10 @@ export interface DevSettings extends LoadedConfiguration {
   readonly signInHints: readonly string[];
 }
 
-/** @throws UsageFailure for settings that cannot work */
+/**
+ * Loads the server's settings for `grevy dev`.
+ * @throws UsageFailure if the settings are invalid
+ */
 export function loadDevSettings(options: DevOptions): DevSettings {
   mkdirSync(FOLDER, { recursive: true, mode: 0o700 });
   writeFileSync(`${FOLDER}/.gitignore`, '*\n');

@@ -17,7 +17,10 @@ const LITERAL_DOLLAR = asLiteral('$');
 const SINGLE_QUOTED = /^[ \t]*(?:export[ \t]+)?[\w.-]+[ \t]*[=:][ \t]*'[^']*'/gm;
 const CUT_BY_COMMENT = /^[ \t]*(?:export[ \t]+)?([\w.-]+)[ \t]*=(?:[ \t]*[^\s'"`#][^\s#]*)?#/gm;
 const DOLLAR = /\\\$|\$(?:\{([\w.]+)(\})?|([A-Za-z_]\w*))?/g;
-/** dotenv-expand knows only `-` and `+` behind a name, and makes every other reference empty. */
+/**
+ * Matches a default written as `${NAME:value}` or `${NAME:=value}`. dotenv-expand supports only `-` and `+` after a name, and
+ * would expand these forms to an empty string.
+ */
 const SETTINGS_DEFAULT = /(?<!\\)(\$\{[\w.]+):(?![-+?])=?/g;
 const REQUIRED = /(?<!\\)\$\{([\w.]+):?\?[^{}]*\}/g;
 const UNKNOWN_REFERENCE = /(?<!\\)\$(?=\{(?![\w.]+(?:\}|:?[-+][^]*\})))/g;
@@ -27,7 +30,10 @@ export class EnvFiles {
   readonly notices = new Set<string>();
   readonly #templates = new Map<string, string>();
 
-  /** @throws ConfigurationError for a file that cannot be read as text */
+  /**
+   * Reads the `.env` files that exist.
+   * @throws ConfigurationError if a file cannot be read as text
+   */
   constructor(files: readonly string[] = ENV_FILES) {
     // In a Python project, `.env` may be the folder of a virtual environment.
     for (const file of files.filter((each) => statSync(each, { throwIfNoEntry: false })?.isFile())) {
@@ -40,13 +46,17 @@ export class EnvFiles {
     }
   }
 
-  /** Adds the variables of the files to the given ones, which win, also where a value refers to them. */
+  /**
+   * Returns the given environment extended by the files' variables. A given variable takes precedence, also in references such as
+   * `${NAME}`.
+   */
   addedTo(given: NodeJS.ProcessEnv): NodeJS.ProcessEnv {
     const values = new Map(Object.entries(given));
     const valueOf = (name: string): string | undefined => {
       const template = this.#templates.get(name);
       if (template !== undefined && !values.has(name)) {
-        // A variable is unset within its own value, as in `PORT=${PORT:-3000}`.
+        // While a variable is being expanded it counts as unset, so that a self-reference such as `PORT=${PORT:-3000}` gets the
+        // default.
         values.set(name, undefined);
         values.set(name, this.#expand(name, template, valueOf));
       }

@@ -1,5 +1,6 @@
 /**
- * Polls files after a file system event, and otherwise so rarely that a large project costs no more than a small one (ADR 305).
+ * Detects saved files. It polls after each file system event. Between events, the interval grows with the cost of a poll, so a
+ * large project uses no more CPU than a small one (ADR 305).
  */
 import { dirname, relative, resolve } from 'node:path';
 import { DEV_IDLE_POLL_SHARE } from '../limits.js';
@@ -12,7 +13,11 @@ export interface WatchedFiles {
   readonly mayInclude?: (path: string) => boolean;
 }
 
-/** @returns a step that calls `apply` if the files have changed and are no longer being written */
+/**
+ * Returns a function for the caller's polling loop. That function calls `apply` if the files have changed and are no longer being
+ * written.
+ * @param events triggers an earlier poll
+ */
 export async function onSave(
   events: FileEvents,
   { find, mayInclude }: WatchedFiles,
@@ -34,8 +39,8 @@ export async function onSave(
     const [startedMs, usage] = [performance.now(), process.cpuUsage()];
     const polled = await poller.poll();
     const { user, system } = process.cpuUsage(usage);
-    // Both measures overstate the cost, so take the smaller: elapsed time includes network drives, and CPU time includes the
-    // server's work.
+    // Estimate the poll's cost by the smaller measure. Elapsed time also includes waits for network drives, and CPU time also
+    // includes the server's work.
     const costMs = Math.min(performance.now() - startedMs, (user + system) / 1_000);
     nextPollMs = polled === undefined ? 0 : performance.now() + costMs / DEV_IDLE_POLL_SHARE;
     return polled?.fingerprint;

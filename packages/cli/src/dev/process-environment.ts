@@ -1,4 +1,7 @@
-/** The server of `grevy dev` runs in this process, and reads secrets, proxies and credentials from `process.env`. */
+/**
+ * Updates `process.env` for the server of `grevy dev`, which runs in this process and reads secrets, proxies and credentials from
+ * there.
+ */
 
 const added = new Set<string>();
 

@@ -18,8 +18,9 @@ export interface StartedServer {
 }
 
 /**
- * @param previous a stopped server whose ports replace port 0, so that open pages and links keep working
- * @throws CommandFailure when a port or the data directory is in use
+ * Starts the development server.
+ * @param previous the server before a restart; its ports are reused in place of port 0, so that open pages and links keep working
+ * @throws CommandFailure if a port or the data directory is in use
  */
 export async function startDevServer(
   settings: DevSettings,

@@ -49,7 +49,10 @@ function isSourceFile(path: string): boolean {
   return SOURCE_FILE.test(path) && !NOT_RUN.test(path);
 }
 
-/** @param named files and folders in which every file counts; undefined for the source files of the project */
+/**
+ * Lists the files to watch for a restart of the application.
+ * @param named the files and folders to watch in full; if undefined, the project's source files are watched
+ */
 export async function findSourceFiles(named: readonly string[] | undefined): Promise<readonly string[]> {
   const files = [...(named ?? ['package.json'])];
   const folders = [...(named ?? ['.'])];

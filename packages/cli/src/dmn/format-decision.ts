@@ -1,4 +1,4 @@
-/** Decisions and their evaluation as people read them. */
+/** Formats decisions and their evaluation as human-readable text. */
 import type { DmnModel, EvaluatedDecision } from '@grevy/dmn';
 import { feelNotation } from '../feel/format-value.js';
 import { formatName, joinLines } from '../terminal/format-text.js';

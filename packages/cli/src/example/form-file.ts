@@ -1,4 +1,4 @@
-/** The file of a form, as Camunda Modeler saves one. */
+/** Builds a form file in the format in which Camunda Modeler saves it. */
 
 export function formFile(id: string, components: readonly object[]): string {
   const platform = { executionPlatform: 'Camunda Cloud', executionPlatformVersion: '8.9.0' };

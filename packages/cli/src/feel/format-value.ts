@@ -1,4 +1,4 @@
-/** FEEL values and warnings as people read them. */
+/** Formats FEEL values and warnings as human-readable text. */
 import { LimitExceeded, textOf, type FeelValue, type Warning } from '@grevy/feel';
 import { inPlainWords } from '@grevy/api/plain-words';
 

@@ -2,7 +2,10 @@
 import { toJson, variableTextWithSeconds, type FeelValue } from '@grevy/feel';
 import { CommandFailure } from '../terminal/failure.js';
 
-/** @throws CommandFailure for a value beyond the limits */
+/**
+ * Converts a FEEL value to JSON text.
+ * @throws CommandFailure if the value exceeds a limit
+ */
 export function jsonText(value: FeelValue): string {
   const result = toJson(value, { temporalText: variableTextWithSeconds });
   if (result.ok) return result.json;

@@ -2,7 +2,7 @@
 
 export type Headings = Readonly<Record<string, string>>;
 
-/** The commands of a user's first week, which `grevy --help` shows. */
+/** The commands that new users need most, which `grevy --help` shows. */
 export const FIRST_COMMANDS: Headings = {
   Run: 'start dev demo status',
   Build: 'init check preview feel deploy create publish',

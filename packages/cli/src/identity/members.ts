@@ -81,7 +81,7 @@ export function removeMembers(
   });
 }
 
-/** Stops at the first failure, and prints what was done until then. */
+/** Applies a change to each member in turn. It stops at the first failure, and prints the changes made until then. */
 async function changeEach(
   members: Members,
   options: OutputOptions,

@@ -1,4 +1,4 @@
-/** The users of an OpenID Connect provider, as the directory of people knows them, and their departures. */
+/** Lists the users of an OpenID Connect provider that Grevy's directory of people knows, and handles users who have left. */
 import type { ListedPeople, Person, SecuritySettings } from '@grevy/api';
 import { departurePathOf, PEOPLE_SEARCH_PATH, SECURITY_PATH } from '@grevy/api/identity';
 import { limitOf, type ListingOptions, printRows } from '../commands/listing.js';

@@ -158,8 +158,8 @@ async function warningsOfUnknown(scopes: readonly RoleScope[], rest: RestClient)
 }
 
 /**
- * Returns a note on what the role omits. Decisions and messages belong to no process, so a role for chosen processes covers only
- * the ones that are named.
+ * Returns a note on what a role does not cover. Decisions and messages belong to no process, so a role that is limited to certain
+ * processes covers only the decisions and messages that the user has named.
  */
 function noteOnLeftOut(role: ReadyRoleId, scopes: readonly RoleScope[]): string {
   const isLeftOut = (kind: RoleScope['kind']) =>

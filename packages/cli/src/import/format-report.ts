@@ -1,4 +1,4 @@
-/** The report of `grevy import check` for people. `--json` has all keys and subjects. */
+/** Formats the report of `grevy import check` as human-readable text. Only `--json` lists all keys and subjects. */
 import {
   allFindingsOf,
   type CheckReport,

@@ -1,4 +1,7 @@
-/** `grevy import history SOURCE…`: adds ended instances, and the past of running ones, to a running server (spec 37 §8). */
+/**
+ * `grevy import history SOURCE…`: imports ended instances, and the earlier history of running instances, into a running server
+ * (spec 37 §8).
+ */
 import {
   type Finding,
   type HistoryCounts,

@@ -27,7 +27,10 @@ export interface ShadowRunFlags extends RecordSourceFlags, OutputOptions {
   readonly report?: string;
 }
 
-/** @throws SilentFailure if the source has no complete instance, or if any instance runs differently */
+/**
+ * Replays every complete instance of the source, and writes the report.
+ * @throws SilentFailure if the source has no complete instance, or if any instance runs differently
+ */
 export async function replayAll(locations: readonly string[], flags: ShadowRunFlags): Promise<void> {
   const { timeZone, report: pagePath = 'shadow-run.html' } = flags;
   if (timeZone !== undefined && !isTimeZone(timeZone)) {

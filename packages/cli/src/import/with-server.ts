@@ -46,7 +46,10 @@ export async function withProgress<T>(
   }
 }
 
-/** @param line the progress line that shows the reason when a request is retried */
+/**
+ * Calls `use` with a connection to the server's REST API.
+ * @param line the progress line that shows the reason when a request is retried
+ */
 export function withServer<T>(
   flags: FlagValues,
   line: ProgressLine | undefined,

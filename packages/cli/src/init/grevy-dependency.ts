@@ -58,7 +58,7 @@ export function isFoundFromClone(dependency: string): boolean {
  * Copies the package without its npm scripts, because they need a clone, and some versions of npm run them even when told not to.
  */
 export async function copyPackage(grevyFolder: string, target: string): Promise<void> {
-  // Installed from a git URL, the package has the layout of the repository, with the manifest at its top.
+  // If Grevy was installed from a git URL, the package has the repository's layout, with `package.json` two folders up.
   const source = existsSync(join(grevyFolder, 'package.json')) ? grevyFolder : join(grevyFolder, '../..');
   const manifest = JSON.parse(await readFile(join(source, 'package.json'), 'utf8')) as {
     files: readonly string[];
@@ -66,7 +66,7 @@ export async function copyPackage(grevyFolder: string, target: string): Promise<
   for (const file of ['LICENSE', 'README.md', ...manifest.files]) {
     if (existsSync(join(source, file))) await cp(join(source, file), join(target, file), { recursive: true });
   }
-  // The project's AGENTS.md refers to the manual in the package. A clone has the manual at its top.
+  // Include the manual, because the project's AGENTS.md refers to it. In a clone, the manual is in the repository's root.
   const manual = join(source, '../../docs');
   if (!existsSync(join(target, 'docs')) && existsSync(join(manual, 'reference/bpmn-xml.md')))
     await cp(manual, join(target, 'docs'), { recursive: true });
@@ -76,7 +76,10 @@ export async function copyPackage(grevyFolder: string, target: string): Promise<
   );
 }
 
-/** @returns the name of the archive, which is in the same folder */
+/**
+ * Runs `npm pack` in the folder.
+ * @returns the name of the archive, which is written into the same folder
+ */
 async function pack(folder: string): Promise<string> {
   await promisify(exec)('npm pack --loglevel=error', { cwd: folder }).catch((cause: unknown) => {
     throw new CommandFailure(`npm cannot pack Grevy for the project: ${String(cause)}`, { cause });
@@ -86,6 +89,6 @@ async function pack(folder: string): Promise<string> {
 
 async function isInstalledIn(folder: string, grevyFolder: string): Promise<boolean> {
   const installed = await realpath(join(folder, 'node_modules/grevy')).catch(() => undefined);
-  // Installed from a git URL or a clone, the running package lies below the installed one.
+  // If Grevy was installed from a git URL or a clone, the running package is a subfolder of `node_modules/grevy`.
   return installed !== undefined && ((await realpath(grevyFolder)) + sep).startsWith(installed + sep);
 }

@@ -13,7 +13,10 @@ export interface Manifest {
 /** The test script that `npm init` writes. */
 const PLACEHOLDER = /no test specified/;
 
-/** @param grevy the dependency specifier from which npm installs the package `grevy` */
+/**
+ * Merges the template's manifest with the existing one, and adds the dependency on Grevy.
+ * @param grevy the dependency specifier from which npm installs the package `grevy`
+ */
 export function projectManifest(
   folderName: string,
   template: Manifest,

@@ -18,9 +18,9 @@ const MANIFEST = 'package.json';
 const OPTIONAL = ['README.md', 'AGENTS.md', 'grevy-types.d.ts', '.gitignore', '.gitattributes'];
 
 /**
- * @param grevyFolder the package `grevy`, which has the templates
- * @returns the files that were written
- * @throws CommandFailure before anything is written, when the folder holds another project
+ * Writes the project's files, and returns their names.
+ * @param grevyFolder the folder of the `grevy` package, which contains the templates
+ * @throws CommandFailure before anything is written, if the folder contains another project
  */
 export async function writeProject(
   folder: string,

@@ -51,7 +51,10 @@ export async function managementRequest<Result>(
   );
 }
 
-/** There is no flag for the token, because other users of the machine can read a command line. */
+/**
+ * Returns the authorization header for `GREVY_MANAGEMENT_TOKEN`. The token has no flag, because other users of the machine can
+ * read a command line.
+ */
 function authorization(): { readonly authorization?: string } {
   const token = process.env['GREVY_MANAGEMENT_TOKEN']?.trim() ?? '';
   return token === '' ? {} : { authorization: `Bearer ${token}` };

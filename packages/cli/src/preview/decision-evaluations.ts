@@ -7,7 +7,8 @@ import { feelRuntime } from '../feel/feel-runtime.js';
 import { jsonText } from '../feel/json-text.js';
 
 /**
- * @param model is undefined if the file is not valid DMN, and then nothing is evaluated
+ * Evaluates all decisions of a model.
+ * @param model undefined if the file is not valid DMN, in which case nothing is evaluated
  * @param variables the text of a JSON object
  */
 export function evaluateDecisions(

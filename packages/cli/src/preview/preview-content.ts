@@ -7,7 +7,10 @@ import type { ShownModel } from './saved-model.js';
 
 const EMBEDDED_FORM = 'camunda-forms:bpmn:';
 
-/** @param sample the text of the sample file, if there is one */
+/**
+ * Builds the preview content of one model file.
+ * @param sample the text of the sample file, if there is one
+ */
 export function contentOf(shown: ShownModel, samplePath: string, sample: string | undefined): PreviewContent {
   const decisions = shown.kind === 'dmn' ? shown.root.children : [];
   return {

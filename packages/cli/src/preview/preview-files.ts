@@ -13,7 +13,10 @@ export class PreviewFiles {
   #found: FoundFiles = { models: [], samples: [], problems: [] };
   #fingerprint: string | undefined;
   #stamps: ReadonlyMap<string, FileStamp> = new Map();
-  /** `#shown` and `#samples` keep the entries of removed files, because some editors remove a file before they write it. */
+  /**
+   * The last displayable content of each file. This map and `#samples` keep the entries of removed files, because some editors
+   * remove a file before they write it.
+   */
   readonly #shown = new Map<string, ShownModel>();
   readonly #samples = new Map<string, string>();
   readonly #poller = new FilePoller(async () => {
@@ -50,7 +53,10 @@ export class PreviewFiles {
     return shown === undefined ? null : contentOf(shown, samplePath, sample);
   }
 
-  /** @param variables the text of a JSON object */
+  /**
+   * Evaluates the decisions of a DMN file. Returns undefined for any other path.
+   * @param variables the text of a JSON object
+   */
   evaluate(path: string, variables: string): readonly PreviewEvaluation[] | undefined {
     const shown = this.#has(path) ? this.#shown.get(path) : undefined;
     return shown?.kind === 'dmn' ? evaluateDecisions(shown.model, variables) : undefined;

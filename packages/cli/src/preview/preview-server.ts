@@ -21,7 +21,7 @@ export class PreviewServer {
     private readonly page: PreviewPage,
   ) {}
 
-  /** @returns the address of the page */
+  /** Starts listening, and returns the URL of the preview page. */
   async listen(port: number): Promise<string> {
     return `http://${HOST}:${await listen(this.#server, { host: HOST, port })}`;
   }
@@ -68,7 +68,10 @@ export class PreviewServer {
   }
 }
 
-/** @throws Error unless the body is a JSON object */
+/**
+ * Reads the request body as JSON text.
+ * @throws Error if the body is too long or is not a JSON object
+ */
 async function variablesOf(request: IncomingMessage): Promise<string> {
   const tooLong = () =>
     new Error(

@@ -1,4 +1,7 @@
-/** Reads a file as it was saved, perhaps half written, and gives each finding the place at which the page shows it. */
+/**
+ * Reads a saved model file, which may be incomplete, and locates each finding in the diagram, form or table that the preview
+ * shows.
+ */
 import type { PreviewFinding, PreviewKind } from '@grevy/api/preview';
 import { readDmn, type DmnModel } from '@grevy/dmn';
 import type { ReportedFinding } from '@grevy/gateway/model-check/report';
@@ -30,7 +33,10 @@ const REFERENCES = new Map([
 /** The text with which a finding of `grevy check` ends if form-js cannot import the form. */
 const NOT_SHOWN = 'the form cannot be shown.';
 
-/** @param bytes undefined if the file cannot be read */
+/**
+ * Parses a saved file for the preview, and converts its findings.
+ * @param bytes the file's content, or undefined if the file cannot be read
+ */
 export function readSavedModel(
   path: string,
   kind: PreviewKind,

@@ -1,4 +1,7 @@
-/** Checks the variables of a migration with the contract, which the server does not have. */
+/**
+ * Checks the variables of a migration against the project's contract file. This happens locally, because the server does not have
+ * the contract.
+ */
 import { groupedByVariable, type MigrationVariables, type ProcessInstance } from '@grevy/api';
 import type { Contract } from '@grevy/bpmn/data-flow';
 import { readContract, readContractFile } from '@grevy/gateway/model-check/contract/read-contract';
@@ -53,7 +56,10 @@ export async function withContractVariables(
   ]);
 }
 
-/** @throws Error if the server rejects a request, or is too old */
+/**
+ * Checks the variables of the instances against the migration's target and the contract.
+ * @throws Error if the server rejects a request, or is too old
+ */
 async function checkVariables(
   contract: Contract,
   rows: readonly ProcessInstance[],

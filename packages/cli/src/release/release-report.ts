@@ -17,7 +17,10 @@ import { mayHaveTimers } from './timer-files.js';
 
 type Finding = ReleaseFinding | StartTimerFinding;
 
-/** @throws CommandFailure if the contract cannot be read */
+/**
+ * Returns the findings of a deployment about start timers and running instances.
+ * @throws CommandFailure if the contract cannot be read
+ */
 export async function releaseFindings(
   files: readonly LocalFile[],
   versions: readonly RunningVersion[],
@@ -37,7 +40,10 @@ export async function startTimerFindings(
   return findings.map((finding) => withAcceptance(finding, acceptances));
 }
 
-/** @throws CommandFailure if the contract cannot be read */
+/**
+ * Returns the findings about what the files would break for running instances.
+ * @throws CommandFailure if the contract cannot be read
+ */
 export async function instanceFindings(
   files: readonly LocalFile[],
   versions: readonly RunningVersion[],

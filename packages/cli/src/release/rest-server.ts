@@ -5,7 +5,10 @@ import type { RunningServer } from '@grevy/gateway/model-check/release/running-s
 import { DEFAULT_TENANT_ID } from '@grevy/protocol/enums';
 import { RestFailure, type Method, type RestClient } from '../rest/rest-client.js';
 
-/** @param timeout once this signal is aborted, no further request is sent */
+/**
+ * Creates a `RunningServer` that reads over the REST API.
+ * @param timeout once this signal is aborted, no further request is sent
+ */
 export function runningServerAt(
   rest: RestClient,
   tenantId: string = DEFAULT_TENANT_ID,

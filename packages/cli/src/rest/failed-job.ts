@@ -6,7 +6,10 @@ import { INCIDENT_POLL_MS, INCIDENT_WAIT_MS } from '../limits.js';
 import { CommandFailure } from '../terminal/failure.js';
 import type { RestClient } from './rest-client.js';
 
-/** @param job the job as it was activated, whose failure has already been reported to the server */
+/**
+ * Returns a note on the job's remaining retries, or on its incident if no retries are left.
+ * @param job the job as it was activated, whose failure has already been reported to the server
+ */
 export async function failedJobNote(job: ActivatedJob, rest: RestClient): Promise<string> {
   const triesLeft = job.retries - 1;
   if (triesLeft > 0) return `Job ${job.key} has ${triesLeft} ${triesLeft === 1 ? 'retry' : 'retries'} left`;

@@ -21,8 +21,8 @@ import { diagnoseOutage, outageBehind, signInOutageAdvice } from '../terminal/ou
 export type Method = RestRequest['method'];
 
 /**
- * A runtime whose timers keep the process alive. With a server's timers, a command would exit with status 0 while it waits to
- * retry.
+ * A runtime whose timers keep the process alive. The server's timers do not, so with them a command would exit with status 0
+ * while it waits to retry.
  */
 const FOREGROUND_RUNTIME: typeof SYSTEM_RUNTIME = {
   ...SYSTEM_RUNTIME,
@@ -177,7 +177,7 @@ export function failureOfResponse(root: string, status: number, answer: unknown)
     if (isProxyFailure(status)) return proxyFailure(root, status);
     return new CommandFailure(`The server at ${root} is not a Grevy server.\n${ADDRESS_ADVICE}`);
   }
-  // With these two statuses, the gateway itself does not know what has become of the command.
+  // With status 502 or 504, the gateway itself does not know whether the command was applied.
   const lost = status === 502 || status === 504 ? LOST_RESPONSE_ADVICE : undefined;
   const advice = status === 401 ? credentialsAdvice(detail) : (lost ?? signInOutageAdvice(detail));
   const message = `${formatText(inPlainWords(detail))} (${title})`;

@@ -1,4 +1,4 @@
-/** Runs a command against the API `/v2`, signed in as calls of the gateway are. */
+/** Runs a command against the REST API `/v2`, with the same credentials as for the gRPC gateway. */
 import type { GrevyClient } from '@grevy/client';
 import type { FlagValues } from '../terminal/flag-options.js';
 import { GREVY_CLIENT, gatewayOptions, withClient } from '../terminal/gateway-options.js';
@@ -19,7 +19,8 @@ export function withRest<T>(
 }
 
 export function restClientOf(flags: FlagValues, { settings }: GrevyClient): RestClient {
-  // The server may stop counting early for the command line, but programs that read the JSON rely on its totals.
+  // The user agent marks JSON output, because the server may otherwise stop counting search results early, and programs rely on
+  // the totals.
   const userAgent = flags.isOn('json') ? `${settings.userAgent} (json)` : settings.userAgent;
   return new RestClient(restTransport(flags, { ...settings, userAgent }));
 }

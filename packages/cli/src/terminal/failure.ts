@@ -64,7 +64,7 @@ const LOST_START_ADVICE =
   'The instance may have been started all the same. Check with "grevy instances" before you repeat the command, ' +
   'unless it had an --idempotency-key.';
 
-/** A repetition of these calls may do their work twice. */
+/** Matches the gRPC calls that may take effect twice if they are repeated. */
 const UNREPEATABLE_CALL =
   /^(CreateProcessInstance|ModifyProcessInstance|PublishMessage|BroadcastSignal|EvaluateConditional)/;
 

@@ -9,7 +9,10 @@ export class FlagFailure extends Error {
   override readonly name = 'FlagFailure';
 }
 
-/** @param group the heading under which the help lists these flags */
+/**
+ * Adds the flags to a command as commander options.
+ * @param group the heading under which the help lists these flags
+ */
 export function addFlags(command: Command, flags: readonly Flag[], group?: string): void {
   for (const flag of flags) {
     const option = optionOf({ ...flag, name: spellingIn(command, flag.name) });

@@ -24,7 +24,10 @@ const INTEGER_BOUNDS: Readonly<Record<'int32' | 'int', readonly [bigint, bigint]
   int: [-(2n ** 53n), 2n ** 53n],
 };
 
-/** @throws SyntaxError with the reason, as in `strconv.ParseInt: parsing "abc": invalid syntax` */
+/**
+ * Parses the text of a flag as a value of the given type.
+ * @throws SyntaxError with the reason, as in `strconv.ParseInt: parsing "abc": invalid syntax`
+ */
 export function parseFlagValue(type: FlagType, text: string): FlagValue {
   switch (type) {
     case 'string':

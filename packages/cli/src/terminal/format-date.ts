@@ -1,4 +1,4 @@
-/** Dates as people read them, in the time zone of this machine. */
+/** Formats dates for display, in the time zone of this machine. */
 import { knownDate } from '@grevy/api/unknown-date';
 
 /** Formats a date like `2026-12-24 18:00:05`, and returns '' for null. */

@@ -16,7 +16,10 @@ export function joinLines(lines: readonly string[]): string {
   return lines.map(formatText).join('\n');
 }
 
-/** The Modeler breaks a name into lines to fit its shape, so those line breaks are shown as spaces. */
+/**
+ * Formats an element's name on one line. Line breaks become spaces, because the Modeler inserts them only to fit the name into
+ * its shape.
+ */
 export function formatName(name: string): string {
   return formatText(name.replace(/\s+/g, (space) => (/[\n\r\u2028\u2029]/.test(space) ? ' ' : space)));
 }

@@ -130,7 +130,7 @@ export interface ClientDefaults {
   readonly showsProgress: boolean;
   /** Whether workers explain the consequences of a failed job, which they look up in the REST API. */
   readonly explainsFailedJobs: boolean;
-  /** Whether a command refuses to use another server than its flags name. */
+  /** Whether a command fails if it would reach a different server from the one that its flags name. */
   readonly checksAddresses: boolean;
   /** Whether a command that got no response asks the gateway about an outage. */
   readonly explainsOutages: boolean;

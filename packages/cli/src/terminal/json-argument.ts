@@ -79,7 +79,7 @@ function problemIn(text: string, message: string): string {
   return cause === undefined ? place : `${place}: ${cause}`;
 }
 
-/** The text that an argument stands for. */
+/** Returns the text of an argument: standard input for `-`, the file's content for `@FILE`, and otherwise the argument itself. */
 export async function textOfArgument(argument: string, option: string): Promise<string> {
   if (argument === '-') return readText(process.stdin, option);
   if (!argument.startsWith('@')) return argument;

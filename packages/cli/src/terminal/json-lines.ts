@@ -4,7 +4,7 @@ import { ByteAccumulator } from '@grevy/runtime/memory';
 import { MAX_JSON_LINE_BYTES } from '../limits.js';
 import { UsageFailure } from './failure.js';
 
-/** A line with its number from 1. */
+/** One line of the input, with its line number, which starts at 1. */
 interface JsonLine {
   readonly number: number;
   /**
@@ -28,7 +28,7 @@ export async function* linesOf(stream: AsyncIterable<Uint8Array | string>): Asyn
   let number = 0;
   for await (const chunk of stream) {
     const piece = Buffer.from(chunk);
-    // A line feed of UTF-16 may come in two pieces.
+    // In UTF-16 a line feed has two bytes, which may be split across two chunks.
     const mayEndLine = piece.includes(0x0a) || pending.bytes.at(-1) === 0x0a;
     pending.add(piece, MAX_JSON_LINE_BYTES);
     if (pending.length > MAX_JSON_LINE_BYTES) {

@@ -27,7 +27,10 @@ export interface JsonMistake {
   readonly cause: string | undefined;
 }
 
-/** @param offset the position at which the parser detected the mistake */
+/**
+ * Locates and describes the mistake in a JSON text.
+ * @param offset the position at which the parser detected the mistake
+ */
 export function jsonMistake(text: string, offset: number): JsonMistake {
   const place = beginningOf(text, offset);
   const lines = text.slice(0, place).split(/\r\n|\r|\n/);

@@ -15,7 +15,10 @@ export function keysIn(words: readonly string[]): readonly string[] {
   return parts.every(isInt64) && !isReadOut ? [...new Set(parts)] : [];
 }
 
-/** @throws UsageFailure if the argument is not a key */
+/**
+ * Validates a key argument, and returns it as a string.
+ * @throws UsageFailure if the argument is not a key
+ */
 export function keyArgument(argument: string): string {
   if (isInt64(argument)) return argument;
   throw new UsageFailure(`A key is a number such as 2251799813685251, but got "${argument}"`);

@@ -25,7 +25,10 @@ export function outageSentences(topology: TopologyResponse): readonly string[] {
   ];
 }
 
-/** Finds out whether an outage explains a failed call. A broker that is down explains nothing while all partitions have leaders. */
+/**
+ * Checks whether an outage explains a failed call, and records the result for `outageBehind`. A broker that is down does not
+ * count as an outage while all partitions have leaders.
+ */
 export async function diagnoseOutage(
   error: GatewayError,
   readTopology: () => Promise<TopologyResponse>,
@@ -46,8 +49,8 @@ export function outageBehind(error: GatewayError): string | undefined {
 }
 
 /**
- * Returns advice if a rejected sign-in indicates an outage. Such a gateway does not return its topology either, so the rejection
- * is the only evidence.
+ * Returns advice if a rejected sign-in indicates an outage. In that state the gateway does not return its topology either, so the
+ * rejection is the only evidence.
  */
 export function signInOutageAdvice(rejection: string): string | undefined {
   if (!/permissions from partition 1 |because partition 1 does not respond/.test(rejection)) return undefined;

@@ -15,7 +15,7 @@ export function printResult(options: OutputOptions, text: string, json: unknown)
 /** Prints a failure to the error output, in the form that was asked for. */
 export function printFailure(options: OutputOptions, report: FailureReport): void {
   const { code } = report;
-  // A rejection by the server has already been reworded, so only other messages are.
+  // Only messages without an error code are reworded here, because a rejection by the server has been reworded already.
   const message = code === undefined ? inPlainWords(report.message) : report.message;
   const json = { error: { message, ...(code === undefined ? {} : { code }) } };
   process.stderr.write(

@@ -1,4 +1,6 @@
-/** Keeps the placeholder of a masked value out of variables that are stored as they are. A person may have copied it. */
+/**
+ * Prevents a command from storing the placeholder of a masked value, which a user may have copied, as if it were the real value.
+ */
 import type { ServerHealth } from '@grevy/api';
 import type { GrevyClient } from '@grevy/client';
 import { hasPlaceholder, mayHaveHiddenPart } from '@grevy/protocol/masked-placeholder';
@@ -8,8 +10,8 @@ import type { RestClient } from '../rest/rest-client.js';
 export type Server = Pick<GrevyClient, 'topology'> | Pick<RestClient, 'send'>;
 
 /**
- * Returns whether the variables contain the placeholder of a masked value. The server is queried only if the text may contain
- * one. If the server cannot say whether it has masks, only a whole value counts.
+ * Returns whether the variables contain the placeholder of a masked value. The server is asked whether it masks anything, but
+ * only if the text may contain a placeholder. Without an answer, only a value that is entirely a placeholder counts.
  */
 export async function wouldStorePlaceholder(variables: string, server: Server | undefined): Promise<boolean> {
   if (!mayHaveHiddenPart(variables)) return false;

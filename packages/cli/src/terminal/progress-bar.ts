@@ -8,7 +8,10 @@ export class ProgressBar {
   readonly #line: ProgressLine;
   #bytes = { doneBytes: 0, totalBytes: 0 };
 
-  /** @param isWanted whether to show progress; it is false if a program reads the output */
+  /**
+   * Creates the progress bar.
+   * @param isWanted whether to show progress; it is false if a program reads the output
+   */
   constructor(
     private readonly title: string,
     private readonly isWanted: boolean,

@@ -13,7 +13,10 @@ export class ProgressLine {
   #text: string | undefined;
   readonly #terminal: WriteStream | undefined;
 
-  /** @param isWanted whether to show progress; it is false if a program reads the output */
+  /**
+   * Creates the progress line.
+   * @param isWanted whether to show progress; it is false if a program reads the output
+   */
   constructor(isWanted: boolean, stream: WriteStream = process.stderr) {
     this.#terminal = isWanted && stream.isTTY ? stream : undefined;
   }

@@ -19,8 +19,9 @@ type Identity = Pick<TopologyResponse, 'brokers' | 'clusterId' | 'installationId
 const UNCHANGED = 'Nothing was changed.';
 
 /**
- * Compares the topologies of the gRPC and REST addresses if the flags name only the protocol that the command does not use.
- * @throws UsageFailure unless both evidently lead to the same server
+ * Checks that the gRPC and REST addresses lead to the same server, if the flags give only the address of the protocol that the
+ * command does not use.
+ * @throws UsageFailure unless the two topologies match
  */
 export async function checkSameServer(
   flags: AddressFlags,

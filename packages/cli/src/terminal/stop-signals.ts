@@ -27,8 +27,8 @@ export function stopSignal(hurry: () => void): Promise<NodeJS.Signals> {
 }
 
 /**
- * Runs work that may be killed at any point, but has a child process to stop first. A signal aborts `stopped`, and the process
- * exits as soon as the work has settled, with the exit code that a shell reports for that signal.
+ * Runs work that has to stop a child process before this process exits. A stop signal aborts `stopped`. The process then exits as
+ * soon as the work has settled, with the exit code that a shell reports for that signal.
  */
 export async function deferStopSignals(work: (stopped: AbortSignal) => Promise<void>): Promise<void> {
   const stop = new AbortController();

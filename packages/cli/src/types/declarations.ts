@@ -81,7 +81,10 @@ export function formatDeclarations(types: ModelTypes): string {
     .replaceAll(' \n', '\n');
 }
 
-/** @param open the members of an index signature for all other names, which is added if a name in the models is an expression */
+/**
+ * Formats a TypeScript interface with one member for each entry.
+ * @param open the members of an index signature, which is added if a name in the models is an expression
+ */
 function formatInterface<Entry>(
   title: string,
   entries: ByName<Entry>,

@@ -93,7 +93,8 @@ export const createWorker: ZbctlCommand = {
         pollIntervalMs,
         pollThreshold: flags.number('pollThreshold'),
         requestTimeoutMs,
-        // Jobs beyond `maxJobsHandle` are left to time out, as zbctl does.
+        // Do not warn of jobs whose outcome is never reported, because jobs beyond `maxJobsHandle` are left to time out, as in
+        // zbctl.
         warnIfUnreported: false,
         backoff: () => pollIntervalMs,
         metrics: { jobsActive: (count) => statistics.active(count) },

@@ -12,7 +12,10 @@ export type HandlerOutcome =
   /** The handler has failed. If it was started, `ending` says how it ended, such as `exit code 3`. */
   | { readonly ok: false; readonly errorMessage: string; readonly ending?: string };
 
-/** @param command program and arguments, separated by single blanks */
+/**
+ * Runs the handler program for one job, and returns its outcome.
+ * @param command the program and its arguments, separated by single spaces
+ */
 export function runHandler(command: string, variables: string): Promise<HandlerOutcome> {
   const [program = '', ...args] = command.split(' ');
   if (program === '') {

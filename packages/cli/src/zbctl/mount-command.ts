@@ -46,7 +46,10 @@ export async function runCommand(
   });
 }
 
-/** The group of this name; it is made if there is none. A group alone, or with an unknown command, shows its help. */
+/**
+ * Returns the command group of this name, and creates it if necessary. The group shows its help if its subcommand is missing or
+ * unknown.
+ */
 export function groupOf(program: Command, name: string): Command {
   const existing = program.commands.find((command) => command.name() === name);
   if (existing !== undefined) return existing;

@@ -13,7 +13,10 @@ export const OUTPUT_FLAG: Flag = {
 
 const always = (): boolean => true;
 
-/** Scripts compare zbctl's output, so fields of 8.9 and 8.10 are left out unless they tell of a feature that is in use. */
+/**
+ * For each response field of Camunda 8.9 and 8.10, a test of whether to omit its value. Scripts compare zbctl's output, so such a
+ * field is printed only if its feature is in use.
+ */
 const IS_LEFT_OUT = new Map<string, (value: unknown) => boolean>([
   ['brokerId', always],
   ['clusterId', always],

@@ -13,6 +13,7 @@ export const RESOURCE_NAMES_FLAG: Flag = {
 };
 
 /**
+ * Reads the files as deployment resources.
  * @param what the noun for the paths in an error message
  * @throws ZbctlFailure if a file cannot be read or there are more names than paths
  */

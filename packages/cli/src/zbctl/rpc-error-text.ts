@@ -1,4 +1,4 @@
-/** Failed calls in the words of zbctl (spec 02 §1.5). */
+/** Formats failed calls with the wording of the original zbctl (spec 02 §1.5). */
 import type { GatewayError } from '@grevy/client';
 import { certificateProblem, lacksEncryption } from '../terminal/connection-problem.js';
 import { isGatewayError } from '../terminal/failure.js';

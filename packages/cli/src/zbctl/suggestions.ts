@@ -2,7 +2,7 @@
 
 const MAX_DISTANCE = 2;
 
-/** Names that begin with the text, or differ from it in at most two letters; in order. */
+/** Returns, in alphabetical order, the names that begin with the text or differ from it in at most two letters. */
 export function suggestionsFor(text: string, names: readonly string[]): readonly string[] {
   const typed = text.toLowerCase();
   return names

@@ -11,7 +11,7 @@ export class WorkerStatistics {
     this.#show();
   }
 
-  /** @param count the number of jobs that are currently waiting or running */
+  /** Updates the number of jobs that are waiting or running, and redraws the line. */
   active(count: number): void {
     this.#active = count;
     this.#show();

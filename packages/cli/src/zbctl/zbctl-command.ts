@@ -16,8 +16,8 @@ export interface ZbctlCommand {
   /** Flags that must be given. */
   readonly required?: readonly string[];
   /**
-   * Checks the arguments.
-   * @throws ArgumentFailure
+   * Validates the arguments, and returns the function that runs the command.
+   * @throws ArgumentFailure if the arguments are wrong
    */
   prepare(args: readonly string[]): Run;
 }

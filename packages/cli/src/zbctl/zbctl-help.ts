@@ -7,12 +7,12 @@ import { isRunnable, pathOf, type FlagsOf } from './zbctl-call.js';
 /** The minimum width to which command names are padded in the help. */
 const MIN_NAME_WIDTH = 11;
 
-/** Help: what the command does, and its usage. */
+/** Formats a command's help: its description, followed by its usage. */
 export function helpText(command: Command, flagsOf: FlagsOf): string {
   return `${command.description()}\n\n${usageText(command, flagsOf)}`;
 }
 
-/** How the command is called: usage lines, commands, flags. */
+/** Formats a command's usage: its usage lines, subcommands and flags. */
 export function usageText(command: Command, flagsOf: FlagsOf, hasHelpFlag = true): string {
   const path = [rootOf(command).name(), ...pathOf(command)].join(' ');
   const commands = command.commands

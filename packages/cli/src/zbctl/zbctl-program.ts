@@ -87,7 +87,7 @@ const NO_DESCRIPTIONS_FLAG: Flag = {
   description: 'Complete without descriptions',
 };
 
-/** `generate completion --shell SHELL` and `completion SHELL`. */
+/** Adds the commands `generate completion --shell SHELL` and `completion SHELL`. */
 function addCompletionCommands(program: Command, flags: Map<Command, readonly Flag[]>): void {
   const generate = groupOf(program, 'generate').command('completion');
   describe(generate, 'Print a completion script for zbctl')

@@ -1,6 +1,6 @@
 /**
- * A cheap test of whether two conditions exclude each other. It saves a search for each pair of flows at a gateway with hundreds
- * of them.
+ * A cheap test of whether two conditions exclude each other. It avoids a full search for each pair of flows at a gateway with
+ * hundreds of flows.
  */
 import { isNumber, toDouble, type FeelValue } from '@grevy/feel';
 import { append, groupBy } from '../../group-by.js';
@@ -82,7 +82,10 @@ export function areDisjoint(one: Condition, other: Condition, budget: Budget): b
   return false;
 }
 
-/** False if the inner condition is true somewhere beyond the bounds of the outer one. */
+/**
+ * Returns whether `outer` may be true wherever `inner` is. That is ruled out if the bounds of `inner` reach beyond the bounds of
+ * `outer`.
+ */
 export function mayContain(outer: Condition, inner: Condition, budget: Budget): boolean {
   for (const [path, [low, high]] of boundsOf(inner, budget)) {
     const [outerLow, outerHigh] = boundsOf(outer, budget).get(path) ?? [low, high];

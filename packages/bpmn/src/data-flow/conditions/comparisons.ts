@@ -93,7 +93,10 @@ export class Comparisons {
     else this.#follow(node, node.name === 'is empty' ? [0] : [true], false);
   }
 
-  /** @param ofOthers how an operand that is not constant is compared with the subject */
+  /**
+   * Records the comparisons of `subject` with the other operands.
+   * @param ofOthers which aspect of a non-constant operand is compared, such as its value or its items
+   */
   #compare(
     subject: Node,
     others: readonly Node[],
@@ -211,8 +214,8 @@ function hasBound(test: Node): boolean {
 }
 
 /**
- * Whether a constant can be sampled exactly. Long numbers cannot. Times cannot either, because a variable stores a time as a
- * string, which equals no time.
+ * Whether sample values around a constant give an exact result. That is not so for long numbers, nor for temporal values, because
+ * a variable stores those as strings, which never equal a temporal value.
  */
 function isPlain(constant: FeelValue): boolean {
   if (!isNumber(constant)) return !isTemporal(constant);

@@ -1,4 +1,4 @@
-/** The group `grevy backup`. Its commands are loaded when they run. */
+/** Defines the command group `grevy backup`. The code of each command is loaded only when it runs. */
 import type { Command } from 'commander';
 import type { BackupOptions, CreateBackupOptions } from './backup.js';
 import type { VerifyBackupOptions } from './verify-backup.js';

@@ -74,10 +74,13 @@ export async function listBackups(options: BackupOptions): Promise<void> {
   printResult(options, text, backups);
 }
 
-/** @throws CommandFailure when there is no such backup */
+/**
+ * Deletes a backup through the management port.
+ * @throws CommandFailure when there is no such backup
+ */
 export async function deleteBackup(id: string, options: BackupOptions): Promise<void> {
   const backupId = backupIdOf(id);
-  // The server reports success for a backup that does not exist, which would hide a mistyped id.
+  // Fetch the backup first, because deleting an unknown backup succeeds on the server, which would hide a mistyped ID.
   await managementRequest(options, 'GET', `${BACKUPS}/${backupId}`);
   await managementRequest(options, 'DELETE', `${BACKUPS}/${backupId}`);
   printResult(options, `Backup ${backupId} is deleted.`, { backupId, deleted: true });

@@ -1,4 +1,4 @@
-/** The commands below `grevy copy`. */
+/** Defines the subcommands of `grevy copy`. */
 import type { Command } from 'commander';
 import { confirmOnTerminal } from '../../terminal/confirm.js';
 import { addServerFlags } from '../../terminal/help-layout.js';

@@ -16,7 +16,10 @@ const REPLACEMENT_QUESTION =
   'The restored server will act as production: it runs connectors, notifies people, exports, and deletes backups and shared documents.\n' +
   'For a drill or a test, use --copy. Is the original stopped for good';
 
-/** @throws CommandFailure if the backup is incomplete, or the data directory is not empty */
+/**
+ * Runs `grevy restore`.
+ * @throws CommandFailure if the backup is incomplete, or the data directory is not empty
+ */
 export async function restore({
   backupId,
   copy: isCopy = false,
@@ -59,7 +62,10 @@ export function backupIdOf(option: string): number {
   throw new UsageFailure(`--backup-id is a number, not '${option}'`);
 }
 
-/** @throws UsageFailure when the settings have no backup store or no data directory */
+/**
+ * Loads the server's settings, and checks that they allow a restore.
+ * @throws UsageFailure when the settings have no backup store or no data directory
+ */
 export function restoreSettings(
   server: StoppedServerOptions,
 ): ReturnType<typeof settingsOfServer> & Pick<RestoreOptions, 'dataDirectory' | 'backups'> {

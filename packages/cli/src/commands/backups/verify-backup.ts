@@ -9,7 +9,10 @@ import { failCommand, type StoppedServerOptions } from '../server/stopped-server
 
 export interface VerifyBackupOptions extends StoppedServerOptions, OutputOptions {}
 
-/** @throws CommandFailure when a part of the backup is damaged or missing */
+/**
+ * Verifies a backup in the backup store, and prints the result.
+ * @throws CommandFailure when a part of the backup is damaged or missing
+ */
 export async function verifyBackup(id: string | undefined, options: VerifyBackupOptions): Promise<void> {
   const backupId = id === undefined ? undefined : backupIdOf(id);
   const { backups, partitionCount = 1, dataDirectory, broker } = restoreSettings(options);

@@ -9,7 +9,10 @@ export interface AcceptLossCommandOptions extends StoppedServerOptions {
   readonly partition?: string;
 }
 
-/** @throws CommandFailure when no state can be rebuilt, or the broker still runs */
+/**
+ * Runs `grevy log accept-loss` on the data of a stopped broker.
+ * @throws CommandFailure when no state can be rebuilt, or the broker still runs
+ */
 export async function acceptLoss(options: AcceptLossCommandOptions): Promise<void> {
   const { dataDirectory, cluster, backups, broker } = settingsOfServer(options);
   if (!sharesLogs(cluster) || dataDirectory === undefined) {

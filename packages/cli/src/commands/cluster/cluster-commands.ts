@@ -1,4 +1,4 @@
-/** The group `grevy cluster`. Its commands are loaded when they run. */
+/** Defines the command group `grevy cluster`. The code of each command is loaded only when it runs. */
 import type { Command } from 'commander';
 import type { ClusterOptions, RemoveOptions, ScaleOptions, StatusOptions } from './cluster.js';
 

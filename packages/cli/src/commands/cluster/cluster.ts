@@ -88,7 +88,10 @@ async function change(
   }
 }
 
-/** @throws CommandFailure when the change is cancelled, or the server stays unreachable */
+/**
+ * Polls until the cluster change has completed, and shows its progress meanwhile.
+ * @throws CommandFailure when the change is cancelled, or the server stays unreachable
+ */
 async function completed(changeId: number, options: ClusterOptions): Promise<ClusterResponse> {
   const progress = new ProgressLine(options.json !== true);
   try {

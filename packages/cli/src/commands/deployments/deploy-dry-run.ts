@@ -18,7 +18,10 @@ import { tenantOf, type DeployOptions } from './deploy.js';
 
 const UNCHECKED = 'The running instances could not be checked.';
 
-/** @throws SilentFailure after the report, if it has an error that the contract does not accept */
+/**
+ * Checks the files against the running instances, and prints a report without deploying anything.
+ * @throws SilentFailure if the report has an error that the contract does not accept
+ */
 export async function deployDryRun(
   paths: readonly string[],
   flags: FlagValues,

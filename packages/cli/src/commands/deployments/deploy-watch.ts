@@ -7,7 +7,10 @@ import type { FlagValues } from '../../terminal/flag-options.js';
 import { printFailure } from '../../terminal/output.js';
 import { deploy, type DeployOptions } from './deploy.js';
 
-/** @throws when the paths name no models at the start; later failures are printed, and watching goes on */
+/**
+ * Deploys the models, and again after each change. Failures after the start are printed, and do not end the command.
+ * @throws if the paths name no models at the start
+ */
 export async function deployOnChange(
   paths: readonly string[],
   flags: FlagValues,

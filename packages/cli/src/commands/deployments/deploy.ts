@@ -85,7 +85,8 @@ export function tenantOf({ tenant }: DeployOptions): { readonly tenantId?: strin
 }
 
 /**
- * Recomputes the source locations in a rejection message. They come last, so a long message may have been truncated before them.
+ * Recomputes the source locations in a rejection message. The locations come last, so they may be missing from a truncated
+ * message.
  */
 async function withAllPlaces(
   error: GatewayError,

@@ -1,4 +1,4 @@
-/** The commands below `grevy documents`. */
+/** Defines the subcommands of `grevy documents`. */
 import type { Command } from 'commander';
 import { TIME_HELP } from '../../import/time-option.js';
 import { addServerFlags } from '../../terminal/help-layout.js';

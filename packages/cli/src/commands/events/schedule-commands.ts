@@ -1,4 +1,4 @@
-/** The commands below `grevy schedules`. */
+/** Defines the subcommands of `grevy schedules`. */
 import type { Command } from 'commander';
 import { addServerFlags } from '../../terminal/help-layout.js';
 import type { OutputOptions } from '../../terminal/output.js';

@@ -1,4 +1,4 @@
-/** The commands below `grevy timers`. */
+/** Defines the subcommands of `grevy timers`. */
 import type { Command } from 'commander';
 import { addServerFlags } from '../../terminal/help-layout.js';
 import type { OutputOptions } from '../../terminal/output.js';

@@ -32,7 +32,7 @@ export async function listTimers(key: string, rest: RestClient, options: OutputO
 
 async function timersOf(key: string, rest: RestClient): Promise<readonly WaitingTimer[]> {
   const path = `/process-instances/${keyArgument(key)}`;
-  // An unknown instance is an error, not an empty list.
+  // Fetch the instance first, so that an unknown key gives an error instead of an empty list.
   await rest.send<ProcessInstance>('GET', path);
   const waiting = await rest.send<Items<WaitState>>('GET', `/grevy${path}/waiting-reasons`);
   return waiting.items.flatMap(({ reason, elementId }) =>

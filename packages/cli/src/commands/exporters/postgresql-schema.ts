@@ -10,7 +10,10 @@ export interface PostgresqlSchemaOptions extends SchemaRoles {
   readonly config?: string;
 }
 
-/** @throws UsageFailure when the settings or the name are wrong */
+/**
+ * Prints the SQL of the history tables.
+ * @throws UsageFailure if the settings or the schema name are invalid
+ */
 export function printPostgresqlSchema({ schema, config, ...roles }: PostgresqlSchemaOptions): void {
   try {
     const { configuration } = readConfiguration(configurationSources(config, process.env));

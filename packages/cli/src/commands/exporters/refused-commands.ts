@@ -1,4 +1,4 @@
-/** The group `grevy refused`. Its commands are loaded when they run. */
+/** Defines the command group `grevy refused`. The code of each command is loaded only when it runs. */
 import type { Command } from 'commander';
 import type { RefusedAction, RefusedOptions } from './refused.js';
 

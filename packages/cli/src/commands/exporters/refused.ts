@@ -1,4 +1,4 @@
-/** `grevy refused list|retry|discard`: the records that exporters have set aside, through the management port. */
+/** `grevy refused list|retry|discard`: manages the records that an exporter has set aside because its target rejected them. */
 import { managementRequest, type ManagementOptions } from '../../management/management-client.js';
 import { CommandFailure } from '../../terminal/failure.js';
 import { lineWidth, printResult, type OutputOptions } from '../../terminal/output.js';
@@ -33,7 +33,10 @@ const COLUMNS: readonly Column<RefusedFile>[] = [
   { title: 'FILE', cell: ({ path }) => path },
 ];
 
-/** @throws CommandFailure when a broker or a target is down, or a retry leaves records */
+/**
+ * Lists, retries or discards the records that exporters have set aside.
+ * @throws CommandFailure if a broker or an export target is down, or if records remain after a retry
+ */
 export async function refused(action: RefusedAction, options: RefusedOptions): Promise<void> {
   const { exporter } = options;
   const query = exporter === undefined ? '' : `?exporter=${encodeURIComponent(exporter)}`;

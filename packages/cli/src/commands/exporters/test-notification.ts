@@ -10,7 +10,10 @@ export interface TestNotificationOptions {
   readonly to?: string;
 }
 
-/** @throws CommandFailure if a channel fails, after all have been tried */
+/**
+ * Sends a test notification through each configured channel.
+ * @throws CommandFailure if a channel fails, after all have been tried
+ */
 export async function testNotification({ to, ...options }: TestNotificationOptions): Promise<void> {
   const { notifications } = loadSettings(options).server;
   if (notifications === undefined) {

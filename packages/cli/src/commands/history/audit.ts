@@ -39,7 +39,8 @@ export function audit(rest: RestClient, options: AuditOptions): Promise<void> {
     rest,
     {
       path: '/audit-logs/search',
-      // An unlimited search may read the whole audit log. Only `--json` gets one, because programs rely on complete results.
+      // A search without limits may read the whole audit log. Only `--json` searches that way, because programs rely on complete
+      // results.
       ...(options.json !== true && { bounds: `maxTotal=${Math.max(MAX_COUNTED_ENTRIES, limit)}${depth}` }),
       filter,
       sort: [{ field: 'timestamp', order: 'DESC' }],

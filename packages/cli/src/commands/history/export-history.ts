@@ -95,7 +95,7 @@ function formatOfFile(name: string): ExportFormat {
   );
 }
 
-/** Counts the ends of lines. In CSV, one inside quotes belongs to a value, and the first line is the header. */
+/** Counts the rows of an export by their line feeds. In CSV, it skips the header and the line feeds inside quoted values. */
 class RowCounter {
   readonly #isCsv: boolean;
   #lines = 0;

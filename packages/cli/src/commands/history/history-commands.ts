@@ -1,4 +1,4 @@
-/** The group `grevy history`. Its commands are loaded when they run. */
+/** Defines the command group `grevy history`. The code of each command is loaded only when it runs. */
 import { EXPORT_CONTENTS, EXPORT_FORMATS, type ExportContent } from '@grevy/api/history-exports';
 import { INSTANCE_TERMS, searchHelp } from '@grevy/api/search';
 import { Argument, type Command, Option } from 'commander';
@@ -8,7 +8,10 @@ import type { HistoryOptions } from './history.js';
 import { onRest } from '../monitoring-commands.js';
 import type { RestoreHistoryOptions } from './restore-history.js';
 
-/** @returns the command `restore`, which still needs the options that name a server's data and settings */
+/**
+ * Adds the group `grevy history` to the program.
+ * @returns the subcommand `restore`, which still needs the options that name a server's data and settings
+ */
 export function addHistoryCommands(program: Command): Command {
   const history = program
     .command('history')

@@ -12,7 +12,10 @@ export interface RestoreHistoryOptions extends StoppedServerOptions, OutputOptio
   readonly backupId?: string;
 }
 
-/** @throws CommandFailure when the backup does not fit, or the broker still runs */
+/**
+ * Runs `grevy history restore`.
+ * @throws CommandFailure when the backup does not fit, or the broker still runs
+ */
 export async function restoreHistory(options: RestoreHistoryOptions): Promise<void> {
   const backupId = options.backupId === undefined ? undefined : backupIdOf(options.backupId);
   const { dataDirectory, backups, readModel, partitionCount = 1, cluster } = restoreSettings(options);

@@ -1,4 +1,7 @@
-/** The options that correct variables: one correction for the selected incidents of each call hierarchy (ADR 312). */
+/**
+ * Implements the options that correct variables before incidents are resolved. The selected incidents of one call hierarchy share
+ * a single correction (ADR 312).
+ */
 import type { Incident } from '@grevy/api';
 import { MAX_CORRECTED_INCIDENTS } from '@grevy/protocol';
 import { groupBy } from '@grevy/protocol/group-by';

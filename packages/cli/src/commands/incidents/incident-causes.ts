@@ -1,4 +1,7 @@
-/** `grevy incidents --by-cause`: one row for all incidents of a cause, in all versions of its process; the largest first. */
+/**
+ * `grevy incidents --by-cause`: groups the incidents by cause across all versions of a process, and lists the largest group
+ * first.
+ */
 import type { IncidentGroup, Items } from '@grevy/api';
 import { MAX_LISTED_ROWS } from '../../limits.js';
 import type { RestClient } from '../../rest/rest-client.js';

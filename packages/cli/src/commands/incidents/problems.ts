@@ -20,6 +20,7 @@ const COLUMNS: readonly Column<ListedProblem>[] = [
 ];
 
 /**
+ * Prints the server's list of problems.
  * @throws CommandFailure if a kind of problem could not be checked, so that a script does not mistake an incomplete list for a
  * healthy system
  */

@@ -23,7 +23,10 @@ export interface RetryOptions extends ResolveOptions {
   readonly retries?: string;
 }
 
-/** This is no failure, because a correction that is sent a second time finds no incident either. */
+/**
+ * The note for a correction that finds no incident. That case is not a failure, because it also occurs when a successful command
+ * is repeated.
+ */
 const NO_INCIDENT_NOTE =
   'No variable was changed, because no open incident was found. To edit variables without an incident, use "grevy set-variables".\n';
 
@@ -32,7 +35,10 @@ export function resolve(words: readonly string[], rest: RestClient, options: Res
   return again(words, rest, options, undefined, 1);
 }
 
-/** Resolves only the incidents of failed jobs, and gives them `--retries`. A key also ends the backoffs of its jobs. */
+/**
+ * Resolves only the incidents of failed jobs, and sets their retries to `--retries`. If the user names a job or an instance by
+ * key, the retry backoffs of those jobs end too.
+ */
 export async function retry(
   words: readonly string[],
   rest: RestClient,
@@ -42,7 +48,8 @@ export async function retry(
   if (!/^[1-9]\d{0,8}$/.test(retries)) {
     throw new UsageFailure(`--retries needs a number of at least 1, but got "${retries}"`);
   }
-  // A correction applies only to incidents, so it leaves backoffs running. Such a job would waste a retry on the old variables.
+  // With a correction, backoffs are not ended. It applies only to incidents, so a job in backoff would retry with the old
+  // variables.
   const corrects = asksForCorrection(options);
   return again(words, rest, options, ofFailedJobs, Number(retries), corrects ? [] : keysIn(words));
 }

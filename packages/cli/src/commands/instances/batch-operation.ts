@@ -40,9 +40,11 @@ export interface Change<Row> {
   /** The path of the search, below `/v2`. */
   readonly path: string;
   readonly filter: Filter;
-  /** Selects the rows of the search that need the change. The command does not mention the others. */
+  /** Filters the found rows down to those that need the change. The remaining rows are skipped silently. */
   readonly concerned?: (found: readonly Row[]) => Promise<readonly Row[]>;
-  /** Leaves out the rows of the search to which the change does not apply. The command names those rows, and fails. */
+  /**
+   * Excludes the found rows to which the change cannot be applied. The command lists the excluded rows, and ends with a failure.
+   */
   readonly narrow?: ((found: readonly Row[]) => Narrowed<Row>) | undefined;
   /** The field by which the rows are sorted and identified in messages. */
   readonly keyField: keyof Row & string;
@@ -54,7 +56,7 @@ export interface Change<Row> {
   readonly noun: string;
   /** The target of the change in messages, such as `to version 2 of order`. */
   readonly destination?: string;
-  /** Whether the user has named a key, which needs no confirmation. */
+  /** Whether the user has selected the row by its key, in which case no confirmation is needed. */
   readonly isCertain: boolean;
   readonly apply: Send<Row>;
   /** Replaces `apply` in a dry run. If it is set, the dry run prints the report too, and fails if a row is rejected. */
@@ -90,7 +92,10 @@ export interface Failed {
   readonly message: string;
 }
 
-/** @throws CommandFailure if something could not be changed, with the reasons */
+/**
+ * Selects the rows, asks for confirmation, and applies the change to each row.
+ * @throws CommandFailure with the reasons if a row could not be changed
+ */
 export async function runBatchOperation<Row extends object>(
   rest: RestClient,
   change: Change<Row>,
@@ -227,7 +232,7 @@ async function outcomeOf(send: () => Promise<unknown>): Promise<unknown> {
   }
 }
 
-/** Lists the most frequent reason first. Messages that differ only in their keys are counted together. */
+/** Formats the reasons of the failures, the most frequent first. Messages that differ only in their keys are counted together. */
 function reasons(failed: readonly Failed[], noun: string, outcome: string): readonly string[] {
   if (failed.length === 0) return [];
   const groups = new Map<string, { count: number; readonly first: Failed }>();

@@ -25,7 +25,10 @@ export interface CreateOptions extends OutputOptions {
   readonly fetchVariables?: string;
 }
 
-/** @param process id of the process, or the key of one of its versions */
+/**
+ * Creates a process instance, and prints its key or its result.
+ * @param process the ID of the process, or the key of one of its versions
+ */
 export async function create(process: string, flags: FlagValues, options: CreateOptions): Promise<void> {
   const variables = await jsonObjectArgument(options.variables ?? '{}', '--variables');
   const version = versionOf(options.version);

@@ -1,4 +1,4 @@
-/** The events of an instance as lines, each with its error message and its variables below it. */
+/** Formats the events of an instance as lines, each with its error message and its variables below it. */
 import type { EventVariable, InstanceEvent, InstanceEvents } from '@grevy/api';
 import { formatScopes, formatOmission, sentenceOf } from '@grevy/api/instance-events';
 import { MAX_EVENT_VALUE_WIDTH } from '../../limits.js';
@@ -9,7 +9,10 @@ import { cutToWidth } from '../../terminal/table.js';
 const DATE_WIDTH = '2026-12-24 18:00:05  '.length;
 const INDENT = ' '.repeat(DATE_WIDTH + 2);
 
-/** @param width the width of the terminal, to which the lines of variables are truncated */
+/**
+ * Formats the events of an instance as a timeline.
+ * @param width the width of the terminal, to which the lines of variables are truncated
+ */
 export function formatEvents(key: string, events: InstanceEvents, width: number): string {
   const { items, earlierCursor, omissions } = events;
   return [
@@ -26,7 +29,7 @@ function linesOf(key: string, event: InstanceEvent, width: number): readonly str
   const { date, processInstanceKey, kind, text, variables, omittedVariables } = event;
   const [before, subject, after] = sentenceOf(event);
   const scopes = formatScopes(event);
-  // People need the key of a called instance to look into it, and one line has enough space for it.
+  // Events of a called instance show its key, which the user needs in order to inspect that instance.
   const needsKey = processInstanceKey !== key && /^(INSTANCE_|INCIDENT_CREATED)/.test(kind);
   const sentence = `${scopes && `${scopes}: `}${before}"${subject.trim()}"${after}${needsKey ? ` (${processInstanceKey})` : ''}`;
   return [

@@ -31,7 +31,10 @@ export async function selectInstances(words: readonly string[], rest: RestClient
   );
 }
 
-/** @throws CommandFailure if a key names no instance, so that a mistyped key is not reported as a success */
+/**
+ * Returns the filter for a list of instance keys.
+ * @throws CommandFailure if a key names no instance, so that a mistyped key is not reported as a success
+ */
 async function listedInstances(keys: readonly string[], rest: RestClient): Promise<Filter> {
   const filter = { processInstanceKey: { $in: keys } };
   const found = await selectedRows<ProcessInstance>(rest, {

@@ -58,7 +58,10 @@ interface UnavailableEvents {
   readonly error: string;
 }
 
-/** @param key the key of the instance, or of one of its element instances, jobs or incidents */
+/**
+ * Prints the details of a process instance, and keeps them up to date with `--watch`.
+ * @param key the key of the instance, or of one of its element instances, jobs or incidents
+ */
 export async function instance(key: string, rest: RestClient, options: InstanceOptions): Promise<void> {
   const wanted = { limit: limitOf(options.limit), allSteps: options.allSteps === true };
   const processInstanceKey = (await entityOf(keyArgument(key), rest))?.processInstanceKey ?? key;
@@ -84,7 +87,7 @@ async function viewOf(key: string, rest: RestClient, wanted: WantedEvents): Prom
     rest.send<Items<WaitState> & Pick<InstanceView, 'hold'>>('GET', `/grevy${path}/waiting-reasons`),
     searchVariables({ processInstanceKey: key }, rest),
     rest.send<SearchPage<Incident>>('POST', `${path}/incidents/search`, { filter: { state: 'ACTIVE' } }),
-    // An older server does not know restarts.
+    // The request for restart links may fail, because an older server does not support restarts.
     rest.send<RestartLinks>('GET', `/grevy${path}/restart`).catch((error: unknown) => {
       if (error instanceof RestFailure) return {};
       throw error;

@@ -237,7 +237,10 @@ async function sourceOf(running: Filter, rest: RestClient): Promise<ProcessInsta
   return first('processInstanceKey', 'ASC');
 }
 
-/** @throws CommandFailure if there is no such version */
+/**
+ * Looks up the process definition that is the target of the migration.
+ * @throws CommandFailure if there is no such version
+ */
 async function targetOf(
   source: ProcessInstance,
   to: string | undefined,

@@ -1,4 +1,4 @@
-/** The search terms that select the instances of a migration afterwards. */
+/** Builds the search terms that select the same instances after they have been migrated. */
 import type { ProcessDefinition } from '@grevy/api';
 import { INSTANCE_TERMS, lineOf, type Term, termsOf } from '@grevy/api/search';
 import { shellWord } from '@grevy/api/shell-word';

@@ -1,4 +1,4 @@
-/** The text of a migration's dry run and of its findings. */
+/** Formats the result of a migration's dry run and its findings as text. */
 import type {
   KeptModel,
   KeptProperty,

@@ -31,7 +31,10 @@ export interface DryRunOptions {
   readonly showsProgress: boolean;
 }
 
-/** A remedy for a kept input evaluates the new input, so a second dry run finds the variables that it would miss. */
+/**
+ * Runs the dry run of a migration. If a remedy would evaluate an element's inputs again, a further dry run with that remedy finds
+ * the variables that would then be missing.
+ */
 export async function dryRunWithRemedies(
   rows: readonly ProcessInstance[],
   plan: Plan,
@@ -117,7 +120,10 @@ async function dryRun(
   };
 }
 
-/** The server reports all findings only to a request that has `recreateJobElementIds`, which an older server rejects. */
+/**
+ * Migrates one instance. The request includes `recreateJobElementIds`, because only then does the server report all findings. If
+ * an older server rejects that field, the request is repeated without it.
+ */
 export async function migrateInstance(
   key: string,
   plan: Plan & { readonly fingerprint?: string },

@@ -11,7 +11,10 @@ export interface ModifyOptions extends OutputOptions {
   readonly terminate?: readonly string[];
 }
 
-/** @throws CommandFailure if fewer tokens have ended than elements were named */
+/**
+ * Activates and terminates elements of a process instance in one modification.
+ * @throws CommandFailure if fewer tokens were terminated than `--terminate` names elements
+ */
 export async function modify(key: string, rest: RestClient, options: ModifyOptions): Promise<void> {
   const processInstanceKey = keyArgument(key);
   const instructionsOf = (ids: readonly string[] = []) =>

@@ -6,8 +6,9 @@ import { isInt64, keyArgument } from '../../terminal/key-argument.js';
 import { printResult, type OutputOptions } from '../../terminal/output.js';
 
 /**
- * @param from id of an element, all of whose tokens move, or the key of one element instance
- * @throws CommandFailure when no token is there
+ * Moves tokens from one element to another.
+ * @param from the ID of an element, all of whose tokens move, or the key of one element instance
+ * @throws CommandFailure if the source has no token
  */
 export async function move(
   key: string,

@@ -55,8 +55,8 @@ export async function restart(
   const skipped = () => [...formatEarlier(earlier()), ...formatSuccessors(successors)];
 
   /**
-   * Runs the dry run for one instance. A repeated search also finds the instances that an earlier run has started, and these are
-   * skipped if their work would be repeated.
+   * Runs the dry run for one instance. A repeated search also finds instances that were themselves created by a restart. Such an
+   * instance is skipped if restarting it would repeat work.
    */
   const previewOne = async (row: ProcessInstance) => {
     const key = row.processInstanceKey;

@@ -1,8 +1,6 @@
 /**
- * `grevy migrate --strict`.
- *
- * Invariant: an instance is migrated only in a state in which a dry run has found no open conflict. The engine makes sure of that
- * by the fingerprint of the dry run.
+ * `grevy migrate --strict`. Invariant: an instance is migrated only in a state in which a dry run has found no open conflict. The
+ * engine enforces this by comparing the instance with a fingerprint that the dry run has returned.
  */
 import type { MigrationResult, ProcessInstance } from '@grevy/api';
 import { MOVED_SINCE_DRY_RUN } from '@grevy/protocol';

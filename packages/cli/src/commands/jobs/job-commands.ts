@@ -1,4 +1,4 @@
-/** The commands that change jobs, and the one that lists the secrets which jobs can be given. */
+/** Defines the commands that change jobs, and the command that lists the secrets available to jobs. */
 import { Option, type Command } from 'commander';
 import type { RestClient } from '../../rest/rest-client.js';
 import type { RecoveryOptions } from './job-recovery.js';

@@ -41,7 +41,7 @@ export async function listPolicies(rest: RestClient, options: OutputOptions): Pr
   printItems(await rest.send<Items<JobPolicy>>('GET', PATH), 'job policies', COLUMNS, options);
 }
 
-/** The request leaves `paused` out, so it cannot undo a pause that begins in the meantime. */
+/** Creates or updates a job policy. The request omits `paused`, so it cannot undo a concurrent pause. */
 export async function setPolicy(type: string, rest: RestClient, options: PolicyOptions): Promise<void> {
   if (FIELD_FLAGS.every((flag) => options[flag] === undefined))
     throw new UsageFailure('Name a field to change, such as --max-active 5; --help lists them');

@@ -1,4 +1,4 @@
-/** `grevy job-types`, and the commands below `grevy job-policy`. */
+/** Defines `grevy job-types` and the subcommands of `grevy job-policy`. */
 import type { Command } from 'commander';
 import { addServerFlags } from '../../terminal/help-layout.js';
 import type { OutputOptions } from '../../terminal/output.js';

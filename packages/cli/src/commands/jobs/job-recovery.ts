@@ -40,8 +40,8 @@ export async function release(worker: string, rest: RestClient, options: Recover
 }
 
 /**
- * Ends the backoffs of the key's jobs and returns their number. A rejection, for example by an older server, must not keep `grevy
- * retry` from resolving incidents.
+ * Ends the retry backoffs of the jobs that the key selects, and returns their number. A rejection, for example by an older
+ * server, must not keep `grevy retry` from resolving incidents.
  */
 export async function endBackoffsOf(
   key: string,

@@ -9,7 +9,10 @@ export interface CheckOptions extends OutputOptions {
   readonly strict?: boolean;
 }
 
-/** @throws SilentFailure after the report, if it has an error, or a warning with `strict` */
+/**
+ * Checks the models and prints the report.
+ * @throws SilentFailure if the report has an error, or a warning under `--strict`
+ */
 export async function check(paths: readonly string[], options: CheckOptions): Promise<void> {
   const { report } = await checkFiles(await findModelFiles(...paths));
   const { errors, warnings } = report.summary;

@@ -30,7 +30,10 @@ export interface DmnOptions {
   readonly json?: boolean;
 }
 
-/** @throws CommandFailure if the file is not valid DMN, or the decision cannot be evaluated */
+/**
+ * Runs `grevy dmn`.
+ * @throws CommandFailure if the file is not valid DMN, or the decision cannot be evaluated
+ */
 export async function dmn(file: string | undefined, options: DmnOptions): Promise<void> {
   const runtime = feelRuntime(options.now);
   if (options.jsonl === true) {

@@ -27,7 +27,10 @@ export interface FeelOptions {
   readonly json?: boolean;
 }
 
-/** @throws CommandFailure if an expression cannot be evaluated */
+/**
+ * Runs `grevy feel`.
+ * @throws CommandFailure if an expression cannot be evaluated
+ */
 export async function feel(expression: string | undefined, options: FeelOptions): Promise<void> {
   const runtime = feelRuntime(options.now);
   if (options.jsonl === true) {

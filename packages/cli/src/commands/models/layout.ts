@@ -20,7 +20,10 @@ type Outcome = { readonly file: string } & (
   | { readonly status: 'failed'; readonly message: string }
 );
 
-/** @throws SilentFailure after the report, if a file could not be completed, or is incomplete with `check` */
+/**
+ * Completes the diagrams of the BPMN files, and prints a report.
+ * @throws SilentFailure if a file could not be completed, or if `--check` finds an incomplete diagram
+ */
 export async function layout(given: readonly string[], options: LayoutOptions): Promise<void> {
   const paths = await orDefaultFolder(given);
   const found = distinctPaths(await findModelFiles(...paths)).filter(

@@ -16,7 +16,10 @@ import { limitStop } from '../server/start.js';
 
 const USUAL_MAIN_FILE = 'src/main.ts';
 
-/** @throws CommandFailure when the first server does not start; later failures are printed, and watching goes on */
+/**
+ * Runs `grevy dev`. Failures after the start are printed, and do not end the command.
+ * @throws CommandFailure if the server cannot start the first time
+ */
 export async function dev(given: readonly string[], options: DevOptions): Promise<void> {
   const command = given.length === 0 && existsSync(USUAL_MAIN_FILE) ? ['tsx', USUAL_MAIN_FILE] : given;
   const models = await orDefaultFolder(options.models ?? []);

@@ -1,4 +1,4 @@
-/** `grevy example [--forms FOLDER]`: a process to try things with. */
+/** `grevy example [--forms FOLDER]`: prints or writes an example process for trying out Grevy. */
 import { existsSync } from 'node:fs';
 import { mkdir, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
@@ -7,7 +7,10 @@ import { ORDER_PROCESS } from '../../example/order-process.js';
 import { CommandFailure } from '../../terminal/failure.js';
 import { formatLines } from '../../terminal/format-text.js';
 
-/** @param folder receives the files of the example with forms; if it is undefined, the example without forms is printed */
+/**
+ * Writes the example with forms into `folder`. Without a folder, it prints the example process that has no forms.
+ * @throws CommandFailure if one of the files exists
+ */
 export async function example(folder: string | undefined): Promise<void> {
   if (folder === undefined) {
     // The encoding declaration is removed, because the shell chooses the encoding: `>` in Windows PowerShell writes UTF-16.

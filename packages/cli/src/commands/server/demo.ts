@@ -76,8 +76,8 @@ Clients connect to ${address}. Ctrl-C stops the demo and discards its data.`;
 }
 
 /**
- * A second signal does not end the process at once, as it does for a server, because the temporary files would stay.
- * For the same reason, closing the terminal stops the demo cleanly too.
+ * Returns an AbortSignal that fires at a stop signal or when the terminal closes. Unlike in a server, a second signal does not
+ * end the process at once, because the demo's temporary files would be left behind.
  */
 function stopAtSignal(): AbortSignal {
   const stop = new AbortController();

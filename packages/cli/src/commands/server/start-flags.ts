@@ -15,9 +15,9 @@ export interface StartOptions extends ConnectorFlags {
   readonly restPort?: string;
   readonly readOnly?: boolean;
   readonly mcp?: boolean;
-  /** False with `--no-read-model`. */
+  /** Whether the read model is enabled. `--no-read-model` sets it to false. */
   readonly readModel?: boolean;
-  /** False with `--no-monitor`. */
+  /** Whether the monitor is enabled. `--no-monitor` sets it to false. */
   readonly monitor?: boolean;
   readonly records?: string;
   readonly postgresql?: string;
@@ -28,7 +28,10 @@ export interface StartOptions extends ConnectorFlags {
   readonly natsUrl?: string;
 }
 
-/** @throws UsageFailure for flags that contradict each other */
+/**
+ * Converts the options of `grevy start` to configuration flags.
+ * @throws UsageFailure for flags that contradict each other
+ */
 export function startFlags(options: StartOptions): Flags {
   if (options.ephemeral === true && options.data !== undefined) {
     throw new UsageFailure('--ephemeral stores nothing on disk, so it cannot be used with --data');

@@ -14,7 +14,10 @@ import { startFlags, type StartOptions } from './start-flags.js';
 import { stopSignal } from '../../terminal/stop-signals.js';
 import { GREVY_VERSION } from '../../version.js';
 
-/** @throws CommandFailure when a port is taken, or the data directory is in use, damaged or of a newer format */
+/**
+ * Runs the server until it receives a stop signal.
+ * @throws CommandFailure when a port is taken, or the data directory is in use, damaged or of a newer format
+ */
 export async function start(options: StartOptions): Promise<void> {
   restrictUmask();
   const configuration = configured(options);
@@ -113,7 +116,10 @@ function whereDataIs(dataDirectory: string | undefined): string {
     : `Data directory: ${dataDirectory}`;
 }
 
-/** @throws UsageFailure for settings that cannot work */
+/**
+ * Loads the configuration from the flags, the environment and the configuration file.
+ * @throws UsageFailure if the settings are invalid
+ */
 export function configured(options: StartOptions, environment = process.env): LoadedConfiguration {
   try {
     return loadConfiguration({

@@ -27,7 +27,10 @@ export interface CoverageOptions {
   readonly output: string;
 }
 
-/** @throws CommandFailure if the tests fail, use no engine, or cover less than the required share */
+/**
+ * Runs the test command, and reports its coverage of the models.
+ * @throws CommandFailure if the tests fail, use no engine, or cover less than the required share
+ */
 export async function coverage(command: readonly string[], options: CoverageOptions): Promise<void> {
   const min = percentFrom(options.min);
   const directory = await mkdtemp(join(tmpdir(), 'grevy-coverage-'));

@@ -21,6 +21,7 @@ export interface ReplayOptions {
 }
 
 /**
+ * Replays the records of an instance from a file.
  * @param models files to use instead of the models in the records
  * @throws CommandFailure if the file has no valid records, or a test cannot repeat them
  */

@@ -28,10 +28,13 @@ export interface SimulateOptions extends OutputOptions {
   readonly asTest?: boolean;
 }
 
-/** Steps of a path that a report shows; `--seed` shows all. */
+/** The number of steps of a path that a report shows. With `--seed`, it shows all steps. */
 const SHOWN_STEPS = 12;
 
-/** @throws CommandFailure if the simulation finds a problem */
+/**
+ * Simulates paths through the processes, and prints a report.
+ * @throws CommandFailure if the simulation finds a problem
+ */
 export async function simulate(paths: readonly string[], options: SimulateOptions): Promise<void> {
   const messageTtlMs = durationFrom(options.messageTtl);
   const seed = options.seed === undefined ? undefined : numberFrom(options.seed, '--seed');

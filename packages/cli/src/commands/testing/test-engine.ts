@@ -14,7 +14,10 @@ export interface TestEngineOptions {
 /** The line on standard output for which zeebe-process-test waits (spec 05 §B1). */
 const START_LINE = 'ZeebeProcessTestEngine container has started';
 
-/** @throws CommandFailure when a port is taken */
+/**
+ * Runs `grevy test-engine`.
+ * @throws CommandFailure when a port is taken
+ */
 export function testEngine(options: TestEngineOptions): Promise<void> {
   const { camundaProcessTest = false, restPort, managementPort } = options;
   const isServer = camundaProcessTest || restPort !== undefined || managementPort !== undefined;
@@ -23,7 +26,8 @@ export function testEngine(options: TestEngineOptions): Promise<void> {
 
 /** Starts a whole server, because Camunda Process Test makes its assertions with the searches of the REST API (ADR 154). */
 async function serveCamundaProcessTest(options: TestEngineOptions): Promise<void> {
-  // The library would not find a server that has moved on to the next free port, so the port is always named.
+  // The REST port is always set explicitly, because the server might otherwise pick the next free port, where the test library
+  // would not find it.
   const { host, port, controlPort, restPort = '8080', managementPort = '9600' } = options;
   if (controlPort !== undefined) {
     throw new UsageFailure(

@@ -1,4 +1,4 @@
-/** `--set`, `--unset` and `--expect`: edits of variables by path, and the rule that gives their text a type. */
+/** Parses `--set`, `--unset` and `--expect`, which edit variables by path, and converts their values from text to JSON types. */
 import { shellWord } from '@grevy/api/shell-word';
 import { MAX_VARIABLE_EDITS } from '@grevy/protocol';
 import { formatCorrectionReason } from '@grevy/protocol/correction-words';
@@ -42,7 +42,10 @@ export class EditArguments {
   readonly #unsets: readonly VariablePath[];
   readonly #expectations: readonly Assignment[];
 
-  /** @throws UsageFailure if the edits are malformed, overlap, or are too many */
+  /**
+   * Parses the edit options.
+   * @throws UsageFailure if the edits are malformed, overlap, or are too many
+   */
   constructor({ set = [], unset = [], expect = [] }: EditOptions) {
     if (set.length + unset.length + expect.length > MAX_VARIABLE_EDITS)
       throw new UsageFailure(`A command can have at most ${MAX_VARIABLE_EDITS} edits (MAX_VARIABLE_EDITS)`);
@@ -61,7 +64,7 @@ export class EditArguments {
     return [...this.#sets.map(({ path }) => path), ...this.#unsets];
   }
 
-  /** Whether a repetition of the edits would remove the next item of a list. */
+  /** Whether an edit removes a list item by index. Repeating such an edit would remove the next item too. */
   get removesItems(): boolean {
     return this.#unsets.some((path) => typeof path.at(-1) === 'number');
   }
@@ -89,7 +92,8 @@ export class EditArguments {
     const values = await valuesOf(this.#sets);
     const expected = await valuesOf(this.#expectations);
     const edited = this.paths.map(formatVariablePath);
-    // A pure comparison is sent as an edit that sets the expected value, because a server of 1.6 rejects one without a value.
+    // An `--expect` on a path that is not edited is sent as an edit that sets the expected value, because a server of 1.6 rejects
+    // an edit without a value.
     const checks = [...expected].filter(([path]) => !edited.includes(path));
     return [
       ...edited.map((path) => ({ path, value: values.get(path), expected: expected.get(path) })),
@@ -102,7 +106,7 @@ export class EditArguments {
   }
 }
 
-/** The member `edits` of a request, as text so that numbers keep every digit. */
+/** Builds the `edits` member of a request body as JSON text, so that numbers keep every digit. */
 export function editsMember(edits: readonly Edit[], scopeKey?: string): string {
   const items = edits.map(({ path, value, expected }) => {
     const members = [

@@ -80,7 +80,8 @@ export function formatKept(
 ): readonly string[] {
   const isRefreshable = kept.some((each) => each.isRefreshable);
   const hasCopies = isRefreshable || kept.some(({ kind }) => kind === 'COPY');
-  // The item of a removed row has no source from which it could be refreshed.
+  // If a row was removed from a loop's input collection, the item that was copied from it has no source left to be refreshed
+  // from.
   const keepsRemovedRow = !isRefreshable && kept.some(({ rows }) => rows?.problem === 'REMOVED');
   const refreshAdvice = isDryRun && isRefreshable ? REFRESH_ADVICE : LATE_REFRESH_ADVICE;
   return [
@@ -98,7 +99,7 @@ function summed<Entry extends { readonly count: number }>(entries: readonly Entr
   );
 }
 
-/** Names the type of a new value, but not the value, which may be masked. */
+/** Formats one change of a variable. It names the type of the new value, but not the value, which may be masked. */
 function formatChange(change: CorrectedVariable, edits: readonly Edit[], isDryRun: boolean): string {
   const { kind, name, path, elementId, count, lostFields, hasMoreLostFields } = change;
   const where = count === 1 ? elementId : `${counted(count, 'instance')} of ${elementId}`;
@@ -111,7 +112,7 @@ function formatChange(change: CorrectedVariable, edits: readonly Edit[], isDryRu
   return `${lost} the ${noun} ${lostFields.join(', ')}${hasMoreLostFields ? ' and more' : ''}.`;
 }
 
-/** Steps with equal inputs are shown once. */
+/** Formats the inputs of a group of steps that have equal inputs. Only the first step is shown, with the number of the others. */
 function formatSteps([step, ...others]: readonly CorrectedStep[]): readonly string[] {
   if (step === undefined) return [];
   const { elementId, elementInstanceKey, inputs, isIncomplete } = step;

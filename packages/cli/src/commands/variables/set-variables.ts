@@ -139,8 +139,8 @@ class VariableUpdate {
     try {
       const send = (...more: string[]) =>
         rest.sendText<VariableEditsResult>('POST', path, `{${[...released, ...added, ...more].join(',')}}`);
-      // A server of 1.6 does not know "force" here, so it is sent only after a rejection that calls for it, which 1.6 never
-      // gives.
+      // A server of 1.6 does not accept `force` in this request. So `force` is sent only after a `KEPT_LOOP_ITEM` rejection,
+      // which 1.6 never returns.
       const result = await send().catch((error: unknown) => {
         if (force === true && error instanceof RestFailure && error.reason?.kind === 'KEPT_LOOP_ITEM')
           return send('"force":true');

@@ -1,4 +1,4 @@
-/** The options that edit variables, and `grevy set-variables`, whose other spelling is zbctl's `set variables`. */
+/** Defines the options that edit variables, and `grevy set-variables`, which can also be called as zbctl's `set variables`. */
 import type { Command } from 'commander';
 import type { RestClient } from '../../rest/rest-client.js';
 import { addFlags, FlagValues } from '../../terminal/flag-options.js';
