@@ -1,11 +1,9 @@
 /** Every limit of the BPMN package, with the message that is reported when it is reached. */
 
 export const BPMN_LIMITS = {
-  /**
-   * The longest expression that warnings evaluate as a constant. The next limit bounds the evaluation steps for each of its
-   * characters.
-   */
+  /** The longest expression that the warnings evaluate as a constant. */
   maxJudgedConstantLength: 1_000,
+  /** The most evaluation steps for each character of an expression that the warnings evaluate as a constant. */
   constantStepsPerCharacter: 100,
   /** The longest FEEL text that the mappings of one element may generate. Nested output targets double the text at each level. */
   maxMappingLength: 1_000_000,
@@ -58,11 +56,13 @@ export const DATA_FLOW_LIMITS = {
   maxCallDepth: 100,
   /** The most elements of a path, or possible values of a variable, that a message lists. */
   maxListedNames: 12,
-  /** The most fields and strings in one type. The next limit bounds the type's depth. */
+  /** The most fields and strings in one inferred type. */
   maxShapeSize: 10_000,
+  /** The deepest nesting of one inferred type. */
   maxShapeDepth: 20,
-  /** The longest name for which similar names are searched. The next limit bounds the names under one key of the search index. */
+  /** The longest name for which similar names are searched. */
   maxComparedNameLength: 64,
+  /** The most names under one key of the index of similar names. */
   maxNamesPerKey: 8,
   /**
    * The most combinations of values that one search tries, to prove that a flow is never taken or that two conditions overlap.

@@ -7,7 +7,7 @@ import { xmlText } from '@grevy/xml';
  */
 const TIME_SOURCE = /\b(?:time|now)(?:[\s`]|&#\w{1,8};){0,99}\(|@\s{0,99}(?:"|&quot;|&#\w{1,8};)[-T]?\d/;
 
-/** Whether an expression of the model may give a time, with or without a date. */
+/** Whether the model may have an expression that gives a time or a date and time. */
 export function computesTimes(bytes: Uint8Array): boolean {
   return TIME_SOURCE.test(xmlText(bytes));
 }

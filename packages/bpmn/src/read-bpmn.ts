@@ -1,4 +1,4 @@
-/** From a deployed file to executable processes (spec 10 §7.1, steps 1 to 3). */
+/** Reads a BPMN file into executable processes (spec 10 §7.1, steps 1 to 3). */
 import { descendantsOf, readXml, type XmlDocument } from '@grevy/xml';
 import { BuildFailure } from './build/build-failure.js';
 import { buildProcess, checkIds } from './build/process.js';

@@ -1,4 +1,4 @@
-/** Counts the work of reading a file that is being deployed, for a caller who has a budget (ADR 185). */
+/** Measures the work of reading a file during a deployment, so that the caller can enforce a budget (ADR 185). */
 import type { XmlMeter } from '@grevy/xml';
 
 /** Counts the work of reading a file. Each method may throw, which aborts the reading with that error. */

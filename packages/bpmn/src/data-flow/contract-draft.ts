@@ -123,8 +123,8 @@ function unwrittenByWriter(
     const { read, by } = placed;
     if (read.kind !== 'variable' || read.mayBeField || read.name === 'camunda') return [];
     const { name, value, isGuarded } = read;
-    // A variable that may be absent gets no writer in the draft, because that would be a guess and would hide the warning about
-    // the read.
+    // A variable whose absence the reader tolerates gets no writer in the draft. That would be a guess, and would hide the
+    // warning about the read.
     const isOfTemplate =
       read.isConditional === true && by?.job !== undefined && isConnectorJob(by.xml, by.job.type.text);
     const isResult = placed.text?.xml.localName === 'output' && by !== undefined && receivers.has(by.element);

@@ -19,9 +19,10 @@ export class ContractFlow extends DataFlow {
   readonly exchanges: Exchanges;
 
   /**
-   * With `trustsForms`, an optional form field decides a variable's type even if an undeclared writer may have set the variable
-   * earlier. The check of a release needs this to detect a changed field. The check of the files must not assume it, because a
-   * program may send further values.
+   * Analyses the models with a contract.
+   * @param trustsForms whether an optional form field decides a variable's type even if an undeclared writer may have set it
+   * earlier. The release check needs this to detect a changed field. `grevy check` must not assume it, because a program may send
+   * other values.
    */
   constructor(models: ModelData, contract: Contract, { trustsForms = false } = {}) {
     super(models, models.budget, trustsForms);

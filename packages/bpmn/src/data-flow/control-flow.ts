@@ -1,4 +1,4 @@
-/** The order in which a process reads and writes: a graph with a few points for each element. */
+/** The control flow graph of a process, which orders its reads and writes. Each element has a few nodes in it, called points. */
 import type { ExecutableProcess, FlowNode, ProcessElement } from '../model/elements.js';
 import type { JobDefinition } from '../model/job-definition.js';
 import type { Budget } from './budget.js';
@@ -27,7 +27,7 @@ export interface Point {
 export class ControlFlow {
   /** The points that a token can reach. */
   readonly reachable: ReadonlySet<Point>;
-  /** The point right after the start event, whichever one has started the process. */
+  /** The point that follows all start events, so every instance passes it. */
   readonly started: Point;
   readonly #points = new Map<ProcessElement, Map<Stage, Point>>();
   /** The points whose order relative to other points is not determined by the graph, such as the points after a fork. */
@@ -37,7 +37,10 @@ export class ControlFlow {
   /** The point that follows every compensation throw event. */
   readonly #compensating: Point;
 
-  /** @param throwersOf the elements at which the error or escalation of a catch event arises, if they are known */
+  /**
+   * Builds the graph of a process.
+   * @param throwersOf returns the elements that throw the error or escalation of a catch event, if they are known
+   */
   constructor(
     process: ExecutableProcess,
     private readonly throwersOf: (event: ProcessElement) => readonly ProcessElement[],

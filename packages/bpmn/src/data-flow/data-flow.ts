@@ -77,7 +77,7 @@ export abstract class DataFlow {
   readonly reads: PlacedRead[] = [];
   /** The writes in all scopes, by variable name. */
   readonly writes = new Map<string, Write[]>();
-  /** The variables of the process that are written whenever a token passes a point. */
+  /** For each point, the names of the process variables that are always written when a token passes it. */
   readonly alwaysWritten = new Map<Point, string[]>();
   readonly compensationHandlers = new Map<ProcessElement, CompensationScope>();
   readonly reaching: ReachingWrites;
@@ -387,8 +387,8 @@ export abstract class DataFlow {
 }
 
 /**
- * Adds the sibling fields of earlier inputs to a scope. For example, the input `sum.tax` sees the earlier input `sum.rate` as
- * `rate`, so that name is not a variable there.
+ * Adds the sibling fields of earlier input mappings to a scope. For example, the mapping to `sum.tax` can read the earlier target
+ * `sum.rate` as `rate`, so `rate` is not a process variable there.
  */
 function withEarlierFields(parent: Scope, { variable, target }: Assignment): Scope {
   const names =

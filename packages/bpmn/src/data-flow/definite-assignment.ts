@@ -2,14 +2,20 @@
 import type { Budget } from './budget.js';
 import { iterate, type ControlFlow, type Point } from './control-flow.js';
 
-/** A set of variables has a bit for each. The iteration starts with all bits, and removes bits until nothing changes. */
+/**
+ * The set of all variables, as a bit set with one bit for each variable. The iteration starts with it, and removes bits until
+ * nothing changes.
+ */
 const ALL = -1n;
 
 export class DefiniteAssignment {
   readonly #names: readonly string[];
   readonly #assigned = new Map<Point, bigint>();
 
-  /** @param written the variables of the process that are always written at a point */
+  /**
+   * Computes the definitely assigned variables of each point.
+   * @param written the process variables that are always written at a point
+   */
   constructor(
     { reachable }: ControlFlow,
     written: (point: Point) => readonly string[],

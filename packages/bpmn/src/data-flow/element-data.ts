@@ -21,7 +21,7 @@ import type { ExpectedResult } from '../warnings/failing-constants.js';
 import { entryOf, EXPRESSION_ATTRIBUTES, EXPRESSION_ELEMENTS } from '../warnings/ignored-parts.js';
 import type { FormVariables } from './form-variables.js';
 
-/** Where Camunda Modeler keeps the example data of an element: a JSON object. */
+/** The property in which Camunda Modeler stores an element's example data, as a JSON object. */
 const EXAMPLE_PROPERTY = 'camundaModeler:exampleOutputJson';
 
 const EVENTS_WITH_VARIABLES = ['MESSAGE', 'SIGNAL', 'ERROR', 'CONDITIONAL'];

@@ -27,7 +27,10 @@ export interface Exchange {
 }
 
 interface Throw {
-  /** The element in the process of the catch event: the thrower, or a call activity around it. */
+  /**
+   * The element from which the throw reaches the catch event, within that event's process: the thrower itself, or a call activity
+   * that leads to it.
+   */
   readonly from: ProcessElement;
   readonly variables: ObjectShape;
 }

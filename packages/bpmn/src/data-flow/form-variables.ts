@@ -81,7 +81,11 @@ export class FormVariables {
     }
   }
 
-  /** @param extent a start form creates whole objects, whereas the form of a task may edit a part of an object */
+  /**
+   * Returns the variables that the form submits.
+   * @param extent `whole` for a start form, which creates whole objects, and `partial` for a task's form, which may edit a part
+   * of one
+   */
   submitted(extent: 'whole' | 'partial'): Fields {
     return (this.#submitted[extent] ??= this.#readSubmitted(extent));
   }
@@ -129,7 +133,10 @@ export class FormVariables {
     );
   }
 
-  /** @param variables the scope of the task, with the variables that the form submits */
+  /**
+   * Reports each variable read of the form to `onRead`.
+   * @param variables the scope of the task, with the variables that the form submits
+   */
   read(variables: Scope, onRead: OnRead): void {
     const { budget } = this;
     const top = withContextNames(variables, UNKNOWN);

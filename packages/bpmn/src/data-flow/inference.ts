@@ -69,6 +69,7 @@ export class Inference {
   #assumed: Assumptions = { nonNull: [], tested: [], expectsNull: false, handlesNull: false };
 
   /**
+   * Creates the inference for the expressions of one place.
    * @param source where the expression is used. A decision lists all its possible results, whereas in a process without a
    * contract a worker may replace the literal of a mapping.
    */
@@ -78,7 +79,10 @@ export class Inference {
     private readonly source: 'process' | 'process with contract' | 'decision' | 'form' = 'process',
   ) {}
 
-  /** @param text the FEEL expression, without a leading `=` */
+  /**
+   * Infers the shape of an expression, and reports its reads.
+   * @param text the FEEL expression, without a leading `=`
+   */
   expression(text: string, scope: Scope): Operand {
     const read = this.source === 'form' ? readFormExpression : readExpression;
     const tree = this.budget.spend(text.length / 4) ? read(text) : undefined;
@@ -255,7 +259,7 @@ export class Inference {
   #comparison(node: ComparisonNode, scope: Scope): Shape {
     const isEquality = node.operator === '=' || node.operator === '!=';
     const literals = [node.left, node.right].filter((side) => side.kind === 'literal');
-    // `paid = true` is the usual way to read a flag that may be absent.
+    // A comparison with null or a boolean expects null, because `paid = true` is the usual way to read a flag that may be absent.
     const expectsNull =
       isEquality && literals.some(({ value }) => value === null || typeof value === 'boolean');
     const [left, right] = this.#assuming(
@@ -311,7 +315,8 @@ export class Inference {
       isOpen ||= each.isOpen === true;
     }
     const { nonNull, tested, expectsNull, handlesNull } = this.#assumed;
-    // In `if express then fee else 0`, the tested condition may be the same one under which `fee` was written.
+    // A read is guarded if its condition tests a variable that also decided whether the value was written, as in `if express then
+    // fee else 0`.
     const isChosen = value?.chosenBy.some((each) => tested.includes(each)) === true;
     const isGuarded = expectsNull || isChosen || nonNull.some(([first]) => first === name);
     this.readNames.push(name);
@@ -395,7 +400,7 @@ export class Inference {
     return withNullsOf(sources, body(scope));
   }
 
-  /** @returns the shapes that the input is compared with */
+  /** Infers a unary test, and returns the shapes of the values that it compares the input with. */
   #test(input: Operand, test: Node, scope: Scope, isEquality = true): readonly Shape[] {
     const parts = partsOfTest(test);
     if (parts !== undefined)
@@ -427,7 +432,10 @@ function resultOfArithmetic(operands: readonly Operand[], operators: readonly st
     : UNKNOWN;
 }
 
-/** The items that pass a filter such as `[item != null]` or `[price > 0]`. */
+/**
+ * Returns the shape of a filtered list. A filter such as `[item != null]` or `[price > 0]` removes null from the paths that it
+ * tests.
+ */
 function filtered(item: Shape, filter: Node): Shape {
   const paths = nonNullPaths(filter, true, false).map((path) =>
     path[0] === 'item' ? path : ['item', ...path],

@@ -12,7 +12,7 @@ import { isUnknown, NEVER, orElse, UNKNOWN, type Shape } from './shape.js';
 
 export class InferredFlow extends DataFlow {
   constructor(models: ModelData) {
-    // The path analysis only refines the result, so it gets a separate budget and cannot use up that of the models.
+    // This analysis only refines the result, so it gets its own budget and cannot use up the budget of the models.
     super(models, new Budget());
     this.analyse();
   }

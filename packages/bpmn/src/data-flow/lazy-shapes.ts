@@ -6,8 +6,8 @@ export class LazyShapes {
   readonly #inferring: object[] = [];
 
   /**
-   * Returns a function that infers the shape of a write once. A write that reads its own value adds nothing to that value. In a
-   * longer cycle, the value is unknown.
+   * Returns a function that infers the shape of a write on its first call, and caches it. A write that reads its own value
+   * directly adds no alternatives. In a longer cycle, the shape is unknown.
    */
   lazy(write: object, infer: () => Shape): () => Shape {
     let shape: Shape | undefined;

@@ -12,10 +12,13 @@ import { SchemaShapes } from './schema-shapes.js';
 import { mergeFields, STRING, type Fields, type ObjectShape, type Shape } from './shape.js';
 import { TypedVariables, type VariableSet } from './typed-variables.js';
 
-/** The key `undefined` stands for the names that are expressions. */
+/** A map by name, such as by job type. The key `undefined` collects the entries whose name is an expression. */
 export type ByName<Entry> = ReadonlyMap<string | undefined, Entry>;
 
-/** The variables that the contract declares, or else all that the models have at that place. */
+/**
+ * The variables that a program exchanges with an element: those that the contract declares, or else all that the models have
+ * there.
+ */
 export type Exchanged = ObjectShape | VariableSet;
 
 export interface ModelTypes {
@@ -26,7 +29,9 @@ export interface ModelTypes {
   readonly signals: ByName<Exchanged>;
   readonly decisions: ByName<{ input: Fields; output: Shape }>;
   readonly userTasks: ByName<Exchanged>;
-  /** False if the budget did not suffice, so that variables are missing. The names are always complete. */
+  /**
+   * Whether all variables were found. It is false if the analysis ran out of budget. Names such as job types are always complete.
+   */
   readonly hasAllVariables: boolean;
 }
 

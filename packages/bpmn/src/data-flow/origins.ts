@@ -1,4 +1,7 @@
-/** Where the value of a variable at one point can come from, and what that means for its shape. */
+/**
+ * Tracks the origins of a variable, which are the writes that its value at a point can come from, and derives its shape from
+ * them.
+ */
 import type { Budget } from './budget.js';
 import type { Guard } from './guards.js';
 import { isNullable, narrowed, withNullsOf, withoutNull, withUnprovenNull } from './nulls.js';
@@ -37,7 +40,7 @@ export function either(alternatives: readonly Origins[]): Origins {
   const merged = new Map<Origin, readonly Fact[]>();
   for (const [origin, facts] of alternatives.flatMap((origins) => [...origins])) {
     const known = merged.get(origin) ?? facts;
-    // If only one of the two paths is certainly possible, its facts win.
+    // If an origin is certain on one path and uncertain on the other, the facts of the certain path are kept.
     if (isDoubtful(known) !== isDoubtful(facts)) merged.set(origin, isDoubtful(known) ? facts : known);
     else merged.set(origin, commonFacts(known, facts));
   }
@@ -54,7 +57,10 @@ export function commonFacts(one: readonly Fact[], other: readonly Fact[]): reado
   return one.filter((fact) => known.has(fact));
 }
 
-/** Merges the origins of parallel branches. One branch may have overwritten the value that another has left unchanged. */
+/**
+ * Merges the origins of parallel branches. If only one branch writes the variable, the other branches' values may have been
+ * overwritten.
+ */
 export function together(branches: readonly Origins[], areAllTaken: boolean): Origins {
   if (branches.some(({ size }) => size === 0)) return new Map();
   const writing = branches.filter((branch) => !branch.has('unwritten'));
@@ -85,7 +91,7 @@ export function orEarlier(origins: Origins, earlier: () => Origins): Origins {
 }
 
 /**
- * The value of a variable whose writers are all known.
+ * Computes the value of a variable from its origins.
  * @param trustsForms whether an optional form field on every path decides the type, as a required one does
  */
 export function valueFrom(name: string, origins: Origins, budget: Budget, trustsForms = false): Value {
@@ -142,8 +148,8 @@ export function valueFrom(name: string, origins: Origins, budget: Budget, trusts
 }
 
 /**
- * Decides from a variable's origins whether its shape includes null. Without a contract, the origins decide nothing else, because
- * workers may write any value of the shape.
+ * Adds null to a variable's shape or removes it, depending on the variable's origins. Without a contract, the origins decide
+ * nothing else, because workers may write any value of the shape.
  */
 export function withNullFrom(name: string, shape: Shape, origins: Origins, budget: Budget): Shape {
   const [first = [], ...others] = origins.values();

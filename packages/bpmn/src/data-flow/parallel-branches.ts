@@ -1,6 +1,6 @@
 /**
- * Finds the elements that can be active at the same time as another one. `ControlFlow.mayRace` cannot rule out a race behind a
- * join, whereas a finding needs two branches of one fork.
+ * Finds the elements that can be active at the same time as a given element, because they are on different branches of one fork.
+ * `ControlFlow.mayRace` is too coarse for that, because it cannot rule out a race after a join.
  */
 import type {
   ExecutableProcess,

@@ -16,7 +16,10 @@ export interface Reachability {
   readonly unreachable: readonly { readonly node: FlowNode; readonly reason: string }[];
 }
 
-/** @param budget limits the proofs that flows are never taken. A flow without such a proof is assumed to be taken. */
+/**
+ * Finds the reachable and the unreachable nodes of a process.
+ * @param budget limits the proofs that flows are never taken. A flow without such a proof is assumed to be taken.
+ */
 export function reachabilityOf(process: ExecutableProcess, budget = new Budget()): Reachability {
   const reachable = reachableNodes(process, (flow) => !isNeverTaken(flow, budget));
   const nodes = [...process.elementsById.values()]
@@ -45,7 +48,10 @@ export function reachableNodes(
   return new Set([...roots, ...followers(roots, mayBeTaken, startedWithoutFlow)]);
 }
 
-/** Whether a token would come to the node directly from the elements for which `isBefore` is true, or from none at all. */
+/**
+ * Whether a node directly follows the elements for which `isBefore` is true. A node without incoming flows follows its enclosing
+ * scope, or the activity that it is attached to.
+ */
 export function isFirstBehind(node: FlowNode, isBefore: (other: FlowNode) => boolean): boolean {
   const holder = 'attachedTo' in node ? node.attachedTo : drawnScopeOf(node);
   if (holder.elementType !== 'PROCESS' && !isBefore(holder)) return false;

@@ -68,7 +68,10 @@ export class ReachingWrites {
     });
   }
 
-  /** A shortest path from a start event. If a variable is named, the path avoids its writes. */
+  /**
+   * Returns a shortest path from a start event to the position. If `name` is given, it prefers a path on which that variable is
+   * not written.
+   */
   pathTo(position: Position, name?: string): readonly ProcessElement[] {
     const avoids = (at: Position): boolean => name === undefined || this.originsOf(name, at).has('unwritten');
     const scope = position.scope.root;
@@ -130,7 +133,9 @@ export class ReachingWrites {
     return solved.get(target) ?? UNREACHED;
   }
 
-  /** The origins that a point gives a variable. `unwritten` stands for the value before the point. */
+  /**
+   * Returns the effect of one point on a variable's origins. In the result, `unwritten` means that the earlier value survives.
+   */
   #effectAt(point: Point, name: string, scope: VariableScope, write: Write | undefined): Origins {
     if (write !== undefined) {
       return new Map(write.isOptional === true ? omitted(write) : []).set(write, []);
@@ -165,7 +170,7 @@ export class ReachingWrites {
   }
 }
 
-/** The origins after an optional write that has not happened. */
+/** Returns the origins of a variable for the case that an optional write is omitted. */
 function omitted({ isDeclaredOptional, by }: Write): Origins {
   if (isDeclaredOptional === true) return unwritten('optional');
   return by.form === undefined ? unwritten('uncertain') : unwritten('uncertain', 'unsubmitted');

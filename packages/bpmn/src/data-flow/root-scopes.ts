@@ -1,4 +1,4 @@
-/** Gives one scope to the processes that call each other. */
+/** Assigns a shared root scope to processes that call each other. */
 import type { ExecutableProcess } from '../model/elements.js';
 import { referencesOf } from '../model/references.js';
 import type { ModelData } from './model-data.js';

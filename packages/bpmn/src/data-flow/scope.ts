@@ -20,7 +20,10 @@ export interface Value {
   readonly shape: Shape;
   /** The shape of the value if the variable is present. */
   readonly written: Shape;
-  /** No write reaches a `missing` variable, a path avoids the writes of a `skipped` one, and a writer may omit an `optional` one. */
+  /**
+   * Whether the variable exists here. `missing`: no write reaches the read. `skipped`: some path avoids all writes. `optional`: a
+   * writer may omit it.
+   */
   readonly presence: 'missing' | 'skipped' | 'optional' | 'present';
   /** Whether every alternative of the shape can occur, because no condition on the path may have excluded one. */
   readonly isExact: boolean;
@@ -109,7 +112,7 @@ type ReadSubject =
       readonly of: string;
       readonly accepted: readonly Kind[];
     }
-  /** The right side of an `in` begins with a value, and the parser has made the following `and` or `or` a part of that side. */
+  /** A test such as `x in [1, 2] and y`, in which the parser has made the `and` or `or` a part of the right side of `in`. */
   | { readonly kind: 'ungrouped-test'; readonly operand: Operand; readonly operator: 'and' | 'or' }
   /** A comparison of an operand with `other`, which is a literal or a name that is in no scope. */
   | {

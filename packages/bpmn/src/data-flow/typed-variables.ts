@@ -60,7 +60,10 @@ export class TypedVariables {
       this.#assignments.set(process, new DefiniteAssignment(flow.controlFlowOf(process), written, budget));
   }
 
-  /** @param members all elements of the process */
+  /**
+   * Returns the variables of a process, including the local variables of its elements.
+   * @param members all elements of the process
+   */
   ofProcess(process: ExecutableProcess, members: readonly ElementData[]): VariableSet {
     const shared = this.#sharedBy(members);
     const scopes = members.map((data) => this.flow.scopesOf(data));
@@ -87,7 +90,10 @@ export class TypedVariables {
     return this.#merge(elements, (data) => this.#certainAt(data, isBeforeLoop(data) ? 'outer' : 'local'));
   }
 
-  /** @param hasForm whether the elements are completed by submitting their forms */
+  /**
+   * Returns the variables that a program can send to complete these elements.
+   * @param hasForm whether the elements are completed by submitting their forms
+   */
   sentTo(elements: readonly ElementData[], hasForm = false): VariableSet {
     return this.#merge(elements, (data) => {
       const own = new Map<string, Field>();

@@ -1,7 +1,7 @@
 /** The parts of FEEL's unary tests, such as `< 5` and `[1..10]`. */
 import type { Node } from '@grevy/feel/syntax';
 
-/** The values that a unary test compares its input with; undefined if the node is such a value itself. */
+/** Returns the values that a unary test compares its input with, or undefined if the node is a plain value and not a test. */
 export function partsOfTest(node: Node): readonly Node[] | undefined {
   if (node.kind === 'test') return [node.expression];
   if (node.kind === 'input comparison') return [node.right];

@@ -1,7 +1,6 @@
 /**
- * A BPMN file as its XML elements, with the look-ups that rules and the builder of the executable model share.
- *
- * Invariant: the file follows the schema (schema/bpmn-schema.ts), so required attributes are there and ids are unique.
+ * Wraps the XML elements of a BPMN file, with the lookups that the validation rules and the builder of the executable model
+ * share. Invariant: the file follows the schema (schema/bpmn-schema.ts), so required attributes exist and ids are unique.
  */
 import type { XmlDocument, XmlElement } from '@grevy/xml';
 import { BPMN_NAMESPACE, ZEEBE_NAMESPACE } from './namespaces.js';

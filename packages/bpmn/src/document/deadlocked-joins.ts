@@ -24,7 +24,10 @@ export interface DeadlockedJoin {
   readonly upstreamDeadlocks: number;
 }
 
-/** @param arrived the flows on which tokens wait at joins */
+/**
+ * Returns the joins at which tokens wait but which can never fire.
+ * @param arrived the flows on which tokens wait at joins
+ */
 export function deadlockedJoins(
   arrived: readonly GraphNode[],
   active: readonly GraphNode[],
@@ -69,8 +72,8 @@ export function* spreadTokens(
 }
 
 /**
- * Whether a branch only waits for an external event, is opened by every instance, and leads to none of the joins. Like an event
- * sub-process, it may never run, so its end event does not resolve a deadlock.
+ * Whether a node is an optional wait: it follows a parallel fork, waits for an external event, and leads to none of the joins.
+ * Like an event sub-process, it may never continue, so an end event after it does not resolve a deadlock.
  */
 function isOptionalWait(node: GraphNode, joins: ReadonlySet<GraphNode>): boolean {
   const isForked = node.previous.every((flow) => flow.previous[0]?.gateway === 'parallelGateway');
@@ -92,7 +95,10 @@ function canFire(node: GraphNode, reached: ReadonlySet<GraphNode>, waiting: Read
   });
 }
 
-/** @param end a node that no path passes through */
+/**
+ * Returns `start` and all nodes that can be reached from it.
+ * @param end a node at which the search stops
+ */
 function downstreamOf(start: GraphNode, end?: GraphNode): ReadonlySet<GraphNode> {
   const nodes = new Set([start]);
   for (const node of nodes) if (node !== end) for (const next of node.next) nodes.add(next);

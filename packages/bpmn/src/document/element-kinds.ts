@@ -1,4 +1,4 @@
-/** Groups of BPMN elements by their XML names, as far as rules are stated for a group (BPMN 2.0, clauses 8 and 10). */
+/** Groups of BPMN elements by their XML names, for the rules that apply to a whole group (BPMN 2.0, clauses 8 and 10). */
 import { BPMN_TABLE } from '../schema/bpmn-table.js';
 
 export type ElementNames = ReadonlySet<string>;

@@ -29,7 +29,10 @@ export function featureOf8_10(name: string): ModelFeature {
   return { name, level: SEMANTICS_LEVELS.CAMUNDA_8_10 };
 }
 
-/** Validation rules query this feature too, because a definition that ignores the extension was deployed without their checks. */
+/**
+ * The feature `zeebe:publishMessage`. Validation rules query it too, because a definition that ignores the extension was deployed
+ * without their checks.
+ */
 export const MESSAGE_PUBLICATION = featureOf8_9('messages that zeebe:publishMessage publishes');
 
 const NATIVE_USER_TASKS = featureOf8_9('native user tasks');
@@ -39,7 +42,10 @@ export class Semantics {
   readonly #found = new Set<ModelFeature>();
   #hasDeclinedUserTasks = false;
 
-  /** @param runsUserTasksAsJobs whether `zeebe:userTask` is ignored at every level (spec 31 §9) */
+  /**
+   * Creates the semantics for reading one file at the given level.
+   * @param runsUserTasksAsJobs whether `zeebe:userTask` is ignored at every level (spec 31 §9)
+   */
   constructor(
     private readonly level: number = LATEST_SEMANTICS_LEVEL,
     readonly runsUserTasksAsJobs = false,

@@ -24,7 +24,7 @@ export function readsUnknownVariables(expression: Expression, { variables }: Dep
   return variables === undefined && readsClusterVariables(expression);
 }
 
-/** Evaluates outside of any process instance. */
+/** Evaluates an expression at deployment, without the variables of a process instance. */
 export function evaluateConstant(
   expression: Expression,
   { runtime, variables = () => undefined, meter }: DeploymentEvaluation,

@@ -21,7 +21,10 @@ export class ExpressionCompiler {
     return this.feel(text.slice(1));
   }
 
-  /** @param text the FEEL expression, without a leading `=` */
+  /**
+   * Compiles a FEEL expression.
+   * @param text the FEEL expression, without a leading `=`
+   */
   feel(text: string): ExpressionResult {
     const result = this.#compile(text);
     if (!result.ok) return { ok: false, message: result.failure.message };

@@ -24,7 +24,11 @@ export type CompletedDiagram =
   | { readonly ok: true; readonly bytes: Uint8Array | undefined; readonly changes: DiagramChanges }
   | { readonly ok: false; readonly message: string };
 
-/** @param throwIfCancelled is called often. Each new shape is compared with all others, so a caller that must not stall sets a deadline. */
+/**
+ * Adds the missing shapes and edges to the diagram of a BPMN file.
+ * @param throwIfCancelled is called often, so that the caller can enforce a deadline. The work grows quadratically with the
+ * shapes.
+ */
 export function completeDiagram(
   bytes: Uint8Array,
   throwIfCancelled: () => void = () => undefined,

@@ -10,7 +10,10 @@ import { isObstacle, Plane } from './plane.js';
 const EMPTY_POOL: Box = { x: 130, y: 80, width: 400, height: 60 };
 const POOL_GAP = 60;
 
-/** @param planes receives the planes that are missing */
+/**
+ * Draws all collaborations and processes of the file.
+ * @param planes the existing planes, to which missing ones are added
+ */
 export function drawScopes(graph: ModelGraph, planes: Plane[]): void {
   const roots = (name: string) => graph.childrenOf(graph.root).filter(({ localName }) => localName === name);
   for (const collaboration of roots('collaboration')) drawCollaboration(graph, planes, collaboration);

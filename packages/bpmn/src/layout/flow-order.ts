@@ -1,4 +1,4 @@
-/** The order in which the flow nodes of a scope are placed: each after its predecessors, and one branch after the other. */
+/** Orders the flow nodes of a scope for placement: each node after its predecessors, and one branch after the other. */
 import type { XmlElement } from '@grevy/xml';
 import { type Connection, isFlowNode, type ModelGraph } from './model-graph.js';
 

@@ -9,7 +9,7 @@ const MARGIN = { x: 18, y: 20 };
 const ROW_GAP = 60;
 const PADDING = { x: 50, y: 40 };
 
-/** The nearest free box above or below the wanted one. */
+/** Returns the nearest free box above or below the wanted one, and enlarges the container if necessary. */
 export function claimSpace(plane: Plane, container: Shape | undefined, wanted: Box): Box {
   const fits = (box: Box) =>
     container === undefined ||

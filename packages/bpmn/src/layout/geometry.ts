@@ -27,7 +27,7 @@ export function shifted<T extends Point>(point: T, axis: Axis, distance: number)
   return { ...point, [axis]: point[axis] + distance };
 }
 
-/** Boxes that only touch do not overlap. */
+/** Whether two boxes overlap. Boxes that only touch do not. */
 export function overlaps(a: Box, b: Box): boolean {
   return a.x < b.x + b.width && b.x < a.x + a.width && a.y < b.y + b.height && b.y < a.y + a.height;
 }

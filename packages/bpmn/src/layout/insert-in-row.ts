@@ -17,7 +17,8 @@ export interface Insertion {
 }
 
 /**
- * @returns the box for the new shapes, or undefined if the flow does not lead to the right, or if another branch occupies the row
+ * Returns the box for new shapes between two drawn ones, and makes space for it. Returns undefined if the flow does not lead to
+ * the right, or if another branch occupies the row.
  */
 export function insertInRow(
   plane: Plane,

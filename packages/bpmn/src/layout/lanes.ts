@@ -1,4 +1,4 @@
-/** Draws missing lanes: into a gap between the others, or else behind the last one. */
+/** Draws the missing lanes, either in a gap between the existing lanes or after the last one. */
 import { descendantsOf, type XmlElement } from '@grevy/xml';
 import { boundsOf, type Box, contains, endOf, EXTENT, padded } from './geometry.js';
 import { makeSpace } from './make-space.js';
@@ -10,7 +10,7 @@ export const HEADER = 30;
 const EMPTY_LANE: Box = { x: 160, y: 80, width: 400, height: 160 };
 const NARROWEST_LANE = 60;
 
-/** @param parent a process or a lane */
+/** Draws the missing lanes of a process or of a parent lane. */
 export function drawLanes(plane: Plane, parent: XmlElement): void {
   const lanes = lanesOf(parent);
   // A single lane without a name is not drawn, because some modelling tools add one to each process without drawing it.

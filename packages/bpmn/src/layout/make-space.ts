@@ -20,7 +20,7 @@ const TOLERANCE = 2;
 const CLEARANCE = 20;
 
 /**
- * Moves the right or the lower border of a container.
+ * Enlarges a container by moving its right or lower border, together with the shapes beyond it.
  * @param fixed lanes that end at this border and must keep their size
  */
 export function makeSpace(

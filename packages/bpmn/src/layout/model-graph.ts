@@ -57,7 +57,10 @@ export class ModelGraph {
   readonly #connectionsAt = new Map<XmlElement, Connection[]>();
   readonly #boundaryEvents = new Map<XmlElement, XmlElement[]>();
 
-  /** @param throwIfCancelled is called by each step whose work grows with the diagram */
+  /**
+   * Indexes the elements of a file.
+   * @param throwIfCancelled is called by each step whose work grows with the diagram
+   */
   constructor(
     readonly root: XmlElement,
     readonly throwIfCancelled: () => void,

@@ -36,7 +36,10 @@ export class Plane {
   /** The BPMNShape or BPMNEdge that the file has for an element. */
   readonly stored = new Map<XmlElement, XmlElement>();
 
-  /** @param root a collaboration, a process or a collapsed sub-process */
+  /**
+   * Creates an empty plane.
+   * @param root the element that the plane shows: a collaboration, a process or a collapsed sub-process
+   */
   constructor(
     readonly graph: ModelGraph,
     readonly root: XmlElement,

@@ -10,7 +10,9 @@ export interface Drawing {
   readonly obsolete: readonly XmlElement[];
 }
 
-/** Some modelling tools end an edge a little before its shape. */
+/**
+ * The distance within which an edge still counts as attached to a shape, because some modelling tools end an edge a little short.
+ */
 const DOCKING_TOLERANCE = 15;
 
 export function readPlanes(graph: ModelGraph): Drawing {

@@ -96,7 +96,7 @@ function geometryOf(drawn: Shape | Edge): readonly NewElement[] {
   ];
 }
 
-/** @returns whether anything has changed */
+/** Updates a stored shape or edge to the drawn geometry, and returns whether anything has changed. */
 function update(editor: XmlEditor, stored: XmlElement, drawn: Shape | Edge): boolean {
   const parts = childrenNamed(stored, 'box' in drawn ? 'Bounds' : 'waypoint');
   const labels = childrenNamed(stored, 'BPMNLabel');

@@ -1,7 +1,10 @@
 /** Finds the element of an element instance. Its id alone is ambiguous, because a multi-instance activity is two elements. */
 import type { ExecutableProcess, FlowNode } from './elements.js';
 
-/** @param scope the element of the instance's flow scope */
+/**
+ * Returns the flow node with this id. Inside a multi-instance body, the id means the inner activity.
+ * @param scope the element of the instance's flow scope
+ */
 export function elementIn(
   process: ExecutableProcess,
   scope: ExecutableProcess | FlowNode,

@@ -77,7 +77,7 @@ export interface ExecutableProcess extends ElementBase<'PROCESS'>, FlowContainer
   /** All elements, including the process, indexed by `elementIndex`. */
   readonly elements: readonly ProcessElement[];
   readonly hasInclusiveJoin: boolean;
-  /** Whether an expression may call `completed by`. */
+  /** Whether an expression of the process may call the FEEL function `completed by`. */
   readonly readsCompleters: boolean;
   /** The properties of each element that has an inbound connector, by element id (ADR 160). */
   readonly inboundProperties: ReadonlyMap<string, Readonly<Record<string, string>>>;

@@ -1,4 +1,7 @@
-/** The jobs that run when an element starts and when it ends, each list in document order (spec 30 §5, spec 36 §5). */
+/**
+ * The execution listeners of an element: the jobs that run when it starts, ends or is cancelled, each list in document order
+ * (spec 30 §5, spec 36 §5).
+ */
 import type { JobDefinition } from './job-definition.js';
 
 export interface ExecutionListeners {

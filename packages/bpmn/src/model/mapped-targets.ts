@@ -17,7 +17,7 @@ export interface MappedTarget {
   readonly fields: readonly MappedTarget[];
   /** The reads that reach outside the source. A read from one of the source's fields to another is not included. */
   readonly reads: readonly MappedRead[];
-  /** The one read whose value the target gets unchanged, if the source is only a path. */
+  /** If the source is only a path, its single read, whose value the target gets unchanged. */
   readonly passes: MappedRead | undefined;
   /** Compiles the source on its own. A caller must resolve each name for which `reads` has a target to that target's value. */
   compiled(): CompileResult;
@@ -32,7 +32,7 @@ export interface MappedRead {
   readonly rest: readonly string[];
   /** Whether the read is inside a filter. The name may then be a field of the item, in which case no variable is read. */
   readonly isInFilter: boolean;
-  /** Only if nothing but the number of the value's items is read. */
+  /** Set if only the number of the value's items is read. */
   readonly isCounted?: true;
 }
 
@@ -79,7 +79,10 @@ export function originOf({ passes }: Pick<MappedTarget, 'passes'>): readonly str
   return end?.target === undefined ? end?.path : undefined;
 }
 
-/** Goes back through targets that only pass a value, to an outer path or to the target that computes the value. */
+/**
+ * Follows a read back through targets that only pass a value on, until it reaches an outer variable or a target that computes the
+ * value.
+ */
 function follow(read: MappedRead): Pick<MappedRead, 'path' | 'target'> {
   let { target, rest } = read;
   while (target?.passes !== undefined)

@@ -14,13 +14,16 @@ export function isInterruptingHandler(element: ProcessElement): element is Event
   return element.elementType === 'EVENT_SUB_PROCESS' && element.startEvent.interrupting;
 }
 
-/** The error events around the scope that the handler interrupts, from the inside out, and in each scope a catch-all event last. */
+/**
+ * Returns the error events that an error from the event sub-process skips. They are ordered from the innermost scope outwards,
+ * with a catch-all event last in each scope.
+ */
 export function errorEventsSkippedBy(handler: EventSubProcess): readonly SkippedErrorEvent[] {
   const scopes: FlowScope[] = [handler.flowScope];
   for (const scope of scopes) if ('flowScope' in scope) scopes.push(scope.flowScope);
   return scopes.flatMap((scope, depth) => {
-    // Event sub-processes in the interrupted scope, and those that the error comes from, are left out, because no user expects
-    // them to catch it.
+    // Leave out the event sub-processes of the interrupted scope and those that contain the throw, because no user expects them
+    // to catch the error.
     const handlers = depth > 0 && 'eventSubProcesses' in scope ? scope.eventSubProcesses : [];
     const starts = handlers.filter((each) => each !== scopes[depth - 1]).map(({ startEvent }) => startEvent);
     return [...starts, ...('boundaryEvents' in scope ? scope.boundaryEvents : [])]

@@ -109,7 +109,7 @@ export function nextExecution(cron: Cron, afterMs: number, zone: ZoneOrOffset): 
   return executions.length === 0 ? undefined : Math.min(...executions);
 }
 
-/** How many days `nextExecution` has to try, for all schedules together. */
+/** Returns the number of days that `nextExecution` has to search, summed over all schedules. */
 export function daysSearched(cron: Cron, afterMs: number, zone: ZoneOrOffset): number {
   return cron.reduce((days, schedule) => {
     const next = nextOf(schedule, afterMs, zone);

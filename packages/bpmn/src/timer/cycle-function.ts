@@ -1,8 +1,6 @@
 /**
- * Zeebe's FEEL function `cycle`, which builds the text of a repeating interval (spec 14 §11).
- *
- * `cycle(duration("PT1H"))` gives "R/PT1H".
- * `cycle(3, duration("PT1H"))` gives "R3/PT1H". A count of null repeats forever.
+ * Zeebe's FEEL function `cycle`, which builds the text of a repeating interval (spec 14 §11). `cycle(duration("PT1H"))` gives
+ * "R/PT1H", and `cycle(3, duration("PT1H"))` gives "R3/PT1H". A count of null repeats forever.
  */
 import {
   DaysTimeDuration,

@@ -5,7 +5,7 @@ import { parseDateTime, type ZonedInstant } from './date-time.js';
 import { malformed, parsed, type Parsed } from './parsed.js';
 import { MS_PER_DAY, offsetMsAt, plusMonths, toInstant, toLocal } from './zoned-time.js';
 
-/** A calendar period, then an exact duration. */
+/** The length of an interval, which consists of a calendar period and an exact duration. */
 export interface Amount {
   readonly months: number;
   readonly days: number;

@@ -32,7 +32,10 @@ export function driftOfCycle(timeCycle: XmlElement): string | undefined {
   return `${drift}. The cron expression '${cron}' keeps these times if the server's time zone is ${formatZone(start.zone)}, but has ${lacking}`;
 }
 
-/** @param start a local time, stored in the UTC fields of the `Date` */
+/**
+ * Returns a cron expression that is equivalent to a repeating interval, or undefined if there is none.
+ * @param start a local time, stored in the UTC fields of the `Date`
+ */
 function cronOf(start: Date, { months, days, durationMs }: Amount): string | undefined {
   const [second, minute, hour] = [start.getUTCSeconds(), start.getUTCMinutes(), start.getUTCHours()];
   const time = `${second} ${minute} ${hour}`;

@@ -112,7 +112,7 @@ export const EXECUTED_EXTENSIONS: Readonly<Record<string, ExecutedExtension>> = 
       },
     },
   },
-  // These three are for the programs that read a deployed model, such as the monitor, task lists and connectors.
+  // The next three extensions are read not by the engine but by other programs, such as the monitor, task lists and connectors.
   agentDefinition: { literals: ['agentType'], appliesTo: on('serviceTask', 'adHocSubProcess') },
   userTaskForm: { literals: ['id'] },
   properties: { children: { property: { literals: ['name', 'value'] } } },

@@ -102,7 +102,10 @@ function consequenceOfAttribute(
   return entryOf(IGNORED_ACTIVITY_ATTRIBUTES, localName)?.(element, document);
 }
 
-/** @param owner the BPMN element that is extended */
+/**
+ * Yields the parts of an extension element that are ignored or cannot work.
+ * @param owner the BPMN element that is extended
+ */
 function* ignoredPartsOfExtension(
   extension: XmlElement,
   executedHere: Readonly<Record<string, ExecutedExtension>>,
@@ -146,7 +149,10 @@ function* faultsOfEmbeddedForm(element: XmlElement): Generator<IgnoredPart> {
   }
 }
 
-/** @param name the name of the attribute or element that contains the text */
+/**
+ * Yields the problems of one expression.
+ * @param name the name of the attribute or element that contains the text
+ */
 function* faultsOfExpression(
   element: XmlElement,
   name: string,
@@ -193,7 +199,7 @@ function withoutEffect(element: XmlElement, part: string, consequence: string): 
   return { element, text: `${part} has no effect here: ${consequence}` };
 }
 
-/** Looks up an own property of a table. The name comes from the file, so it may be that of a property of `Object.prototype`. */
+/** Looks up an own property of a table. The name comes from the file, so it could be an inherited name such as `constructor`. */
 export function entryOf<T>(table: Readonly<Record<string, T>>, name: string): T | undefined {
   return Object.hasOwn(table, name) ? table[name] : undefined;
 }

@@ -1,6 +1,6 @@
 /**
- * Finds loops through FEEL script tasks, throw events and links in which nothing waits. Camunda 8.9 rejects them, but one that
- * counts to a limit works, so they only get a warning (spec 30 §14).
+ * Finds loops through FEEL script tasks, throw events and links that have no wait state. Camunda 8.9 rejects them. Grevy only
+ * warns, because such a loop works if it counts up to a limit (spec 30 §14).
  */
 import type { XmlElement } from '@grevy/xml';
 import { childOf, childrenOf, extensionOf, idOf } from '../document/bpmn-document.js';
@@ -18,7 +18,7 @@ export function loopWithoutWaiting(scope: XmlElement): LoopWithoutWaiting | unde
   const successors = successorsIn(scope);
   const cleared = new Set<XmlElement>();
   for (const start of successors.keys()) {
-    // Depth first and without recursion: a chain may be longer than the stack is deep.
+    // The depth-first search uses no recursion, because a long chain of elements could overflow the stack.
     const path = [start];
     const onPath = new Set(path);
     for (let node = path.at(-1); node !== undefined; node = path.at(-1)) {

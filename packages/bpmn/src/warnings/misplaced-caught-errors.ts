@@ -4,6 +4,7 @@ import type { XmlElement } from '@grevy/xml';
 import { childOf, isBpmn, isZeebe } from '../document/bpmn-document.js';
 
 /**
+ * Returns a warning if an expression calls `caught error` outside the output mappings of an error catch event.
  * @param element the element that has the expression in an attribute, or as its text
  * @param expression the FEEL expression, without a leading `=`
  */

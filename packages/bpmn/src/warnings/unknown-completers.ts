@@ -12,6 +12,7 @@ const AFTER_COMPLETION = new Set([
 ]);
 
 /**
+ * Finds the calls of `completed by` in an expression that always give null.
  * @param element the element that has the expression in an attribute, or as its text
  * @param expression the FEEL expression, without a leading `=`
  */

@@ -6,7 +6,10 @@ import { isNativeUserTask } from '../document/user-task.js';
 import { isFeel } from '../expression/expression-compiler.js';
 import { isWorkerJob } from './executed-extensions.js';
 
-/** @param owner the BPMN element that has the input mapping */
+/**
+ * Returns a message for each secret reference in an input mapping that will not be resolved.
+ * @param owner the BPMN element that has the input mapping
+ */
 export function unresolvedSecrets(input: XmlElement, owner: XmlElement): ReadonlySet<string> {
   const source = input.attribute('source') ?? '';
   const uses = secretUsesOf(isFeel(source) ? source.slice(1) : JSON.stringify(source));

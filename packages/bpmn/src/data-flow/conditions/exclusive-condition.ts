@@ -2,8 +2,9 @@
 import { isSameExpression } from '@grevy/feel/syntax';
 
 /**
+ * Returns a condition that is true only if `own` is true and none of `others` is. Returns undefined if it cannot be written on
+ * one line. @param mayBeNull whether one of `others` may have no boolean result while `own` is true
  * @param mayBeNull whether one of `others` may have no boolean result while `own` is true
- * @returns one line of FEEL, or undefined if a condition needs its line breaks, for example to end a comment
  */
 export function exclusiveCondition(
   own: string,

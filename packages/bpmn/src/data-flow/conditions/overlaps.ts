@@ -17,7 +17,9 @@ export interface Overlap {
   readonly isProven: boolean;
   /** Values that make both conditions true. Equal or unrelated conditions are reported even if no such values were found. */
   readonly example: Case | undefined;
-  /** The flow that the engine takes for the example, which may be a third one. Undefined if no values were found that decide that. */
+  /**
+   * The flow that the engine takes for the example, which may be neither of the two. It is undefined if no example decides it.
+   */
   readonly taken: SequenceFlow | undefined;
   /**
    * The yielding flow's condition, rewritten to exclude the cases of the preferred flows. It is null if no case is left, and
@@ -26,7 +28,7 @@ export interface Overlap {
   readonly suggestion: string | null | undefined;
 }
 
-/** How two conditions overlap. */
+/** The evidence that two conditions overlap. */
 interface Evidence extends Pick<Overlap, 'isProven' | 'example'> {
   /** An additional requirement for an example, besides making both conditions true. */
   readonly isExample?: Predicate;
@@ -133,7 +135,8 @@ export class Overlaps {
     const shared = new Set([...one.paths].filter((path) => other.paths.has(path)));
     if (both.some(({ comparisons }) => comparisons.comparesVariables) && shared.size > 0)
       return evidence(both.every(({ paths }) => paths.size === shared.size));
-    // If the shared variables alone make one condition true, the overlap does not rest on two unrelated variables.
+    // The overlap is proven if the shared variables alone make one condition true, because it then needs no combination of
+    // unrelated variables.
     const isExample: Predicate = (resultOf) => both.some((each) => resultOf(each, shared) === true);
     const proof = this.#find(both, isExample);
     return proof === undefined ? evidence(false) : { isProven: true, example: proof, isExample };
@@ -204,7 +207,7 @@ export class Overlaps {
     return search.find([inner], (resultOf) => resultOf(outer) !== true) === 'none';
   }
 
-  /** Values that make all the conditions true. */
+  /** Searches for variable values that make all the conditions true. */
   #find(conditions: readonly Condition[], isWanted?: Predicate): Case | undefined {
     const found = new CaseSearch(conditions, this.budget, this.shapeOf).find(conditions, isWanted);
     this.isComplete &&= found !== 'unknown';

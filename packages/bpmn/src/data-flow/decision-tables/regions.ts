@@ -2,7 +2,7 @@
 import type { Budget } from '../budget.js';
 import { differenceOf, intersectionOf, type Interval, type Intervals } from './intervals.js';
 
-/** The matched classes on each axis. */
+/** The inputs that a rule matches: for each input column (axis), the set of value classes that its cell accepts. */
 export type Region = readonly Intervals[];
 
 export interface RuleRegion {
@@ -35,7 +35,7 @@ export class RuleIndex {
     this.#root = treeOf(leaves.sort(byBounds));
   }
 
-  /** The earlier rules whose regions intersect that of this rule. */
+  /** Yields the earlier rules whose regions intersect the region of this rule. */
   *overlapping(rule: RuleRegion): Generator<RuleRegion> {
     const own = boundsOf(rule);
     const meets = (bound: Interval, axis: number): boolean =>

@@ -1,4 +1,4 @@
-/** Finds rules that never match, never win or break the hit policy, and a bound that no rule includes. */
+/** Finds decision table rules that never match, never win or break the hit policy, and boundary values that no rule includes. */
 import { compile, same, textOf, type FeelValue } from '@grevy/feel';
 import { DATA_FLOW_LIMITS } from '../../limits.js';
 import type { Budget } from '../budget.js';
@@ -14,7 +14,7 @@ const PATH = /^[\p{L}\p{N}_.]+$/u;
 
 export class RuleProblems {
   readonly #axes: readonly Axis[];
-  /** For each axis, the classes of its `inputValues`. */
+  /** For each axis, the value classes that the column's `inputValues` allow. */
   readonly #allowed: readonly Intervals[];
   readonly #dependent: ReadonlySet<Axis>;
 

@@ -30,7 +30,7 @@ function problemOf(shape: Shape, other: Node): string | undefined {
   if (kind !== otherKind) return `is of the type ${kind}, but is compared with a ${otherKind} value.`;
   if (typeof value !== 'string' || shape.strings.has(value)) return undefined;
   const isComplete = !shape.scalars.has('string');
-  // This finds inflected forms, such as a condition that tests for "rejected" while the form offers "reject".
+  // Look for an inflected form of the value, as when a condition tests for "rejected" while the form offers "reject".
   const inflected = [`${value}ed`, value.replace(/ed$/, '')].find(
     (each) => isComplete && shape.strings.has(each),
   );

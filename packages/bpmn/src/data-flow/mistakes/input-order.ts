@@ -1,6 +1,6 @@
 /**
- * Finds input mappings that read a target which has no value yet. All mappings to `body.…` are one entry of a FEEL context, in the
- * place of the first of them, so the order of evaluation may differ from that of the lines (spec 10 §5.3.1).
+ * Finds input mappings that read a target which has no value yet. All mappings to `body.…` form one entry of a FEEL context,
+ * which is evaluated at the position of the first. So mappings may run in a different order from their lines (spec 10 §5.3.1).
  */
 import type { DataFlow, PlacedRead } from '../data-flow.js';
 import type { Assignment } from '../element-data.js';

@@ -137,7 +137,10 @@ class Finder {
     }
   }
 
-  /** Finds a misspelt target: another element's output mapping copies `name` to a similar name that nothing reads. */
+  /**
+   * Returns a target that is probably a misspelling of `name`: another element's output mapping copies `name` to it, and nothing
+   * reads it.
+   */
   #misspeltTarget(name: string, { by }: PlacedRead): string | undefined {
     if (by === undefined || !this.flow.models.budget.spend(name.length)) return undefined;
     const { fields } = this.flow.scopesOf(by).root;
@@ -208,9 +211,9 @@ class Finder {
   }
 
   /**
-   * Whether a variable seems to lack its reader, as `approved` does beside a condition on `approve`. A list counts only where a
-   * list is expected, because `results` and `result` usually both exist. If the variable has the expected type, reads in forms
-   * are ignored.
+   * Whether a variable is written but has no reader, as `approved` beside a condition that reads `approve`. A list counts only
+   * where a list is expected, because `results` and `result` often both exist. If the variable has the expected type, reads in
+   * forms are ignored.
    */
   #isOrphan(name: string, placed: PlacedRead): boolean {
     const variable = placed.by && this.flow.scopesOf(placed.by).root.fields.get(name);

@@ -14,7 +14,8 @@ import { orElse, type Shape } from '../shape.js';
 import type { Mistake } from './mistake.js';
 
 export function* overlappingConditions(flow: DataFlow): Generator<Mistake> {
-  // The comparison has its own budget, and begins with the small gateways, so that a huge one cannot hide other mistakes.
+  // The comparison of conditions has its own budget and begins with the small gateways, so that a huge gateway cannot hide other
+  // mistakes.
   const budget = new Budget();
   const gateways = flow.models.elements
     .flatMap((by) => (by.element.elementType === 'EXCLUSIVE_GATEWAY' ? { by, gateway: by.element } : []))

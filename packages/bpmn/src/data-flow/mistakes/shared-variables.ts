@@ -1,6 +1,7 @@
 /**
- * Finds variables that the items of a parallel loop share by mistake. A result goes to the nearest scope that has a variable of its
- * name, or else to the instance (spec 10 §5.3), so an item that reads its result later can get that of another item.
+ * Finds variables that the instances of a parallel multi-instance activity share by mistake. A result is written to the nearest
+ * scope that has a variable of its name, or else to the root scope (spec 10 §5.3), so one instance can later read another's
+ * result.
  */
 import { readExpression } from '@grevy/feel/syntax';
 import type { ProcessElement } from '../../model/elements.js';
@@ -55,7 +56,7 @@ function* readsOf(flow: DataFlow): Generator<VariableRead> {
   for (const { read, by, text } of flow.reads) {
     if (read.kind !== 'variable' || by === undefined || (read.found === undefined && read.mayBeField))
       continue;
-    // The output mapping from `room` or `room.id` to `room` reads the result of its own job.
+    // An output mapping from `room` or `room.id` to `room` reads the result of its own job, so it is not a shared read.
     const isOwnResult =
       text?.xml.localName === 'output' &&
       text.xml.attribute('target') === read.name &&
@@ -145,8 +146,8 @@ class ItemHistory {
   }
 
   /**
-   * Looks for a race on a variable that no model writes. Such a variable is a result of the item, or comes from before the loop.
-   * Two signs suggest a result: an element is named after the variable, or the read decides the item's path or output.
+   * Looks for a race on a variable that no model writes. It may be a worker's result for this item, or come from before the loop.
+   * It is suspected to be a result if an element is named after it, or if the read decides the item's path or output.
    */
   #suspectedRace(
     { name, text }: VariableRead,
@@ -181,7 +182,10 @@ class ItemHistory {
     return [...this.#before(point, false)].some(([each, hasWaited]) => this.#isStart(each) && !hasWaited);
   }
 
-  /** The points that the item may have passed, nearest first, each with whether the item has waited since. */
+  /**
+   * Yields the points that the item may have passed, nearest first. Each comes with whether the item has been in a wait state
+   * since.
+   */
   *#before(
     from: Point,
     isLate: boolean,

@@ -1,4 +1,7 @@
-/** Finds the names that a misspelt one may stand for, in constant time: similar names are equal once a letter is deleted. */
+/**
+ * Finds the names that a misspelt name may stand for. The lookup takes constant time, because it indexes each name with one
+ * letter deleted, which makes similar names equal.
+ */
 import { DATA_FLOW_LIMITS } from '../../limits.js';
 
 export interface SimilarName {

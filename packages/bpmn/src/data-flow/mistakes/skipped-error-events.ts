@@ -15,7 +15,10 @@ import { groupBy } from '../../group-by.js';
 import { withFlowScopes } from '../reachability.js';
 import type { Mistake } from './mistake.js';
 
-/** Stands for the codes that only a worker, an expression or a process outside the files knows. */
+/**
+ * Stands for an error code that the analysis cannot know, because it comes from a worker, an expression or a process outside the
+ * files.
+ */
 const ANY_CODE = Symbol('any code');
 const STEPS_PER_SEARCH = 8;
 
@@ -79,12 +82,14 @@ class ErrorPaths {
     return entry === undefined ? [ANY_CODE] : [...entry.throws.keys()];
   }
 
-  /** For an error that leaves its process, the call activity at or around which a caller catches that error. */
+  /**
+   * For an error that leaves its process, returns the call activity through which it reaches a catch event in a calling process.
+   */
   catchingCallOf(element: ProcessElement, code: string): ProcessElement | undefined {
     return catchersOf([element], 'ERROR', code, (id) => this.#callers.get(id) ?? [])[0]?.from;
   }
 
-  /** Whether an error of any element can get to the event. */
+  /** Whether any element of the process can throw an error that this event catches. */
   reaches({ id }: ExecutableProcess, event: ProcessElement, code: string): boolean {
     const getsThere = (by: ElementData): boolean =>
       !this.#budget.spend(STEPS_PER_SEARCH) ||

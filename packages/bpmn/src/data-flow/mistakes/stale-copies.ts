@@ -121,8 +121,8 @@ function* knownConflicts(call: Call, rivals: Rivals, flow: DataFlow, budget: Bud
 }
 
 /**
- * Returns the names of the variables that a call passes to its process. Inputs of the call count too, because they are propagated
- * beyond the call's own scope even if unchanged (spec 10 §5.2).
+ * Returns the names of the variables that a call passes to the called process. They include the call's input mappings, because
+ * those variables are returned to the caller's scopes even if unchanged (spec 10 §5.2).
  */
 function passedNames({ element, assignments }: Call, flow: DataFlow): Iterable<string> {
   if (element.propagateAllParentVariables) return flow.writes.keys();

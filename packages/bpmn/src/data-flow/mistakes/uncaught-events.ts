@@ -1,4 +1,7 @@
-/** Finds errors, escalations, messages and signals that are thrown, while the models catch only one of a similar name. */
+/**
+ * Finds errors, escalations, messages and signals that are thrown under a name that no model catches, although one catches a
+ * similar name.
+ */
 import { throwsEvent, type ElementData } from '../element-data.js';
 import type { Mistake } from './mistake.js';
 import { similarNames } from './similar-names.js';

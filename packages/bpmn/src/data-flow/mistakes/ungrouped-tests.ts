@@ -1,4 +1,4 @@
-/** Finds conditions such as `tier in ["a", "b"] and total > 5`, in which FEEL takes everything behind `in` for one test. */
+/** Finds conditions such as `tier in ["a", "b"] and total > 5`, in which FEEL parses everything after `in` as a single test. */
 import type { DataFlow } from '../data-flow.js';
 import type { Mistake } from './mistake.js';
 

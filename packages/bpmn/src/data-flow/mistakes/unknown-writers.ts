@@ -18,8 +18,8 @@ export function behindUnknownWriters(elements: readonly ElementData[]): Readonly
 }
 
 /**
- * Whether a read is in the output mapping of a job. Such a mapping reads the worker's result, which may have the name of another
- * variable.
+ * Whether a read is in an expression that follows unknown writes, such as the output mapping of a job. It may read a worker's
+ * result, which can have the same name as another variable.
  */
 export function isMappingOfUnknownResult({ by, text }: Pick<PlacedRead, 'by' | 'text'>): boolean {
   const isAfterwards =

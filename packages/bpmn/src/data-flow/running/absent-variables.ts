@@ -78,7 +78,7 @@ function* droppedByModel(need: Need, old: Need, { release, before }: Comparison)
       form && process === before.process
         ? `form '${String(form.properties['id'])}'`
         : `process '${process.id}'`;
-    // If the new version still reads the variable here, its earlier value is the intended one.
+    // If the new version of the process still has this read, it is meant to see the variable's earlier value.
     const isIntended = release.needs.has(need.key);
     if (isIntended && need.isOptional && release.needs.get(need.key)?.writes.length !== 0) continue;
     yield {
@@ -98,7 +98,7 @@ function* newlyNeeded(need: Need, comparison: Comparison): Generator<Hazard> {
   const { release } = comparison;
   const { name, by, input } = need;
   if (need.isOptional && (input || !replacesRead(need, comparison))) return;
-  // The check of the files already warns about a path without the variable, so this is not reported again.
+  // If the release's own models can also skip this input, `grevy check` already warns about it, so it is not reported again.
   if (input && need.presence === 'skipped' && release.needs.get(need.key)?.presence === 'skipped') return;
   const needs = `${formatReader(need, comparison)} needs '${name}'`;
   const isUnknown = (after: Outlook): boolean =>

@@ -1,4 +1,4 @@
-/** What a release breaks for the instances of one running version (ADR 304). */
+/** Finds the changes in a release that break the running instances of one process version (ADR 304). */
 import type { ExecutableProcess } from '../../model/elements.js';
 import { Exchanges } from '../exchanges.js';
 import type { ModelData } from '../model-data.js';
@@ -23,7 +23,7 @@ interface RunningVersion {
   readonly after: ModelData;
   /** Whether a process belongs to the application that is released. */
   readonly isOwn: (processId: string) => boolean;
-  /** The latest deployed version. Without a contract, only the models tell which workers the application has had. */
+  /** The latest deployed version. Without a contract, its models are the only record of which workers the application has had. */
   readonly latest: ModelData | undefined;
   /** The links that the analysis cannot follow. */
   readonly unfollowed: readonly {
@@ -80,7 +80,10 @@ export class BreakingChanges {
     );
   }
 
-  /** @param outdated the open forms and called instances that differ from those which the bindings select after the release */
+  /**
+   * Returns the changes that break an instance in the given state.
+   * @param outdated the instance's open forms and called instances whose versions differ from those that the release would select
+   */
   of(state: InstanceState, outdated: readonly KeptLink[]): readonly BreakingChange[] {
     const { release, before, after } = this.#comparison;
     const outlook = new Outlook(after, state, after !== before);

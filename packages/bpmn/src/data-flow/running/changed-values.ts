@@ -101,8 +101,8 @@ function unlistedFieldsOf({ reads }: ContractFlow): ReadonlyMap<string, PlacedRe
 }
 
 /**
- * Finds values that some instances got from the old version of a writer, and that do not fit the reader which has changed
- * together with that writer.
+ * Finds values that instances got from the old version of a writer, and that no longer fit because the release changes both the
+ * writer and the reader.
  */
 export function* outdatedValues(comparison: Comparison): Generator<Hazard> {
   const { release, before, after } = comparison;
@@ -111,7 +111,8 @@ export function* outdatedValues(comparison: Comparison): Generator<Hazard> {
     const [old] = before.needsByKey.get(need.key) ?? [];
     if (old === undefined || !(input || release.files.has(need.place.file))) continue;
     const matters = ({ name: path, option, isUnproven }: Misfit): boolean => {
-      // The fields and types of a worker's input are compared with the stored values instead.
+      // Only mismatched options matter for a worker's input here, because its fields and types are compared with the stored
+      // values instead.
       if (option === undefined) return !input && !isUnproven && feel.includes(path);
       if (input) return misfits(name, need.shape, input.shape, true).next().done === true;
       const isTestedIn = ({ flow }: RunningFlow): boolean =>

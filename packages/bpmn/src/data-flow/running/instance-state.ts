@@ -1,4 +1,4 @@
-/** What the analysis knows of a running instance. */
+/** The state of a running instance, as far as the analysis needs it. */
 import type { KeptLink } from './kept-model.js';
 
 /** An active element, or a sequence flow on which a token waits. */
@@ -17,7 +17,7 @@ export interface InstanceState {
   readonly tokens: readonly Token[];
   /** The open jobs. After a migration, their types may differ from those in the model. */
   readonly jobs?: readonly { readonly type: string; readonly elementId: string }[];
-  /** The open forms and called instances that differ from those which the bindings select. */
+  /** The instance's open forms and called instances that keep an older version than their bindings would select. */
   readonly keptLinks?: readonly KeptLink[];
   /** The tasks whose forms a migration replaces. */
   readonly replacedFormIds?: readonly string[];

@@ -21,8 +21,8 @@ export interface KeptMisfit {
   /** A sentence that describes the misfit. It begins with "It", which means the kept form or called instance. */
   readonly message: string;
   /**
-   * Whether a reader demands a different value. If false, the value only differs from what the currently linked version would
-   * give.
+   * Whether a reader certainly needs a different value. If false, the value merely differs from what the current form or process
+   * would give.
    */
   readonly isProven: boolean;
 }
@@ -60,8 +60,7 @@ export function keptMisfits(
     const copes = need.isOptional && (readsOldName || (need.input !== undefined && !isRenamed));
     const isPresent = state.variables.includes(need.name);
     const missing = unwritten(need.name, need, isRenamed);
-    // If the instance already has the variable, the misfit is unproven: that value may be intended, or stale from a loop's last
-    // iteration.
+    // If the instance already has the variable, the mismatch is unproven, because the existing value may be the intended one.
     if (!copes && (isRenamed || !isPresent))
       found.push({ ...missing, isProven: missing.isProven && !isPresent });
   }

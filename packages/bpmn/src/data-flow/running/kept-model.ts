@@ -22,7 +22,10 @@ export interface KeptLink {
   readonly model: KeptModel;
 }
 
-/** @param models one form, or the process with its links */
+/**
+ * Analyses the results of an old form or an old called process.
+ * @param models either one form, or the process with its linked resources
+ */
 export function readKeptModel(models: ModelData, process?: ExecutableProcess): KeptModel {
   if (process === undefined)
     return { results: models.forms[0]?.submitted('partial') ?? new Map(), thrown: [] };

@@ -77,7 +77,10 @@ export function* needsOf(flow: ContractFlow): Generator<Need> {
   }
 }
 
-/** The variables that a process writes itself and still has at its end, as needs of its caller. */
+/**
+ * Returns the variables that a process writes itself and still has at its end. They are modelled as needs, because its caller may
+ * read them.
+ */
 export function resultsOf(flow: ContractFlow, process: ExecutableProcess): readonly Need[] {
   const by = flow.dataOf(process);
   if (by === undefined) return [];

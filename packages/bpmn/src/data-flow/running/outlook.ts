@@ -1,4 +1,7 @@
-/** What an instance has passed, what it can still reach, and which variables it will have there. */
+/**
+ * The outlook of a running instance: which points it has passed, which it can still reach, and which variables it will have
+ * there.
+ */
 import type { EventSubProcess, ExecutableProcess, ProcessElement } from '../../model/elements.js';
 import type { Point } from '../control-flow.js';
 import type { ElementData } from '../element-data.js';
@@ -18,6 +21,7 @@ export class Outlook {
   readonly #interrupted: ReadonlySet<ProcessElement>;
 
   /**
+   * Computes the outlook of an instance in a process version.
    * @param hasNewLinks whether the version's forms and called processes are newer than those that the open tasks and calls use
    */
   constructor(
@@ -53,7 +57,7 @@ export class Outlook {
     return input ? this.awaits(input.exchange) : this.ahead.has(point);
   }
 
-  /** Whether an element is a task that has its form already, or is in a called process that has started. */
+  /** Whether an element is an open task with a form, or belongs to a called process that has already started. */
   isUnderWay(by: ElementData): boolean {
     return [...(by.form ? [by] : []), ...this.version.callsTo(by.process)].some(({ element }) =>
       this.#positions.some(({ last }) => last.element === element && last.stage === 'active'),
@@ -65,8 +69,8 @@ export class Outlook {
   }
 
   /**
-   * Whether a write can still happen through a form, a decision or a called process whose version the instance has not resolved
-   * yet.
+   * Whether a write is still ahead of the instance. A form's write counts only if its task has not been created yet, because the
+   * form's version is chosen then.
    */
   willMeet({ by, point, source }: Write): boolean {
     return this.ahead.has(by.form && !source ? this.version.flow.positionOf(by, 'active').point : point);
@@ -118,7 +122,7 @@ export class Outlook {
     return (source === undefined || by.process !== this.version.process) && this.isUnderWay(by);
   }
 
-  /** Whether a program that may send any variable still comes before a need. */
+  /** Whether the instance will pass a program that may send any variable before it reaches the read. */
   meetsUnknownWriter({ point, origins }: Need): boolean {
     const { flow } = this.version;
     return (
@@ -127,7 +131,7 @@ export class Outlook {
     );
   }
 
-  /** Whether the instance, or one that it has called, may still pass a point on its way to another. */
+  /** Whether the instance, or an instance that it has called, may still pass `point` on its way to `later`. */
   precedes(point: Point, later: Point): boolean {
     if (!this.version.preceding(later).has(point)) return false;
     const by = this.version.flow.dataOf(point.element);

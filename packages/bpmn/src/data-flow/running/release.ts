@@ -32,7 +32,10 @@ export class Release {
     return this.models.processes.some((process) => process.id === id);
   }
 
-  /** Names, for a message, the release's called process, form or decision that an element belongs to or uses. */
+  /**
+   * Returns a phrase such as `form 'x'` for the process, form or decision of this element that the release replaces, if there is
+   * one.
+   */
   replacedAt({ file, process, form, texts }: ElementData, { flow }: RunningFlow): string | undefined {
     if (this.files.has(file)) return `process '${process.id}'`;
     if (form && this.files.has(form.place.file)) return `form '${String(form.properties['id'])}'`;
@@ -62,7 +65,7 @@ export interface BreakingChange {
   readonly missingVariable?: string;
 }
 
-/** A change that breaks some instances, depending on where they are. */
+/** A change that breaks only some instances, depending on which elements are active in them. */
 export interface Hazard extends BreakingChange {
   readonly hits: (after: Outlook, before: Outlook) => boolean;
 }

@@ -1,4 +1,6 @@
-/** The data flow of one process version with its forms, decisions and called processes, as its running instances meet it. */
+/**
+ * The data flow of one process version, including its forms, decisions and called processes, as it applies to running instances.
+ */
 import type { ExecutableProcess, ProcessElement } from '../../model/elements.js';
 import { ContractFlow } from '../contract-flow.js';
 import type { Contract } from '../contract.js';
@@ -14,7 +16,10 @@ export class RunningFlow {
   readonly needsByKey: ReadonlyMap<string, readonly Need[]>;
   readonly #preceding = new Map<Point, ReadonlySet<Point>>();
 
-  /** @param models the process, and only what it links to */
+  /**
+   * Analyses one process version.
+   * @param models only the process and the resources that it links to
+   */
   constructor(
     readonly process: ExecutableProcess,
     models: ModelData,

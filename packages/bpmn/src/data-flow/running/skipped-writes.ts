@@ -1,4 +1,7 @@
-/** Finds the variables that a process needs ahead of a migrated instance, but writes only in steps that the instance has passed. */
+/**
+ * Finds the variables that a migrated instance will still need, but that the process writes only in steps which the instance has
+ * already passed.
+ */
 import type { ExecutableProcess } from '../../model/elements.js';
 import type { Point } from '../control-flow.js';
 import type { ModelData } from '../model-data.js';
@@ -24,7 +27,10 @@ export class SkippedWrites {
   readonly #results: readonly Need[];
   readonly #known = new Map<string, readonly SkippedWrite[]>();
 
-  /** @param models the process, with its forms, decisions and called processes */
+  /**
+   * Analyses the process version to which the instances are migrated.
+   * @param models the process, with its forms, decisions and called processes
+   */
   constructor(process: ExecutableProcess, models: ModelData) {
     this.#version = new RunningFlow(process, models);
     this.#results = resultsOf(this.#version.flow, process).filter(

@@ -1,4 +1,7 @@
-/** Compares the values that an instance has with the inputs in the contract. No model says what an older release has stored. */
+/**
+ * Compares the stored values of an instance with the inputs in the contract. This is needed because no model describes what an
+ * older release has stored.
+ */
 import { guardsIn } from '../origins.js';
 import { kindsOf, type Shape } from '../shape.js';
 import { formatKinds } from '../violations/misfits.js';
@@ -13,7 +16,10 @@ export interface StoredMisfit {
   readonly types?: { readonly needed: string; readonly stored: string };
 }
 
-/** The variables and fields that the state of an instance has to describe. */
+/**
+ * Returns the paths of all variables and fields that the contract demands as inputs, whose types an instance's state has to
+ * include.
+ */
 export function pathsOf(needs: readonly Need[]): readonly Path[] {
   const below = (path: Path, shape: Shape | undefined): readonly Path[] => [
     path,

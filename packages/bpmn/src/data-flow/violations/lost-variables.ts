@@ -23,7 +23,8 @@ export function* lostVariables(flow: ContractFlow, { all, byElement }: Exchanges
   for (const [name, writes] of flow.writes) {
     for (const write of used.has(name) ? [] : writes) {
       const { by, source, point } = write;
-      // The inputs of a connector and of an undeclared worker have a reader that the contract does not know.
+      // An input mapping counts as read if its job is a connector's or an undeclared worker's, because the contract does not list
+      // their inputs.
       const hasReader =
         point.stage === 'input' && byElement.get(by)?.some(({ job, supplies }) => job && !supplies);
       const evidence = hasReader === true ? undefined : evidenceOf(name, write, used, flow);

@@ -19,7 +19,10 @@ const KIND_NAMES: Readonly<Record<Kind, string>> = {
   unknown: 'any value',
 };
 
-/** @param isExact whether every alternative of the value can occur. If false, it is enough that one of them fits. */
+/**
+ * Yields the ways in which the shape `given` does not fit the shape `needed`.
+ * @param isExact whether every alternative of the value can occur. If false, it is enough that one alternative fits.
+ */
 export function* misfits(name: string, given: Shape, needed: Shape, isExact: boolean): Generator<Misfit> {
   if (needed.scalars.has('unknown') || given === needed) return;
   const failing = <Each>(all: readonly Each[], fits: (each: Each) => boolean): readonly Each[] =>

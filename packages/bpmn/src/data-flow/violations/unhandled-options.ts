@@ -1,4 +1,7 @@
-/** Finds gateways that choose by the options of one value, and have neither a flow for one of them nor a default flow. */
+/**
+ * Finds gateways that branch on the possible values of one variable, but have neither a flow for one of those values nor a
+ * default flow.
+ */
 import { readExpression } from '@grevy/feel/syntax';
 import { pathOf } from '../conditions/comparisons.js';
 import type { ContractFlow } from '../contract-flow.js';

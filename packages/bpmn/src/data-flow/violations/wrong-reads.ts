@@ -66,7 +66,10 @@ export function subjectOf(read: Read): string {
   return JSON.stringify([read.kind, read.operand.name, 'other' in read && literalOf(read.other)]);
 }
 
-/** @param next the read after this one. A comparison directly follows the reads of its operands. */
+/**
+ * Returns the problem of one read, if it has one.
+ * @param next the following read, which may be a comparison, because a comparison is recorded directly after its operands
+ */
 function problemOf(
   placed: PlacedRead,
   next: Read | undefined,

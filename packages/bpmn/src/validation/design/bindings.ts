@@ -17,7 +17,10 @@ export const bindingRule: Rule = function* (reference) {
   }
 };
 
-/** `bindingType` may be absent: `latest` is its default in Camunda Modeler, which does not save default values. */
+/**
+ * Validates a `zeebe:linkedResource` element. `bindingType` may be absent, because Camunda Modeler does not save its default,
+ * `latest`.
+ */
 export const linkedResourceRule: Rule = function* (link) {
   for (const name of ['resourceId', 'resourceType']) {
     if (!isFilled(link, name)) yield `Attribute '${name}' must be present and not empty`;

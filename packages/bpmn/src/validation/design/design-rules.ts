@@ -1,6 +1,6 @@
 /**
- * The design-time rules (spec 10 §7.4): which rule is for which elements. Rules of general types come before those
- * of concrete ones; an element's violations are reported in this order.
+ * Assigns the design-time rules to elements (spec 10 §7.4). Rules for general element types come before those for concrete types,
+ * and an element's violations are reported in that order.
  */
 import { ACTIVITIES, FLOW_ELEMENTS, FLOW_NODES, SUB_PROCESSES } from '../../document/element-kinds.js';
 import type { RuleTable } from '../rule.js';

@@ -1,4 +1,4 @@
-/** End events: no outgoing flows, at most one definition of a type that can be thrown. */
+/** Checks that an end event has no outgoing flows, and at most one event definition, of a type that can be thrown. */
 import { eventDefinitionsOf } from '../../document/bpmn-document.js';
 import type { Rule } from '../rule.js';
 

@@ -1,4 +1,4 @@
-/** A link jumps from a throw event to the catch event of the same name in the same scope. */
+/** Validates link events. A link jumps from a throw event to the catch event of the same name in the same scope. */
 import { descendantsOf, type XmlElement } from '@grevy/xml';
 import { childrenOf, eventDefinitionsOf, isBpmn } from '../../document/bpmn-document.js';
 import { duplicatesOf } from '../duplicates.js';

@@ -12,7 +12,10 @@ export const messageThrowEventRule: Rule = function* (event, document) {
   if (definition !== undefined) yield* publication(event, definition, document);
 };
 
-/** @param referring the element that has the `messageRef` */
+/**
+ * Checks that an element has either `zeebe:publishMessage` with a message, or a task definition.
+ * @param referring the element that has the `messageRef`
+ */
 function* publication(element: XmlElement, referring: XmlElement, document: BpmnDocument): Generator<string> {
   const publishing = extensionsOf(element, 'publishMessage').length;
   if (publishing + extensionsOf(element, 'taskDefinition').length !== 1) {

@@ -35,7 +35,7 @@ export function checkExpression(
   return problem === undefined ? [] : [problem];
 }
 
-/** A rule for attributes of an element. */
+/** Creates a rule that checks the expressions in attributes of an element. */
 export function attributeRule(
   compiler: ExpressionCompiler,
   attributes: Readonly<Record<string, Demands>>,
@@ -47,7 +47,7 @@ export function attributeRule(
   };
 }
 
-/** A rule for the text of an element. */
+/** Creates a rule that checks the expression in the text content of an element. */
 export function textRule(compiler: ExpressionCompiler, demands: Demands): Rule {
   return (element) => checkExpression(compiler, textOf(element), demands);
 }

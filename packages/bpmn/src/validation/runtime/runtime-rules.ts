@@ -1,4 +1,4 @@
-/** The runtime rules (spec 10 §7.5): which rule is for which elements. */
+/** Assigns the runtime rules, which check expressions, to elements (spec 10 §7.5). */
 import { textOf } from '../../document/bpmn-document.js';
 import type { DeploymentEvaluation } from '../../expression/evaluation-failure.js';
 import type { ExpressionCompiler } from '../../expression/expression-compiler.js';

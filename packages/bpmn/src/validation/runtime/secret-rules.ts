@@ -6,12 +6,18 @@ import { secretUsesOf, type SecretUse } from '@grevy/feel/syntax';
  */
 const NAME = /^\w[\w.-]*$/;
 
-/** @param expression the source of an input mapping, without its leading `=` */
+/**
+ * Returns the problems of the secret references in an input mapping.
+ * @param expression the source of an input mapping, without its leading `=`
+ */
 export function checkSecretsOfInput(expression: string): readonly string[] {
   return [...new Set(secretUsesOf(expression).flatMap((use) => problemOf(use) ?? []))];
 }
 
-/** @param expression an expression other than the source of an input mapping, without its leading `=` */
+/**
+ * Returns a violation if an expression refers to a secret where none is allowed.
+ * @param expression an expression other than the source of an input mapping, without its leading `=`
+ */
 export function checkNoSecrets(expression: string): readonly string[] {
   if (secretUsesOf(expression).every(({ kind }) => kind === 'literal')) return [];
   return [
