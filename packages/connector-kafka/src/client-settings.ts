@@ -53,7 +53,10 @@ export interface ClientSettings extends Security {
   readonly clientId: string;
 }
 
-/** @param used the additional properties that the caller reads itself */
+/**
+ * Derives the settings of the Kafka client from the inputs.
+ * @param used the additional properties that the caller reads itself, so that they are not reported as ignored
+ */
 export function clientSettingsOf(
   { authentication, topic, additionalProperties }: InputValues<typeof CLIENT_INPUTS>,
   used: readonly string[] = [],

@@ -78,7 +78,7 @@ export async function withKafka<T>(
   }
 }
 
-/** Rejects with the reason of the signal. */
+/** Returns a promise that rejects with the signal's reason when the signal is aborted. */
 export function whenAborted(signal: AbortSignal): Promise<never> {
   return new Promise((_resolve, reject) => {
     const onAborted = (): void =>

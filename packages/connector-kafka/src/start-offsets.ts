@@ -1,4 +1,4 @@
-/** Where a consumer begins in a partition for which its group has committed nothing, or an offset that the partition no longer has. */
+/** Determines where a consumer starts in a partition if its group has no committed offset there, or one that is out of range. */
 import { ConnectorInputError, type InboundContext, type Input, input, invalidInput } from '@grevy/connectors';
 import type { Admin, Consumer } from 'kafkajs';
 

@@ -44,8 +44,9 @@ export interface Connector<F extends InputFields = InputFields> {
   /** How long one job may take; 15 minutes by default. */
   readonly timeoutMs?: number;
   /**
-   * @returns the response that `resultVariable` and `resultExpression` see: a JSON value, or a `Completion`
-   * @throws ConnectorError, ConnectorInputError; any other error counts as a `ConnectorError`
+   * Makes the connector's call.
+   * @returns the response for `resultVariable` and `resultExpression`: a JSON value, or a `Completion`
+   * @throws ConnectorError or ConnectorInputError; any other error counts as a `ConnectorError`
    */
   execute(inputs: InputValues<F>, context: ConnectorContext): Promise<unknown>;
 }

@@ -1,6 +1,6 @@
 /**
- * Typed inputs. A mapping without `=` gives a string, so numbers and booleans are also taken as strings, and fields that
- * a connector does not know are ignored (spec 34 §2.1). Messages never quote a value, which may be a secret.
+ * Typed readers for the inputs of connectors. They accept numbers and booleans as strings too, because a mapping without `=`
+ * gives a string, and they ignore unknown fields (spec 34 §2.1). Error messages never quote a value, which may be a secret.
  */
 import type { JsonObject, JsonValue } from '@grevy/client';
 import { ConnectorInputError } from './errors.js';

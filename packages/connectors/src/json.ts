@@ -19,7 +19,10 @@ export function childrenOf(
   return Object.entries<JsonValue>(value);
 }
 
-/** @throws SyntaxError */
+/**
+ * Parses JSON, and keeps all digits of large integers.
+ * @throws SyntaxError if the text is not valid JSON
+ */
 export function parseJson(text: string): JsonValue {
   checkLimits(text);
   return EXACT_JSON.parse(text) as JsonValue;
@@ -53,7 +56,7 @@ export function jsonText(value: unknown): string {
   }
 }
 
-/** A string as it is, and anything else as JSON. */
+/** Returns a string unchanged, and any other value as JSON text. */
 export function plainText(value: JsonValue): string {
   return typeof value === 'string' ? value : jsonText(value);
 }

@@ -9,7 +9,10 @@ export interface KafkaPackage {
   readonly KAFKA_CONSUMER: InboundConnector;
 }
 
-/** @param name the package's name. It is a parameter so that the bundler does not follow the import. */
+/**
+ * Imports the Kafka package.
+ * @param name the package's name. It is a parameter so that the bundler does not follow the import.
+ */
 export async function loadKafkaPackage(name = '@grevy/connector-kafka'): Promise<KafkaPackage> {
   try {
     return (await import(name)) as KafkaPackage;

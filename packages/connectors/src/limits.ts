@@ -95,15 +95,17 @@ export const SEARCH_PAGE_ITEMS = 500;
  */
 export const MAX_SECRET_PLACES = 1_000;
 /**
- * The most alternative texts that are traced for the URL of a task with a stored credential. The next limit bounds their length.
- * Anything beyond counts as not written by the model.
+ * The most alternative texts that are traced for the URL of a task with a stored credential. Texts beyond this limit or beyond
+ * `MAX_TRACED_CHARACTERS` count as not written by the model.
  */
 export const MAX_TRACED_TEXTS = 250;
 export const MAX_TRACED_CHARACTERS = 500;
 
 /** How often the deployed inbound elements, and the instances that wait at a polling element, are read. */
 export const DEFAULT_DISCOVERY_INTERVAL_MS = 2_000;
-/** The older versions that still have running instances are read only once in this many discovery rounds. */
+/**
+ * The older process versions that still have running instances are looked up only once in this many polls for deployed elements.
+ */
 export const OLDER_VERSIONS_ROUNDS = 10;
 /** The longest interval between two reports of the listeners' state to the gateway. */
 export const REPORT_INTERVAL_MS = 5_000;

@@ -23,7 +23,10 @@ export interface ManagementServer {
 type Response = readonly [status: number, contentType: string, body: string];
 type Sample = readonly [labels: Readonly<Record<string, string>>, value: number];
 
-/** @throws TypeError if the port cannot be opened */
+/**
+ * Starts the HTTP server for health probes and metrics.
+ * @throws TypeError if the port cannot be opened
+ */
 export async function openManagementServer(
   { host, port }: Endpoint,
   connectors: ManagedConnectors,

@@ -5,7 +5,7 @@ export class RecentCache<K, V> {
 
   constructor(private readonly capacity: number) {}
 
-  /** The value of the key, which `create` makes if there is none. */
+  /** Returns the key's value. If there is none, it calls `create` and stores the result. */
   get(key: K, create: () => V): V {
     const value = this.#entries.get(key) ?? create();
     this.#entries.delete(key);

@@ -1,4 +1,4 @@
-/** What all connectors of a process share, outbound and inbound. */
+/** The services that all outbound and inbound connectors of one connector runtime share. */
 import type { GrevyClient } from '@grevy/client';
 import { withoutResponse } from '@grevy/runtime/response-status';
 import type { CredentialSource } from './credentials/credential-source.js';

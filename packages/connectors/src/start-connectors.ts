@@ -143,7 +143,10 @@ function connectorsOf({ connectors = [], inboundConnectors = [], types }: Connec
   };
 }
 
-/** @param own a list to which the client's ports are added. The address policy also sees later additions to it. */
+/**
+ * Creates the client and the other shared services.
+ * @param own the endpoints that connectors must not call, to which the client's ports are added. Later additions apply too.
+ */
 function servicesOf(options: ConnectorsOptions, own: Endpoint[], stopped: AbortSignal): ConnectorServices {
   const proxies = new Proxies(options.environment ?? process.env);
   const log = rateLimited(options.log ?? console, stopped);

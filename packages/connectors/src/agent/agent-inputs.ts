@@ -17,7 +17,7 @@ export const duration: Input<number> = (value, path) =>
 /** Reads a prompt. A context or a list is sent as JSON. */
 const prompt: Input<string> = (value) => (value === null ? '' : plainText(value));
 
-/** A form's file picker without a file gives null, also as an item of a list. */
+/** Null items are allowed, because a form's file picker without a file gives null, also inside a list. */
 const documents = input.optional(
   (value) => (isJsonList(value) ? value.flat() : [value]).filter((item) => item !== null),
   [],
@@ -79,7 +79,9 @@ export function readAgentData(value: JsonValue, path: string) {
   };
 }
 
-/** Replaces each `{{name}}` that has an entry, in one pass, so that a value cannot name another parameter. */
+/**
+ * Replaces each `{{name}}` with its entry in `values`. It makes a single pass, so placeholders inside a value are not replaced.
+ */
 function filledIn(text: string, values: JsonObject = {}): string {
   return text.replace(/\{\{([^{}]+)\}\}/g, (placeholder, given: string) => {
     const name = given.trim();

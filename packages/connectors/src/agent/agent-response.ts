@@ -46,8 +46,8 @@ export function answerFields({ answered, calls }: AgentStep, { data }: AgentJob)
 }
 
 /**
- * Returns the response as the variable `agent` if the element has no result header. The sub-process's template has none, and its
- * output mapping reads `agent`.
+ * Returns the default output, which stores the response in the variable `agent`, unless the element has `resultVariable` or
+ * `resultExpression`. The sub-process's template has neither, and its output mapping reads `agent`.
  */
 export function defaultOutput(response: JsonObject, { context: { headers } }: AgentJob): JsonObject {
   const hasHeader = ['resultVariable', 'resultExpression'].some(

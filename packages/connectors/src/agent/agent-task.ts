@@ -1,4 +1,7 @@
-/** The AI agent as a task. The process has the loop: it runs `toolCalls` and comes back with their results (spec 34 §6.4). */
+/**
+ * The AI agent as a service task. The BPMN process implements the loop: it runs the `toolCalls`, and returns to the task with
+ * their results (spec 34 §6.4).
+ */
 import { Completion, defineConnector } from '../connector.js';
 import { ConnectorInputError } from '../errors.js';
 import { readAgentData } from './agent-inputs.js';
@@ -21,7 +24,7 @@ export const AGENT_TASK = defineConnector({
     const toolbox =
       containerElementId === undefined ? EMPTY_TOOLBOX : toolboxOf(context.element.model, containerElementId);
     const memory = await loadMemory(data.context, 'data.context', context.documents);
-    // Entries without an id (events) are dropped. The list stays in the process after its round, so they would be repeated in
+    // Entries without an id (events) are dropped, because the list stays in the process variable, and they would be repeated in
     // every later round.
     const results = { ...readToolResults(toolCallResults, RESULTS_INPUT), events: [] };
     const missing = missingResults(memory, results);

@@ -29,7 +29,10 @@ export function discoveryCall(elementId: string): ElementCall {
   return { method: 'tools/list', params: {}, _meta: { id: discoveryId(elementId), name: elementId } };
 }
 
-/** @param result the element's `toolCallResult` for its discovery call */
+/**
+ * Reads the tools that an MCP gateway element has listed.
+ * @param result the element's `toolCallResult` for its discovery call
+ */
 export function discoveredServer(elementId: string, result: JsonValue): McpServer {
   if (isJsonObject(result) && isJsonList(result.toolDefinitions))
     return readMcpServer({ elementId, toolDefinitions: result.toolDefinitions }, 'toolCallResult');

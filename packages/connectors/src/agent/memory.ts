@@ -69,7 +69,10 @@ export function newMemory(): Memory {
   };
 }
 
-/** @param path the name of the input, for messages */
+/**
+ * Loads the agent's memory from its context. An empty context starts a new conversation.
+ * @param path the name of the input, for error messages
+ */
 export async function loadMemory(value: JsonValue, path: string, documents: Documents): Promise<Memory> {
   if (value === null || value === '' || (isJsonObject(value) && Object.keys(value).length === 0))
     return newMemory();
@@ -87,7 +90,7 @@ export async function loadMemory(value: JsonValue, path: string, documents: Docu
   return { id, ...context, messages, mcpServers: mcpServers ?? gateways };
 }
 
-/** @returns the agent's context */
+/** Saves the memory as a new revision, and returns the agent's context, which contains it or refers to it. */
 export async function saveMemory(
   memory: Memory,
   storage: Storage,
@@ -136,8 +139,8 @@ export function checkMemorySize({ messages, mcpServers }: Memory, storage: Stora
 }
 
 /**
- * Stores the conversation as a new document for each revision, because the job may be replaced, and its successor needs the
- * previous revision.
+ * Stores the conversation in a new document. The previous revision is not overwritten, because the job may be replaced by another
+ * one, which needs that revision.
  */
 function store(content: string, storage: Storage, documents: Documents): Promise<JsonObject> {
   const { timeToLive, customProperties } = storage;

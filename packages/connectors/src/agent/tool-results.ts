@@ -37,7 +37,10 @@ export function readToolResults(value: JsonValue, path: string): ToolResults {
   };
 }
 
-/** @param content the tool's result, or undefined if the call was cancelled */
+/**
+ * Converts the result of a tool call to a message for the language model.
+ * @param content the tool's result, or undefined if the call was cancelled
+ */
 export function resultMessage(call: ToolCall, content: JsonValue | undefined, isMcp: boolean): ToolMessage {
   if (content === undefined) return errorMessage(call, CANCELLED);
   const mcp = isMcp ? mcpResultOf(content) : undefined;

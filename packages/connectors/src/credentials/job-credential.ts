@@ -30,7 +30,10 @@ export interface JobCredential {
    * Puts the credential into an input. It runs after connector secrets have been replaced, because only the model may name those.
    */
   applyTo(name: string, value: JsonValue): JsonValue;
-  /** @throws ForeignOriginError if the inputs, as the connector has read them, would take the credential to another origin */
+  /**
+   * Checks where the request would send the credential.
+   * @throws ForeignOriginError if the connector's inputs would take the credential to another origin
+   */
   confine(inputs: Readonly<Record<string, unknown>>): void;
 }
 
@@ -42,8 +45,8 @@ interface Job {
 }
 
 /**
- * @returns undefined if the model has not chosen a stored credential
- * @throws ConnectorInputError
+ * Reads the stored credential that the job's element has chosen, or returns undefined if it has chosen none.
+ * @throws ConnectorInputError if the credential cannot be used
  */
 export async function credentialOfJob(
   { job, element, variables, headers }: Job,

@@ -19,7 +19,10 @@ export interface StoredCredential {
 
 const PLACEHOLDERS = /\bcamunda\.secrets\.[\w-]+|\{\{\s*secrets\.[^\s{}]+\s*\}\}/g;
 
-/** @throws ConnectorInputError that names the credential, and quotes none of its values */
+/**
+ * Parses the cluster variable of a stored credential, and resolves its secrets.
+ * @throws ConnectorInputError that names the credential, and quotes none of its values
+ */
 export async function readCredential(
   reference: CredentialReference,
   variable: Promise<CredentialVariable>,
@@ -41,8 +44,9 @@ export function unusableCredential({ name }: CredentialReference, reason: string
 }
 
 /**
+ * Validates the value of a stored credential.
  * @param value the credential, with its secrets already resolved
- * @throws ConnectorInputError
+ * @throws ConnectorInputError if the value is invalid
  */
 export function credentialOf(
   value: JsonValue,

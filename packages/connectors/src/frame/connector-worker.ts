@@ -54,7 +54,7 @@ export function openConnectorWorker(
   const { client, log } = services;
   const tenantIds = options.tenantIds ?? client.settings.workerDefaults.tenantIds;
   const isBuiltIn = BUILT_IN_CONNECTORS.includes(entry);
-  // Lacking inputs apply only to built-in connectors, because a custom connector of the same type may support them.
+  // Unsupported inputs are rejected only for a built-in connector, because a custom connector of the same type may support them.
   const lacking = isBuiltIn ? lackingInputsOf(entry.type) : [];
   // The variable `camunda` is fetched too, because a process variable of that name could pose as a stored credential.
   const checked = lacking.flatMap(({ name, exceptCredential }) =>
@@ -83,7 +83,8 @@ export function openConnectorWorker(
         job === undefined && error instanceof GatewayError && error.code === 'UNAVAILABLE';
       if (isGatewayDown) services.definitions.forgetAll();
       const message = messageOf(error);
-      // A restored copy rejects every poll for as long as it runs, so that error is logged as a warning only once.
+      // A server that is a restored copy rejects every poll for as long as it runs, so that error is logged as a warning only
+      // once.
       const isCopy = message.endsWith(COPY_NOTICE);
       log[isGatewayDown || (isCopy && hasReportedCopy) ? 'debug' : 'warn'](
         `Connector ${entry.type}: ${message}`,

@@ -39,8 +39,8 @@ export async function deliver(
       throw error;
     const errorMessage = `The engine rejected the result of the connector. The call was made, and is not repeated. ${messageOf(error)}`;
     await client.failJob({ jobKey: job.key, retries: 0, errorMessage }).catch((refusal: unknown) => {
-      // NOT_FOUND here means that the job has ended or was replaced. The first rejection could also have meant that the result
-      // names an unknown element.
+      // Ignore NOT_FOUND, which here means that the job has ended or was replaced. For the first command it was ambiguous,
+      // because it could also mean that the result names an unknown element.
       if (!(refusal instanceof GatewayError && refusal.code === 'NOT_FOUND')) throw refusal;
     });
   }

@@ -1,4 +1,7 @@
-/** Calls such as `{"camunda.function.type": "getText", params: [document]}` in the inputs of a job (spec 34 §2.5). */
+/**
+ * Evaluates calls of document functions in the inputs of a job, such as `{"camunda.function.type": "getText", params:
+ * [document]}` (spec 34 §2.5).
+ */
 import type { JsonValue } from '@grevy/client';
 import { ConnectorInputError } from '../errors.js';
 import { type Documents, isDocumentReference } from '../gateway/documents.js';
@@ -56,7 +59,7 @@ export function namesDocumentFunction(source: string): boolean {
   return source.split(FUNCTION_KEY).length > source.split(GITHUB_APP_FUNCTION).length;
 }
 
-/** The value with each call replaced by its result, inner calls first. */
+/** Returns the value with each call of a document function replaced by its result. Inner calls are evaluated first. */
 export async function callDocumentFunctions(
   value: JsonValue,
   path: string,

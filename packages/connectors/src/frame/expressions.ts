@@ -32,7 +32,7 @@ const FUNCTIONS = new Map([
   errorFunction('ignoreError', ['variables'], 0),
 ]);
 
-/** A function that builds a context of its arguments, of which the first `required` must be given. */
+/** Defines a FEEL function that returns its arguments as a context. The first `required` arguments are mandatory. */
 function errorFunction(
   errorType: string,
   all: readonly string[],
@@ -53,8 +53,8 @@ function errorFunction(
 }
 
 /**
- * @param name the name of the header or property, for messages
- * @param text the expression, with or without its `=`
+ * Compiles a FEEL expression, whose leading `=` is optional, and caches it.
+ * @param name the name of the header or property, for error messages
  * @throws ConnectorInputError if the text is not valid FEEL
  */
 export function compileExpression(name: string, text: string): FeelExpression {
@@ -63,7 +63,10 @@ export function compileExpression(name: string, text: string): FeelExpression {
   return compiled.expression;
 }
 
-/** @throws ConnectorInputError if the evaluation fails */
+/**
+ * Evaluates a FEEL expression on JSON variables.
+ * @throws ConnectorInputError if the evaluation fails
+ */
 export function evaluateExpression(
   name: string,
   text: string,
@@ -82,7 +85,10 @@ export function evaluateExpression(
   return parseJson(result.json);
 }
 
-/** @throws ConnectorInputError unless the text is an ISO 8601 duration of days and time that is not negative */
+/**
+ * Parses an ISO 8601 duration into milliseconds.
+ * @throws ConnectorInputError unless the duration consists of days and time, and is not negative
+ */
 export function durationMs(name: string, text: string): number {
   const duration = parseDuration(text.trim().toUpperCase());
   if (duration instanceof DaysTimeDuration && duration.nanoseconds >= 0n)

@@ -64,7 +64,7 @@ export class JobReporter {
   ) {}
 
   /**
-   * @param outcome the value that the connector has returned
+   * Builds the report for the value that a connector has returned.
    * @param isBuiltIn whether the connector is built in. A built-in one passes on untrusted data, whereas a custom one may name an
    * external document itself.
    */
@@ -74,11 +74,11 @@ export class JobReporter {
     let output: JsonObject | undefined;
     let completed: JobReport;
     try {
-      // Unlike `jsonText`, this rejects a promise or a Map in the result of a custom connector.
+      // Check that a custom connector's result is JSON. Unlike `jsonText`, this call rejects a promise or a Map.
       if (!isBuiltIn) EXACT_JSON.stringify(parts);
       response = parts.response === undefined ? undefined : this.#masked(parts.response);
-      // A `Completion` is not marked here. The agent marks its language model's answers itself, because its memory also has
-      // trusted documents from the BPMN model.
+      // A `Completion` is not marked as untrusted here. The agent marks its language model's answers itself, because its memory
+      // also has trusted documents from the BPMN model.
       if (response !== undefined && isBuiltIn && !(outcome instanceof Completion))
         response = markUntrusted(response);
       output = response === undefined ? undefined : outputOf(this.headers, response, this.runtime);
@@ -103,8 +103,9 @@ export class JobReporter {
   }
 
   /**
-   * @param showsCauses adds the causes to the incident, but not to `error.message`, which error expressions compare. The messages
-   * of built-in connectors explain their causes themselves.
+   * Builds the report for an error that a connector has thrown.
+   * @param showsCauses whether to add the error's causes to the incident's message. They are never added to `error.message`,
+   * which error expressions compare.
    */
   ofFailure(thrown: unknown, showsCauses = false): JobReport {
     const failure = thrown instanceof ConnectorError ? thrown : new ConnectorError(errorMessageOf(thrown));

@@ -54,7 +54,10 @@ export class JobSlots {
   #running = 0;
   #starts = 0;
 
-  /** @param onExtraSlots gets the number of jobs that run beyond the slots, which must not keep the worker from polling */
+  /**
+   * Creates the slots of one connector.
+   * @param onExtraSlots receives the number of jobs that run in extra slots, which must not keep the worker from polling
+   */
   constructor(
     private readonly slots: number,
     private readonly stopped: AbortSignal,

@@ -16,7 +16,10 @@ export function variableOf(inputName: string): string {
   return inputName.split('.')[0]?.trim() ?? '';
 }
 
-/** @throws ConnectorInputError that names each lacking input to which the element's mappings have given a value */
+/**
+ * Rejects the inputs that a built-in connector does not implement.
+ * @throws ConnectorInputError that names each such input to which the element's mappings have given a value
+ */
 export function rejectLackingInputs(
   lacking: readonly LackingInput[],
   element: DeployedElement,
@@ -35,7 +38,10 @@ export function rejectLackingInputs(
   );
 }
 
-/** @throws ConnectorInputError that names each lacking property of an inbound element that has a value */
+/**
+ * Rejects the properties that a built-in inbound connector does not implement.
+ * @throws ConnectorInputError that names each such property that has a value
+ */
 export function rejectLackingProperties(type: string, properties: Settings): void {
   const settings = Object.entries(properties).map(([name, text = '']) => [name, text] as const);
   reject(problemsOfSettings(type, settings, 'property'));

@@ -1,4 +1,4 @@
-/** The variables that `resultVariable` and `resultExpression` make of a response or an event (spec 34 §2.2). */
+/** Computes the variables that `resultVariable` and `resultExpression` produce from a response or an event (spec 34 §2.2). */
 import type { JsonObject, JsonValue } from '@grevy/client';
 import { ConnectorInputError } from '../errors.js';
 import { markUntrusted, TYPE_KEY } from '../gateway/untrusted-documents.js';
@@ -15,14 +15,14 @@ export function settingOf(settings: Settings, name: string): string | undefined 
   return text === '' || text === '=' ? undefined : text;
 }
 
-/** What an expression sees of a response: `response`, and each of its fields. */
+/** Returns the variables for an expression on a response: `response` itself, and each of its fields. */
 export function namesOf(response: JsonValue): JsonObject {
   return { ...(isJsonObject(response) && response), response };
 }
 
 /**
- * @returns the output variables, or undefined if neither `resultVariable` nor `resultExpression` is set
- * @throws ConnectorInputError
+ * Returns the output variables, or undefined if neither `resultVariable` nor `resultExpression` is set.
+ * @throws ConnectorInputError if the result expression fails
  */
 export function outputOf(
   settings: Settings,

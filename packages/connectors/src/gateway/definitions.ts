@@ -15,7 +15,10 @@ export class Definitions {
     private readonly stopped: AbortSignal,
   ) {}
 
-  /** @throws GatewayError */
+  /**
+   * Returns the model of a process definition, from the cache or from the gateway.
+   * @throws GatewayError if the model cannot be read
+   */
   model(processDefinitionKey: string): Promise<DeployedModel> {
     return this.#models.get(processDefinitionKey, () =>
       this.#read(processDefinitionKey).catch((error: unknown) => {

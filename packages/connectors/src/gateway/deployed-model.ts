@@ -16,21 +16,24 @@ export interface InputMapping {
 export interface DeployedElement {
   readonly id: string;
   readonly inputs: readonly InputMapping[];
-  /** The element's `zeebe:properties`. */
+  /** The element's `zeebe:properties`, by name. */
   readonly properties: Readonly<Record<string, string>>;
   readonly xml: XmlElement;
   readonly model: DeployedModel;
 }
 
 export class DeployedModel {
-  /** `bpmn:definitions`. A file may have several processes. */
+  /** The root element `bpmn:definitions`, which may contain several processes. */
   readonly root: XmlElement;
   /** The file in UTF-8. */
   readonly bytes: Uint8Array;
   readonly #byId = new Map<string, XmlElement>();
   readonly #elements = new Map<string, DeployedElement>();
 
-  /** @throws Error if the text is not valid XML */
+  /**
+   * Parses the XML of a deployed file.
+   * @throws Error if the text is not valid XML
+   */
   constructor(xml: string) {
     // The gateway has decoded the file, so the encoding that it declares no longer applies.
     this.bytes = Buffer.from(xml.replace(/^\uFEFF?<\?xml[^>]*\?>/, ''));

@@ -29,7 +29,10 @@ export interface NewDocument {
 }
 
 export interface Documents {
-  /** @throws ConnectorInputError if the value is not a reference to a document */
+  /**
+   * Reads the document that a reference names.
+   * @throws ConnectorInputError if the value is not a reference to a document
+   */
   read(reference: JsonValue): Promise<DocumentContent>;
   /**
    * Stores a document. If its content is text, credentials in it are masked.

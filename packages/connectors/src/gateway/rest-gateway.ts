@@ -8,12 +8,15 @@ export interface RestContent {
   readonly body: Buffer;
 }
 
-/** Every call throws a `GatewayError`, as calls over gRPC do. */
+/** A client for the REST API. Every failed call throws a `GatewayError`, as calls over gRPC do. */
 export class RestGateway {
   readonly url: URL;
   readonly #transport: RestTransport;
 
-  /** @throws TypeError if the client has no valid address of the REST API */
+  /**
+   * Creates the REST client from the settings of the gRPC client.
+   * @throws TypeError if the client has no valid address of the REST API
+   */
   constructor(settings: ClientSettings) {
     this.#transport = new RestTransport({ ...settings, restAddress: settings.restAddress ?? '' }, true);
     this.url = new URL(this.#transport.root);

@@ -1,4 +1,7 @@
-/** Data from outside must not name an address that a connector then fetches (ADR 157). */
+/**
+ * Marks external document references in incoming data as untrusted, so that such data cannot make a connector fetch an address
+ * (ADR 157).
+ */
 import type { JsonValue } from '@grevy/client';
 import { isJsonList, isJsonObject } from '../json.js';
 

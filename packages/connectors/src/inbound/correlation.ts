@@ -15,7 +15,7 @@ export interface Delivery {
 }
 
 export interface DeliveryOptions {
-  /** The latest version that the verdicts take into account. The engine rejects the event if there is a later one. */
+  /** The key of the latest version for which the event was evaluated. The engine rejects the event if a later version exists. */
   readonly latestDefinitionKey: string | undefined;
   /** Whether a sender waits for a response. If so, it gets the response of the version whose instance waits for the event. */
   readonly hasSender: boolean;
@@ -24,8 +24,9 @@ export interface DeliveryOptions {
 const NOBODY_WAITS: IsAwaited = () => false;
 
 /**
+ * Delivers an event to the elements that have accepted it.
  * @param verdicts at least one verdict, all for elements of the same process
- * @throws the error of a rejection, or a GatewayError
+ * @throws the error of an element's rejection, or a GatewayError
  */
 export async function deliver(
   rest: RestGateway,
@@ -92,8 +93,8 @@ function needsSearch(
 }
 
 /**
- * Called when no instance is known to wait for the event. It throws if the event is meant for a version that has rejected it: one
- * with an instance that waits for the key, or a newer one than those that accepted it.
+ * Throws if the event is meant for a version that has rejected it: a version with an instance that waits for the key, or a newer
+ * version than all that accepted it. It runs only if no instance is known to wait for the event.
  */
 async function checkObjections(
   rest: RestGateway,

@@ -65,7 +65,7 @@ export function deduplicationIdOf({ properties }: InboundElement): string | unde
     : undefined;
 }
 
-/** An element of the newest version that has the group's deduplication id, but needs another listener. */
+/** Returns an element of the newest version that has the group's deduplication id, but different listener settings. */
 export function conflictingElementOf([first, ...others]: ElementGroup): InboundElement | undefined {
   return others.find(
     (other) =>

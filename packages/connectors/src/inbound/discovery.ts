@@ -83,7 +83,7 @@ export class Discovery {
       const round = new Promise<void>((resolve) => this.#waitingForRound.push(resolve));
       this.#waking.abort();
       await round;
-      // Back off before reading again, because searches lag behind the engine.
+      // Back off before reading the deployed elements again, because searches lag behind the engine.
       if (attempt > 1) await pause(backoffMs(attempt - 2, FIRST_DEFINITION_RETRY_MS));
     }
   }

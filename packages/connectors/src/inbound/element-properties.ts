@@ -36,7 +36,10 @@ export class ElementProperties {
     return replaceReferences(replaced, (secret) => this.secrets.ofServer(secret));
   }
 
-  /** Finds a syntax error or a missing secret before the first event does. */
+  /**
+   * Checks the expressions of these properties, so that a syntax error or a missing secret is found before the first event
+   * arrives.
+   */
   checkExpressions(...names: readonly string[]): void {
     for (const name of names) {
       const text = this.expression(name);

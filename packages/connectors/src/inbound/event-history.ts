@@ -47,7 +47,10 @@ export class EventHistory {
     this.#add({ outcome: OUTCOMES[outcome], version: element.definition.version, processInstanceKey });
   }
 
-  /** @param reason must not quote the event */
+  /**
+   * Records a rejected event.
+   * @param reason is shown to users, so it must not quote the event
+   */
   rejected(reason: string): void {
     this.#add({ outcome: 'REJECTED', reason });
   }

@@ -30,7 +30,7 @@ export interface EventOptions {
    * its own.
    */
   readonly repetition?: { readonly messageId: string; readonly timeToLiveOfStartMs: number };
-  /** For an event with drafts of documents: stores the documents, and gives the event with their references. */
+  /** Set if the event has draft documents. It stores the documents, and returns the event with their real references. */
   readonly storeDocuments?: () => Promise<JsonValue>;
 }
 
@@ -88,6 +88,7 @@ export function barred(elements: readonly InboundElement[], error: unknown): rea
 
 export class EventReader {
   /**
+   * Creates a reader for the events of one listener.
    * @param isBuiltIn whether to reject the properties that the built-in connector lacks. A custom connector of the same type may
    * support them.
    */
@@ -114,7 +115,7 @@ export class EventReader {
     }
   }
 
-  /** One verdict for each element. */
+  /** Evaluates the event for each element, and returns whether that element accepts or rejects it. */
   read(
     elements: readonly InboundElement[],
     event: JsonValue,

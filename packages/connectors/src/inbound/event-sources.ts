@@ -61,7 +61,10 @@ export function competeForEvents(one: InboundElement, other: InboundElement): bo
   return names?.every((name) => textOf(one.properties, name) === textOf(other.properties, name)) === true;
 }
 
-/** @param webhookUrl the public base URL in front of `/inbound`, or an empty string if it is unknown */
+/**
+ * Returns the address of an element's event source for display.
+ * @param webhookUrl the public base URL in front of `/inbound`, or an empty string if it is unknown
+ */
 export function addressOf({ type, properties }: InboundElement, webhookUrl: string): string | undefined {
   return SOURCES.get(type)?.address((name) => textOf(properties, name), webhookUrl);
 }

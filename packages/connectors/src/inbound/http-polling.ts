@@ -51,7 +51,7 @@ interface Failure {
   readonly reason: string;
   /** The number of consecutive failures. */
   readonly count: number;
-  /** The monotonic time from which the failure is a problem of the listener. */
+  /** The monotonic time from which the failure counts as lasting, and is reported as a problem of the listener. */
   readonly lastingAt: number;
 }
 
@@ -104,7 +104,10 @@ class Poller {
     private readonly intervalMs: number,
   ) {}
 
-  /** @throws GatewayError */
+  /**
+   * Searches for the instances that wait at the listener's elements.
+   * @throws GatewayError if the search fails
+   */
   async findWaitingInstances(): Promise<void> {
     const waiting = new Map<string, WaitingInstance>();
     for (const element of this.context.elements()) {
@@ -157,7 +160,7 @@ class Poller {
     }
   }
 
-  /** @returns the delay that the target requests before the next poll, or 0 */
+  /** Sends the request of one waiting instance. Returns the delay that the target requests before the next poll, or 0. */
   async #poll(instance: WaitingInstance): Promise<number> {
     const { element, subscription } = instance;
     const { services, signal, tenantId, log, onMasked, history } = this.context;

@@ -1,4 +1,7 @@
-/** Sends the one message that gives each accepting element its own variables, and reaches no other inbound element (ADR 160). */
+/**
+ * Sends an event as a single message, which gives each accepting element its own variables and reaches no other inbound element
+ * (ADR 160).
+ */
 import { GatewayError, type JsonValue } from '@grevy/client';
 import { OUTDATED_INBOUND_EVENT, upgradeNotFinishedMessage } from '@grevy/protocol';
 import type { RestGateway } from '../gateway/rest-gateway.js';
@@ -20,7 +23,10 @@ export function isOutdated(error: unknown): boolean {
   return error instanceof GatewayError && error.message.includes(OUTDATED_INBOUND_EVENT);
 }
 
-/** @throws GatewayError */
+/**
+ * Publishes or correlates the message for a group of receivers.
+ * @throws GatewayError if the engine rejects the message or cannot be reached
+ */
 export async function sendMessage(
   rest: RestGateway,
   { name, correlationKey }: InboundMessage,
@@ -48,8 +54,8 @@ export async function sendMessage(
   try {
     return await send(inboundEventOf(receivers, knowledge), timeToLive).catch((error: unknown) => {
       if (!isUnsupported(error)) throw error;
-      // The fallback is a plain message, which reaches every version, so it must not be sent if any version has barred the
-      // sender.
+      // The fallback is a plain message, which reaches every version. So it must not be sent if any version is down or has not
+      // authenticated the sender.
       const bar = knowledge.verdicts.find((each) => !isAcceptance(each) && each.kind === 'barred');
       if (bar === undefined) return send(undefined, timeToLive);
       throw new GatewayError(

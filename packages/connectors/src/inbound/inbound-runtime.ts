@@ -63,7 +63,7 @@ export class InboundRuntime {
   }
 
   get listeners(): readonly ListenerStatus[] {
-    // An address that stands for all interfaces is not shown, because callers cannot use it.
+    // A wildcard address is not shown as the webhook URL, because callers cannot use it.
     const own = this.webhookUrl?.replace(/^http:\/\/(0\.0\.0\.0|\[::\]):.*/, '') ?? '';
     const webhookUrl = this.setup.webhookPublicUrl?.replace(/\/+$/, '') ?? own;
     return [...this.#listeners.values()].map((listener) => listener.status(webhookUrl));
@@ -80,7 +80,10 @@ export class InboundRuntime {
     );
   }
 
-  /** @throws TypeError if the public URL of webhooks is not valid, or the port that was given cannot be opened */
+  /**
+   * Starts the inbound connectors.
+   * @throws TypeError if the public URL of webhooks is invalid, or the given port cannot be opened
+   */
   async start(): Promise<void> {
     const { webhookPort, webhookPublicUrl } = this.setup;
     if (webhookPublicUrl !== undefined && !/^https?:\/\/[^/?#\s]+[^?#\s]*$/.test(webhookPublicUrl)) {

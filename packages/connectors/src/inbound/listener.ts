@@ -189,7 +189,10 @@ export class Listener {
     return secrets.ofServer.load(names, this.#group[0].definition.tenantId, rest);
   }
 
-  /** @param first the element that gives the listener its settings */
+  /**
+   * Builds the context that the connector gets for one attempt to listen.
+   * @param first the element that gives the listener its settings
+   */
   #contextOf(first: InboundElement, signal: AbortSignal): ListenerContext {
     setMaxListeners(0, signal);
     const { services } = this;
@@ -228,8 +231,8 @@ export class Listener {
     try {
       const delivery = await discovery.withLatestVersions(async (latestKeyOf) => {
         const group = this.#group;
-        // A retired listener does not claim to know a newer version. Its replacement knows that version, and gets the event from
-        // the source again.
+        // A retired listener reports only its own version, so the engine rejects the event if a newer one exists. The replacing
+        // listener then gets the event from the source again.
         const latestDefinitionKey = this.#retiring.signal.aborted
           ? group[0].definition.processDefinitionKey
           : latestKeyOf(group[0].definition);

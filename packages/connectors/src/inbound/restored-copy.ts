@@ -1,4 +1,7 @@
-/** No listener runs for a restored copy: it would take mail, Kafka offsets and webhooks away from the original (ADR 76). */
+/**
+ * Detects a server that is a restored copy. No listener runs for a copy, because it would take e-mails, Kafka offsets and
+ * webhooks away from the original (ADR 76).
+ */
 import { GatewayError } from '@grevy/client';
 import { COPY_NOTICE } from '@grevy/protocol/restored-copy';
 import type { ConnectorServices } from '../services.js';

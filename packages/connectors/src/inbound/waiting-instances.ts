@@ -23,7 +23,10 @@ interface Subscription {
 /** Whether an instance waits at the element with this correlation key. Without a key, any of the searched keys matches. */
 export type IsAwaited = (element: InboundElement, correlationKey?: string) => boolean;
 
-/** @throws GatewayError */
+/**
+ * Searches for the instances that wait at these elements with one of the correlation keys, and returns a test for the result.
+ * @throws GatewayError if the search fails
+ */
 export async function findWaiting(
   rest: RestGateway,
   elements: readonly InboundElement[],
@@ -55,7 +58,10 @@ export async function findWaiting(
     );
 }
 
-/** Whether the element's version has more running instances than wait at the element. @throws GatewayError */
+/**
+ * Whether an instance of the element's version may still reach it, because more instances are running than wait there.
+ * @throws GatewayError if a search fails
+ */
 export async function mayYetBeReached(rest: RestGateway, element: InboundElement): Promise<boolean> {
   const count = async (path: string, filter: object): Promise<number> =>
     (await rest.post<{ page: { totalItems: number } }>(path, { filter, page: { limit: 1 } })).page.totalItems;

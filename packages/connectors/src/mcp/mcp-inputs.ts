@@ -90,7 +90,7 @@ function operationOf(methods: readonly McpOperation['method'][]): Input<McpOpera
   };
 }
 
-/** An agent's element is limited to tool operations, because it has filters only for tools. */
+/** An element that serves as an agent's tool may use only tool operations, because it has filters only for tools. */
 const readToolOperation = operationOf(TOOL_METHODS);
 
 const readUse = input.object({
@@ -141,7 +141,7 @@ export const readMcpInputs: Input<McpInputs> = (value, path) => {
 
 const readConnection = input.object({ connection: input.object({ ...SERVER, sseUrl: input.text }) });
 
-/** For the template of Camunda 8.8, whose only transport is SSE. */
+/** Reads the inputs of the Camunda 8.8 template, whose only transport is SSE. */
 export const readSseInputs: Input<McpInputs> = (value, path) => {
   const { sseUrl: url, ...server } = readConnection(value, path).connection;
   return { transport: 'sse', server: { ...server, url }, ...useOf(value, path) };

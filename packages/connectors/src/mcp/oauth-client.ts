@@ -1,4 +1,7 @@
-/** An OAuth client as the templates of MCP and the agent write it: `clientAuthentication` has other values than for REST (spec 34 §6.5). */
+/**
+ * Reads the OAuth client settings of the MCP and agent templates, whose `clientAuthentication` has different values from the REST
+ * template's (spec 34 §6.5).
+ */
 import { type Input, input, type InputValues } from '../input.js';
 import { readAuthentication } from '../outbound/rest-authentication.js';
 

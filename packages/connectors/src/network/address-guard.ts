@@ -15,7 +15,7 @@ import {
 export type Resolver = (host: string) => Promise<readonly string[]>;
 
 export interface AddressOptions {
-  /** `HOST[:PORT]` that may be called although they are not public; `TENANT=HOST[:PORT]` for one tenant. */
+  /** The non-public hosts that may be called, each as `HOST[:PORT]`, or as `TENANT=HOST[:PORT]` for one tenant only. */
   readonly allow?: readonly string[] | undefined;
   /** Refuses public addresses too, unless `allow` lists them. */
   readonly isListedOnly?: boolean | undefined;
@@ -33,6 +33,7 @@ export class AddressGuard {
   readonly #allowed: readonly HostPattern[];
 
   /**
+   * Creates the guard.
    * @param own the endpoints on which Grevy listens
    * @throws TypeError if an entry of `allow` is not a valid host
    */
@@ -43,7 +44,10 @@ export class AddressGuard {
     this.#allowed = (options.allow ?? []).map(parseHostPattern);
   }
 
-  /** @throws ConnectorInputError if the policy refuses every address of the host */
+  /**
+   * Resolves a host, and returns those of its IP addresses that the policy allows.
+   * @throws ConnectorInputError if the policy refuses every address of the host
+   */
   async addressesOf(endpoint: Endpoint): Promise<readonly [string, ...string[]]> {
     const [addresses, policy] = await Promise.all([
       this.#resolve(endpoint.host),
@@ -85,7 +89,7 @@ export class AddressGuard {
   }
 }
 
-/** The option `lookup` of a socket that may only connect to these addresses. */
+/** Returns a `lookup` function for a socket, which lets the socket connect only to these addresses. */
 export function fixedLookup(addresses: readonly [string, ...string[]]): LookupFunction {
   const all = addresses.map((address) => ({ address, family: isIP(address) }));
   // The callback is deferred, because a socket has no error listener yet while it is being created.

@@ -17,7 +17,10 @@ export function pemOf(text: string): string {
   );
 }
 
-/** @throws ConnectorInputError */
+/**
+ * Builds the TLS context for a request.
+ * @throws ConnectorInputError if a certificate or the key is invalid
+ */
 export function secureContextOf({ certificate, privateKey, password, trusted }: ClientTls): SecureContext {
   if ((certificate === undefined) !== (privateKey === undefined))
     throw new ConnectorInputError('Expected both a client certificate and its private key, or neither.');

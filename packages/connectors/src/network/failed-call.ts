@@ -1,4 +1,7 @@
-/** A failed HTTP call, whose incident says more than the `error.message` that models compare (spec 34 §3.3). */
+/**
+ * The error for a failed HTTP call. Its incident has more detail than `error.message`, which error expressions compare (spec 34
+ * §3.3).
+ */
 import { STATUS_CODES } from 'node:http';
 import { ConnectorError, type ConnectorErrorOptions } from '../errors.js';
 import type { SecretMask } from '../secrets/secret-mask.js';
@@ -11,6 +14,7 @@ export class FailedCall extends ConnectorError {
   readonly #quoted: HttpResponse | undefined;
 
   /**
+   * Creates the error.
    * @param description replaces the message in the incident, and names the method and the host
    * @param quoted the response whose beginning the incident quotes after the description
    */

@@ -24,7 +24,10 @@ export interface NetworkScope {
 export class GuardedNetwork {
   #http: Promise<HttpClient> | undefined;
 
-  /** @param proxies the HTTP proxies; none by default */
+  /**
+   * Creates a network that connects only to addresses which the guard allows.
+   * @param proxies the HTTP proxies; none by default
+   */
   constructor(
     private readonly guard: AddressGuard,
     private readonly proxies = new Proxies(),
@@ -104,7 +107,10 @@ export function checkedUrlOf(request: HttpRequest, { secrets }: NetworkScope): U
   return url;
 }
 
-/** @throws ConnectorInputError */
+/**
+ * Parses a URL.
+ * @throws ConnectorInputError unless it is a valid HTTP or HTTPS URL
+ */
 export function httpUrl(text: string | URL): URL {
   const url = typeof text !== 'string' ? text : URL.canParse(text) ? new URL(text) : undefined;
   if (url?.protocol === 'http:' || url?.protocol === 'https:') return url;

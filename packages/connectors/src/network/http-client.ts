@@ -31,7 +31,10 @@ export class HttpClient {
     this.#pool = new ConnectionPool({ guard: guardedRoutes(guard), proxies });
   }
 
-  /** @param checkTarget is called before the request and before each redirect, and throws to forbid it */
+  /**
+   * Sends a request, and reads its whole response.
+   * @param checkTarget is called before the request and before each redirect, and throws to forbid it
+   */
   async send(
     first: URL,
     request: HttpRequest,

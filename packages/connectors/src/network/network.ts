@@ -3,9 +3,15 @@ import type { Socket } from 'node:net';
 import type { Endpoint } from '@grevy/runtime/outgoing/host-pattern';
 import type { HttpRequest, HttpResponse } from './http-message.js';
 
-/** Each function throws a `ConnectorInputError` with the code `ADDRESS_NOT_ALLOWED` if the policy refuses the address. */
+/**
+ * Network access for a connector. Each method throws a `ConnectorInputError` with the code `ADDRESS_NOT_ALLOWED` if the policy
+ * refuses the address.
+ */
 export interface Network {
-  /** @throws ConnectorError with the code `408` for a timeout or a failed connection */
+  /**
+   * Sends an HTTP request.
+   * @throws ConnectorError with the code `408` for a timeout or a failed connection
+   */
   request(request: HttpRequest): Promise<HttpResponse>;
   /** A guarded `fetch`, for libraries that take one and for streamed responses. It follows no redirects. */
   readonly fetch: (url: string | URL, init?: RequestInit) => Promise<Response>;

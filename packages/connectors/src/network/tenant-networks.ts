@@ -12,7 +12,10 @@ export class TenantNetworks {
    */
   readonly #byTenant = new Map<string, GuardedNetwork>();
 
-  /** @throws TypeError if an entry of `allow` is not a valid host */
+  /**
+   * Creates the common network, and one for each tenant that has its own allowed hosts.
+   * @throws TypeError if an entry of `allow` is not a valid host
+   */
   constructor(options: AddressOptions, own: readonly Endpoint[], proxies?: Proxies) {
     const common: string[] = [];
     const byTenant = new Map<string, readonly string[]>();

@@ -1,4 +1,4 @@
-/** Signing in to GitHub as an installation of an app, which its template writes as a function call (spec 34 §3.1). */
+/** Authenticates to GitHub as an app installation, which the GitHub template expresses as a function call (spec 34 §3.1). */
 import { sign } from 'node:crypto';
 import { CLIENT_VERSION } from '@grevy/client';
 import { messageOf } from '@grevy/protocol/message-of';

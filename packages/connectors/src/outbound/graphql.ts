@@ -1,4 +1,7 @@
-/** The GraphQL connector: a REST call that carries a query. `errors` in a response with status 200 are a success. */
+/**
+ * The GraphQL connector: a REST call that carries a query. A response with status 200 counts as a success even if it has
+ * `errors`.
+ */
 import { defineConnector } from '../connector.js';
 import { input } from '../input.js';
 import { jsonText } from '../json.js';

@@ -1,4 +1,4 @@
-/** What the JSON APIs of Slack and SendGrid have in common. */
+/** Helpers for the JSON responses of Slack and SendGrid. */
 import type { JsonObject } from '@grevy/client';
 import type { ConnectorError } from '../errors.js';
 import { isJsonObject, parseJson } from '../json.js';

@@ -31,12 +31,18 @@ export const readAuthentication: Input<Authentication> = input.optional(readAuth
   type: 'noAuth',
 });
 
-/** @param path the name of an input that `readAuthentication` reads */
+/**
+ * Returns the paths of the credential fields inside an authentication input.
+ * @param path the name of an input that `readAuthentication` reads
+ */
 export function credentialsBelow(path: string): readonly string[] {
   return ['password', 'token', 'value', 'clientSecret', 'refreshToken'].map((name) => `${path}.${name}`);
 }
 
-/** @returns a function that drops the token from the cache, if a token was fetched */
+/**
+ * Adds the authentication to a request.
+ * @returns a function that drops the token from the cache, if a token was fetched
+ */
 export async function authenticate(
   request: RestRequest,
   authentication: Authentication,

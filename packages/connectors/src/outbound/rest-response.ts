@@ -1,4 +1,4 @@
-/** What expressions see of an HTTP response (spec 34 §3.3). */
+/** Converts an HTTP response to the value that expressions see (spec 34 §3.3). */
 import type { JsonObject, JsonValue } from '@grevy/client';
 import { messageOf } from '@grevy/protocol/message-of';
 import { type ConnectorError, ConnectorInputError } from '../errors.js';

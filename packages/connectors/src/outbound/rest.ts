@@ -73,8 +73,8 @@ export const REST_CONNECTOR = defineConnector({
 const METHODS_WITH_BODY: ReadonlySet<string> = new Set(['POST', 'PUT', 'PATCH']);
 
 /**
- * @returns `{status, reason, headers, body, document}`
- * @throws ConnectorError, for a status of 400 or more with the status as its code
+ * Makes a REST call, and returns `{status, reason, headers, body, document}`.
+ * @throws ConnectorError for a status of 400 or more, with the status as its code
  */
 export async function callRest(inputs: RestInputs, context: RestContext): Promise<JsonObject> {
   const request = new RestRequest(inputs.url, inputs.skipEncoding);

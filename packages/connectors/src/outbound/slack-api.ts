@@ -45,7 +45,10 @@ export class SlackApi {
     });
   }
 
-  /** @param user `@name`, an e-mail address or an id */
+  /**
+   * Returns the id of a Slack user.
+   * @param user `@name`, an e-mail address or an id
+   */
   async userId(user: string): Promise<string> {
     if (!user.includes('@')) return user;
     if (!user.startsWith('@')) {
@@ -66,7 +69,10 @@ export class SlackApi {
     throw new ConnectorError(`Slack has no user ${user}.`, { code: 'users_not_found' });
   }
 
-  /** @param channel a name, with or without `#`, or an id */
+  /**
+   * Returns the id of a Slack channel.
+   * @param channel a name, with or without `#`, or an id
+   */
   async channelId(channel: string): Promise<string> {
     if (CHANNEL_ID.test(channel)) return channel;
     const channels = await this.#list('conversations.list', 'channels', {

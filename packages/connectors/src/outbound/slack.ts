@@ -108,7 +108,7 @@ function channelOf(body: JsonObject): JsonObject {
   return { channel: { id: textAt(body, 'channel', 'id'), name: textAt(body, 'channel', 'name') } };
 }
 
-/** The arguments that name a message. */
+/** Returns the arguments `channel` and `timestamp`, which identify a Slack message. */
 async function messageIn(data: JsonValue, slack: SlackApi): Promise<JsonObject> {
   const given = input.object({ channel: trimmed, timestamp })(data, 'data');
   return { channel: await slack.channelId(given.channel), timestamp: given.timestamp };

@@ -26,7 +26,10 @@ export interface TokenCall extends Pick<ConnectorContext, 'network' | 'mask'> {
  */
 const TOKENS = new RecentCache<string, { token?: Promise<Token> }>(MAX_CACHED_TOKENS);
 
-/** @param lifetimeMs the token's lifetime, or NaN if it is unknown, in which case the token is used only once */
+/**
+ * Creates a token with its renewal time.
+ * @param lifetimeMs the token's lifetime, or NaN if it is unknown, in which case the token is used only once
+ */
 export function tokenOf(value: string, lifetimeMs: number): Token {
   checkCredentialLength('The fetched token', value);
   return { value, renewAtMs: performance.now() + (lifetimeMs || 0) - TOKEN_EXPIRY_MARGIN_MS };

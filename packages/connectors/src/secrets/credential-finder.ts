@@ -30,6 +30,7 @@ export class CredentialFinder {
   readonly #sent = new Set<string>();
 
   /**
+   * Creates a finder that registers credentials in `mask`.
    * @param secrets the live set of the values of all secrets in use
    * @param maskInErrors is called for each declared credential
    */
@@ -44,12 +45,15 @@ export class CredentialFinder {
     return this.#sent;
   }
 
-  /** @param paths the `credentials` of the connector */
+  /** Sets the input paths that the connector declares in its `credentials`. */
   declare(paths: readonly string[] | undefined): void {
     this.#declared = paths?.map((path) => path.split('.'));
   }
 
-  /** @param steps the parts of an input's name */
+  /**
+   * Whether the connector declares an input as a credential.
+   * @param steps the input's name, split at its dots
+   */
   isDeclared(steps: readonly string[]): boolean {
     return (
       this.#declared?.some((path) => path.every((step, at) => step === '*' || step === steps[at])) === true
@@ -61,7 +65,10 @@ export class CredentialFinder {
     if (isCredentialName(name) && !isOrdinary(value) && !/^https?:/i.test(value)) this.mask.add(value);
   }
 
-  /** @param path the input's name, with dots */
+  /**
+   * Finds the credentials in the value of an input.
+   * @param path the input's name, with dots
+   */
   inInput(path: string, value: JsonValue): void {
     if (isJsonList(value)) for (const item of value) this.inInput(path, item);
     // Only the first parameter, the app's private key, is a credential. The ids after it are not, and they occur in GitHub's

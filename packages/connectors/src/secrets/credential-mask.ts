@@ -31,7 +31,10 @@ export class CredentialMask {
   readonly #userNames = new Set<string>();
   #masked: readonly MaskedSecret[] | undefined;
 
-  /** @param onMasked is called for each result that has changed */
+  /**
+   * Creates an empty mask.
+   * @param onMasked is called for each result in which a credential was masked
+   */
   constructor(private readonly onMasked: () => void) {}
 
   get all(): ReadonlySet<string> {
@@ -84,7 +87,10 @@ export class CredentialMask {
     return this.#credentials.has(digits) && isEchoedNumber(digits, name) ? MASK : number;
   }
 
-  /** @param name the key whose value the text is */
+  /**
+   * Masks the credentials in one string.
+   * @param name the key under which the string is stored
+   */
   #maskedText(text: string, name: string): string {
     this.#masked ??= [...this.#credentials].map((value) => ({ value, replacement: MASK }));
     const isUserName = this.#userNames.has(text) && !isCredentialName(name);

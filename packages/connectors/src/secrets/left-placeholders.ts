@@ -10,10 +10,9 @@ const LOGIN = /^(authentication|connection)$/;
 const REQUEST_FIELDS = /^(headers|queryParameters)$/;
 
 /**
- * @param name the name of an input or of an inbound property
- * @param value the value after its secrets were replaced
+ * Rejects a secret placeholder that is left in a credential or an address.
+ * @param value the value of the input or property `name`, after its secrets were replaced
  * @param fields the names that the element itself sets. Anything nested deeper is data, which may contain any text.
- * @throws ConnectorInputError
  */
 export function rejectLeftPlaceholders(
   name: string,

@@ -1,6 +1,6 @@
 /**
- * The places of secrets in the variables that other elements of the process define (ADR 157): the input mappings and the
- * input element of the enclosing scopes, and the output mappings and FEEL scripts of all elements.
+ * Traces where secrets occur in the variables that other elements of the process define (ADR 157). It covers the input mappings
+ * and input elements of the enclosing scopes, and the output mappings and FEEL scripts of all elements.
  */
 import { descendantsOf, type XmlElement } from '@grevy/xml';
 import { extensionOf, type InputMapping, mappingsOf } from '../gateway/deployed-model.js';
@@ -39,7 +39,11 @@ export function scopeAround(element: XmlElement): Scope {
     return places;
   };
 
-  /** @param iterated the element whose input element is visible, although its input mappings are not */
+  /**
+   * Returns the scope of the variables that are visible in `innermost`. The input element of `iterated` is visible too, but not
+   * its input mappings.
+   * @param iterated the element whose input element is visible, although its input mappings are not
+   */
   const scopeIn =
     (innermost: XmlElement | undefined, iterated?: XmlElement): Scope =>
     (name) =>

@@ -20,7 +20,7 @@ interface Candidate {
 const PLACES = new WeakMap<DeployedElement, readonly SecretPlace[]>();
 
 /**
- * @param name the variable, which is the first part of a mapping's target
+ * Replaces the secret placeholders that the model has put into the input variable `name`.
  * @param exempt dotted paths at and below which nothing is replaced
  * @throws ConnectorInputError if a secret does not exist, or if the model's placeholder cannot be told from a variable's
  */

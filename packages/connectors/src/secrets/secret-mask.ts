@@ -16,6 +16,7 @@ export interface SecretMask {
 
 export class ErrorMask implements SecretMask {
   /**
+   * Creates a mask for errors and log lines.
    * @param credentials the mask that is applied to results
    * @param secrets the live set of further values to mask
    */

@@ -108,7 +108,7 @@ function inNode(node: Node, scope: Scope): readonly SecretPlace[] {
   return anywhere(inParts(node, scope));
 }
 
-/** The places in all literals and names of a part of the syntax tree. */
+/** Returns the places of secrets in all literals and names of a part of the syntax tree. */
 function inParts(part: unknown, scope: Scope): readonly SecretPlace[] {
   if (typeof part !== 'object' || part === null) return [];
   const isLeaf = 'kind' in part && (part.kind === 'literal' || part.kind === 'variable');
@@ -139,7 +139,7 @@ export function inField(name: string, places: readonly SecretPlace[]): readonly 
   });
 }
 
-/** The places in any one item of a list. */
+/** Converts the places of secrets in a list to their places in one arbitrary item. */
 export function inItems(places: readonly SecretPlace[]): readonly SecretPlace[] {
   return places.flatMap((place) => {
     const [first, ...path] = place.path;
@@ -152,7 +152,7 @@ function under(step: string | number, places: readonly SecretPlace[]): readonly 
   return places.map((place) => ({ ...place, path: [step, ...place.path] }));
 }
 
-/** The place after its string was concatenated with others. */
+/** Returns the place of a secret after its string was concatenated with other strings. */
 function joined(place: SecretPlace, isFirst: boolean, isLast: boolean): SecretPlace {
   const { position } = place;
   if (position === 'below') return place;

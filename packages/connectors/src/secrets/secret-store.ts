@@ -35,7 +35,10 @@ export class SecretStore {
   readonly ofServer = new ServerSecrets();
   readonly #hosts: ReadonlyMap<string, readonly HostPattern[]>;
 
-  /** @throws TypeError if an entry of `secretHosts` is not a valid host */
+  /**
+   * Creates the store from the options.
+   * @throws TypeError if an entry of `secretHosts` is not a valid host
+   */
   constructor(private readonly options: SecretOptions) {
     this.#hosts = new Map(
       Object.entries(options.secretHosts ?? {}).map(([name, hosts]) => [name, hosts.map(parseHostPattern)]),

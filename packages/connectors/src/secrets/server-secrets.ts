@@ -89,7 +89,10 @@ export class ServerSecrets {
     }
   }
 
-  /** @throws ConnectorInputError if the secret has not been loaded */
+  /**
+   * Returns the cached value of a server secret.
+   * @throws ConnectorInputError if the secret has not been loaded
+   */
   valueOf(name: string, tenantId: string): string {
     const reference = secretReferenceOf(name);
     const known = this.#known.get(idOf(reference, tenantId)) ?? { problem: 'It has not been read yet.' };

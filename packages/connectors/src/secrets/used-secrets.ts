@@ -26,7 +26,10 @@ export class UsedSecrets {
   readonly #values = new Set<string>();
   readonly #maskedInErrors = new Set<string>();
 
-  /** @param onMasked is called when a credential was masked in a result */
+  /**
+   * Creates an empty record of the secrets in use.
+   * @param onMasked is called when a credential was masked in a result
+   */
   constructor(
     private readonly store: SecretStore,
     private readonly tenantId: string,
@@ -109,7 +112,10 @@ export class UsedSecrets {
     return this.store.hostsOf(name)?.some((pattern) => matchesHost(pattern, endpoint)) === true;
   }
 
-  /** @throws ConnectorInputError if a secret in use is bound to other hosts */
+  /**
+   * Checks that the secrets in use may be sent to an endpoint.
+   * @throws ConnectorInputError if a secret in use is bound to other hosts
+   */
   checkDestination(endpoint: Endpoint): void {
     for (const name of this.#byName.keys()) {
       if (this.store.hostsOf(name) === undefined || this.isBoundTo(name, endpoint)) continue;

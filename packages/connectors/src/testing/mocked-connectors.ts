@@ -48,7 +48,10 @@ export interface MockedConnectorsOptions {
   /** The values of `{{secrets.NAME}}`, which every tenant has. */
   readonly secrets: Readonly<Record<string, string>>;
   readonly modelOf: (processDefinitionKey: string) => string;
-  /** @param tenantId null for a global variable */
+  /**
+   * Looks up a cluster variable.
+   * @param tenantId null for a global variable
+   */
   readonly clusterVariableOf: (tenantId: string | null, name: string) => ClusterVariable | undefined;
   readonly expressionRuntime: ExpressionRuntime;
   /**

@@ -1,4 +1,6 @@
-/** The cloud credentials of the installation go only to the endpoint that the installation has chosen (ADR 161). */
+/**
+ * Ensures that the installation's own cloud credentials are sent only to the endpoint that the operator has configured (ADR 161).
+ */
 import { ConnectorInputError } from '../../errors.js';
 import { httpUrl } from '../../network/guarded-network.js';
 
@@ -13,7 +15,10 @@ export interface EndpointChoice {
   readonly isAmbient: boolean;
 }
 
-/** @throws ConnectorInputError */
+/**
+ * Returns the provider's endpoint.
+ * @throws ConnectorInputError if the element names its own endpoint but uses the installation's credentials
+ */
 export function chosenEndpoint({ given, inputName, variable, standard, isAmbient }: EndpointChoice): URL {
   const configured = httpUrl(process.env[variable]?.trim() || standard);
   const chosen = given === undefined ? configured : httpUrl(given.trim());

@@ -63,7 +63,7 @@ export const CHAT_COMPLETIONS: Api = {
 
 export const RESPONSES: Api = {
   open: (settings, model) => createOpenAI(settings).responses(model),
-  // The conversation is in the process, so the provider need not keep it.
+  // The BPMN process stores the conversation, so the provider need not keep it.
   options: { openai: { store: false, strictJsonSchema: false } },
   hasJsonMode: true,
   isStrictByDefault: true,

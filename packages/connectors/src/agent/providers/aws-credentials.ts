@@ -35,7 +35,10 @@ const readCredentials = input.object({
   sessionToken: input.optional(input.text),
 });
 
-/** @param region the AWS region in which roles are assumed */
+/**
+ * Returns the credentials from the default provider chain of AWS, and caches them.
+ * @param region the AWS region in which roles are assumed
+ */
 export async function defaultAwsCredentials(
   region: string,
   { network, mask }: ConnectorContext,

@@ -24,7 +24,7 @@ import {
 } from './language-model.js';
 import { accountHeaders, OPENAI_ACCOUNT, OPENAI_ENDPOINT, openAiBaseUrl } from './openai.js';
 
-/** The choice with which a template leaves a setting to the model. */
+/** The value by which an element template leaves a setting at the language model's default. */
 const MODEL_DEFAULT = 'modelDefault';
 
 const ADDITIONS = { headers: entries, queryParameters: entries, bodyProperties: entries };
@@ -153,7 +153,10 @@ function customAuthorizer(
     : asForRest(oauthClientOf(authentication));
 }
 
-/** @throws ConnectorInputError that names each setting which has a value but is unknown to `read` */
+/**
+ * Reads the settings, and checks that `read` has used all of them.
+ * @throws ConnectorInputError that names each setting which has a value but is unknown to `read`
+ */
 function complete<T>(read: Input<T>, value: JsonValue, path: string): T {
   const settings = read(value, path);
   const unread = unreadIn(value, settings, path);

@@ -1,4 +1,7 @@
-/** One call of a language model. The library writes the request and reads the response, and the guarded network carries them. */
+/**
+ * Makes one call of a language model. The AI SDK builds the request and parses the response, which travel over the connectors'
+ * guarded network.
+ */
 import type { SharedV3Warning } from '@ai-sdk/provider';
 import type { JsonValue } from '@grevy/client';
 import { messageOf } from '@grevy/protocol/message-of';
@@ -67,7 +70,7 @@ export async function callModel(
   };
 }
 
-/** @returns the body of a successful response */
+/** Sends the request to the provider, and returns the body of a successful response. */
 async function exchange(
   model: LanguageModel,
   operation: string,

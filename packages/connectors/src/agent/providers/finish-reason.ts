@@ -30,7 +30,10 @@ const CUT_OFF = new Set([
   'model_context_window_exceeded',
 ]);
 
-/** @throws ConnectorError unless the answer is complete, or is a text that was cut off at a token limit */
+/**
+ * Returns the finish reason of an answer.
+ * @throws ConnectorError unless the answer is complete, or is a text that was cut off at a token limit
+ */
 export function checkedFinishReason(
   { text, toolCalls }: AssistantMessage,
   { unified, raw = 'no finish reason' }: LanguageModelV3FinishReason,

@@ -73,7 +73,10 @@ export function serviceAccountToken(account: ServiceAccount, network: Network): 
   });
 }
 
-/** Application Default Credentials: the file that the environment names, that of `gcloud`, or the metadata server. */
+/**
+ * Returns a token from Application Default Credentials: the key file that the environment names, the file of `gcloud`, or the
+ * metadata server.
+ */
 export async function defaultGoogleToken(network: Network): Promise<GoogleToken> {
   const file = credentialsFile();
   if (file === undefined) return cached('metadata server', askMetadataServer);

@@ -58,14 +58,20 @@ export function textLike(pattern: RegExp, expected: string): Input<string> {
   };
 }
 
-/** @param pathOf computes the base path from the endpoint's path, which it gets without a trailing slash */
+/**
+ * Returns a copy of the endpoint's URL with a different path.
+ * @param pathOf computes the base path from the endpoint's path, which it gets without a trailing slash
+ */
 export function withPath(endpoint: URL, pathOf: (path: string) => string): URL {
   const url = new URL(endpoint);
   url.pathname = pathOf(url.pathname.replace(/\/+$/, ''));
   return url;
 }
 
-/** Sends the key in this header, unless there is none or the element sets the header itself. */
+/**
+ * Returns an authorizer that sends the API key in a header. It does nothing if there is no key, or if the element sets that
+ * header itself.
+ */
 export function keyIn(header: string, key: string | undefined, scheme = ''): Authorizer {
   return (request) => {
     if (key !== undefined && request.header(header) === undefined)

@@ -45,7 +45,7 @@ const readCompatibleSettings = input.object({
 export const readOpenAi: Input<LanguageModel> = (value, path) => {
   const settings = readOpenAiSettings(value, path);
   const headers = { ...accountHeaders(settings.authentication), ...settings.headers };
-  // OpenAI's reasoning models reject `max_tokens`, while many compatible servers know nothing else.
+  // OpenAI's reasoning models reject `max_tokens`, whereas many compatible servers support only that name for the limit.
   return chatCompletions({ ...settings, headers }, 'max_completion_tokens');
 };
 

@@ -50,7 +50,7 @@ export class MailFolder {
       connectionTimeout: DEFAULT_CONNECT_TIMEOUT_MS,
       socketTimeout: IMAP_TIMEOUT_MS,
     });
-    // The event is ignored, because the running command fails with the same error.
+    // The error event is ignored, because the running IMAP command fails with the same error.
     client.on('error', () => undefined);
     const abort = (): void => client.close();
     signal.addEventListener('abort', abort);
@@ -100,7 +100,10 @@ export class MailFolder {
     };
   }
 
-  /** @throws ConnectorError */
+  /**
+   * Marks, moves or deletes an e-mail that the engine has accepted.
+   * @throws ConnectorError if the mail server rejects the command
+   */
   async settle(uid: number, handling: Handling): Promise<void> {
     if (await this.#apply(String(uid), handling)) return;
     throw new ConnectorError(

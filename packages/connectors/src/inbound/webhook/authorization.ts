@@ -9,7 +9,10 @@ import { WebhookRejection } from './webhook-response.js';
 
 const LOCATOR = 'inbound.auth.apiKeyLocator';
 
-/** @throws ConnectorInputError */
+/**
+ * Returns the guard for a webhook's `inbound.auth.type`, or undefined if it needs no credentials.
+ * @throws ConnectorInputError if the properties are invalid
+ */
 export async function authorizationGuardOf(context: ListenerContext): Promise<Guard | undefined> {
   const { properties } = context;
   const types = input.optional(input.choice('NONE', 'BASIC', 'APIKEY', 'JWT'), 'NONE');

@@ -3,7 +3,10 @@ import { createHash, timingSafeEqual } from 'node:crypto';
 import type { WebhookRequest } from './webhook-request.js';
 
 export interface Guard {
-  /** @throws WebhookRejection */
+  /**
+   * Checks a request.
+   * @throws WebhookRejection if the caller may not use the webhook
+   */
   check(request: WebhookRequest): Promise<void> | void;
   /** Whether the check has to parse the body. Such a guard runs after the others. */
   readonly parsesBody?: boolean;

@@ -11,7 +11,10 @@ export interface Part {
   readonly content: Buffer;
 }
 
-/** @throws WebhookRejection */
+/**
+ * Parses a multipart body into its parts.
+ * @throws WebhookRejection if the body is malformed or has too many parts
+ */
 export async function partsOf(bytes: Buffer, contentType: string): Promise<readonly Part[]> {
   const tooManyParts = () =>
     new WebhookRejection(413, `The body has more than ${MAX_WEBHOOK_PARTS} parts (MAX_WEBHOOK_PARTS).`);

@@ -1,4 +1,4 @@
-/** HMAC signatures of requests, in all scopes (spec 34 §5.1) and as Slack makes them. */
+/** Verifies the HMAC signatures of webhook requests, for all signature scopes (spec 34 §5.1) and in Slack's format. */
 import { createHmac } from 'node:crypto';
 import { ConnectorInputError } from '../../errors.js';
 import { input } from '../../input.js';
@@ -22,7 +22,10 @@ const SIGNED_DATA = new Map<string, SignedData>([
 
 const readScopes = input.optional(input.list(input.choice('URL', 'PARAMETERS', 'BODY', 'TIMESTAMP')), []);
 
-/** @throws ConnectorInputError */
+/**
+ * Returns the guard that verifies HMAC signatures, or undefined if they are disabled.
+ * @throws ConnectorInputError if the properties are invalid
+ */
 export function hmacGuardOf(properties: ElementProperties): Guard | undefined {
   const mode = input.optional(input.choice('enabled', 'disabled'), 'disabled');
   if (properties.read('inbound.shouldValidateHmac', mode) === 'disabled') return undefined;

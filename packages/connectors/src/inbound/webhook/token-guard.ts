@@ -17,7 +17,10 @@ const PERMISSIONS = 'inbound.auth.jwt.permissionsExpression';
  */
 const KEY_SETS = new WeakMap<ListenerContext, Jose.JWTVerifyGetKey>();
 
-/** @throws ConnectorInputError */
+/**
+ * Returns the guard that verifies a request's JSON Web Token.
+ * @throws ConnectorInputError if the properties are invalid
+ */
 export async function tokenGuardOf(context: ListenerContext): Promise<Guard> {
   const jose = await import('jose');
   const { properties } = context;

@@ -1,4 +1,4 @@
-/** The event that a request becomes, without the credentials that have authenticated it (spec 34 §5 and §8). */
+/** Converts a webhook request to an event, and removes the credentials that have authenticated it (spec 34 §5 and §8). */
 import type { JsonObject, JsonValue } from '@grevy/client';
 import type { NewDocument } from '../../gateway/documents.js';
 import { isJsonList, isJsonObject } from '../../json.js';

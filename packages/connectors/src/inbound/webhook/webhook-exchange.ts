@@ -1,4 +1,7 @@
-/** From a request to its response. Each version of the process checks and reads the request by its own settings (spec 34 §5). */
+/**
+ * Handles one webhook request and builds its response. Each version of the process checks and reads the request by its own
+ * settings (spec 34 §5).
+ */
 import { GatewayError, type JsonObject, type JsonValue } from '@grevy/client';
 import { messageOf } from '@grevy/protocol/message-of';
 import { ConnectorInputError } from '../../errors.js';
@@ -24,7 +27,10 @@ import { methodOf, RESPONSE, RESPONSE_BODY, VERIFICATION } from './webhook-setti
 
 type Admission = Webhook & ({ readonly guards: readonly Guard[] } | { readonly error: unknown });
 
-/** @throws GatewayError only if the request has to be handled again, for a newer version */
+/**
+ * Authenticates a request, delivers its event, and returns the response.
+ * @throws GatewayError only if the request has to be handled again, for a newer version
+ */
 export async function respondTo(
   request: WebhookRequest,
   webhooks: Webhooks,
@@ -94,8 +100,8 @@ async function checkedGuards(
   if (method !== 'ANY' && method !== request.method)
     throw new WebhookRejection(405, `This webhook takes only ${method}.`, { allow: method });
   const guards = await guardsOf(context).catch((error: unknown) => {
-    // A secret has been removed since the listener started. The error becomes a plain one, so that its message is not shown to
-    // the caller.
+    // Creating the guards fails if a secret has been removed since the listener started. Rethrow a plain error, whose message the
+    // caller does not see.
     throw new Error(messageOf(error));
   });
   for (const guard of guards) await guard.check(request);

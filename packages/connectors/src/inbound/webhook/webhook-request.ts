@@ -49,7 +49,10 @@ export function mayReadBody(expression = ''): boolean {
   return /\bbody\b|\brequest\b(?!-|\s*\.\s*(headers|params)\b)/.test(expression);
 }
 
-/** What expressions see as `request`. @throws WebhookRejection */
+/**
+ * Returns the value that expressions see as `request`.
+ * @throws WebhookRejection if the body cannot be parsed
+ */
 export async function requestValueOf(request: WebhookRequest, needsBody = true) {
   const body = needsBody ? (await request.content()).body : null;
   return { body, headers: request.headers, params: Object.fromEntries(request.parameters) };

@@ -52,7 +52,10 @@ const ENGINE_REJECTIONS: Partial<Record<StatusName, readonly [status: number, me
 /** The headers that the HTTP server computes itself, so that an expression cannot set them. */
 const FRAMING_HEADERS = /^(content-length|transfer-encoding|connection)$/;
 
-/** @param mask hides secrets in a message */
+/**
+ * Converts an error to the status and message that the caller gets.
+ * @param mask hides secrets in a message
+ */
 export function rejectionOf(error: unknown, mask: (text: string) => string): WebhookRejection {
   if (error instanceof WebhookRejection) return error;
   if (error instanceof ConnectorInputError && error.code === INVALID_ELEMENT) return webhookIsDown();
@@ -64,9 +67,9 @@ export function rejectionOf(error: unknown, mask: (text: string) => string): Web
 }
 
 /**
- * @param name the name of the expression, for messages
- * @param result the expression's result: `{statusCode?, headers?, body?}` or null
- * @throws ConnectorInputError
+ * Converts the result of a response expression to an HTTP response.
+ * @param name the name of the expression, for error messages
+ * @throws ConnectorInputError unless the result is null or a valid `{statusCode?, headers?, body?}`
  */
 export function responseOf(name: string, result: JsonValue): WebhookResponse {
   const invalid = (expected: string): Error =>

@@ -1,6 +1,7 @@
 /**
- * Routes each webhook path to its listeners (spec 34 §5). Within the tenant that owns a path, it belongs to the BPMN process that
- * has had it for longest, and there to one listener for each version. All connector runtimes reach the same result (ADR 160).
+ * Routes each webhook path to its listeners (spec 34 §5). A path belongs to one tenant, and within it to the BPMN process that
+ * has had the path longest. Each version of that process has one listener for it. All connector runtimes reach the same result
+ * (ADR 160).
  */
 import { messageOf } from '@grevy/protocol/message-of';
 import type { Seniority } from '../deployed-elements.js';
@@ -38,7 +39,10 @@ export class WebhookRoutes {
   readonly #byPath = new Map<string, Set<Claim>>();
   readonly #byListener = new Map<AbortSignal, Claim>();
 
-  /** @param listenersStarted resolves when the listeners of all deployed elements have made their claims */
+  /**
+   * Creates an empty routing table.
+   * @param listenersStarted resolves when the listeners of all deployed elements have made their claims
+   */
   constructor(
     private readonly tenants: WebhookTenants,
     private readonly listenersStarted: () => Promise<unknown>,

@@ -58,7 +58,10 @@ export class WebhookServer {
     return this.#url;
   }
 
-  /** @throws TypeError if the port cannot be opened. The call may then be repeated. */
+  /**
+   * Opens the webhook port.
+   * @throws TypeError if the port cannot be opened, after which the call may be repeated
+   */
   async open(): Promise<void> {
     if (!this.#isClosed) await (this.#opening ??= this.#listen());
   }

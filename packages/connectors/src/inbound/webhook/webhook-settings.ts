@@ -7,12 +7,18 @@ export const VERIFICATION = 'inbound.verificationExpression';
 export const RESPONSE = 'inbound.responseExpression';
 export const RESPONSE_BODY = 'inbound.responseBodyExpression';
 
-/** @throws ConnectorInputError */
+/**
+ * Returns the webhook's path, without leading and trailing slashes.
+ * @throws ConnectorInputError if the path is missing
+ */
 export function pathOf({ properties }: ListenerContext): string {
   return properties.read(PATH, input.text).replace(/^\/+|\/+$/g, '');
 }
 
-/** @throws ConnectorInputError */
+/**
+ * Returns the HTTP method that the webhook accepts, or `ANY`.
+ * @throws ConnectorInputError if the method is unknown
+ */
 export function methodOf({ properties }: ListenerContext): string {
   return properties.read(
     'inbound.method',

@@ -1,4 +1,7 @@
-/** The tenant that owns each path. The engine remembers it, because the definitions that would show it can be deleted (ADR 160). */
+/**
+ * Determines the tenant that owns each webhook path. The engine stores the owner, because the process definitions from which it
+ * was derived can be deleted (ADR 160).
+ */
 import { createHash } from 'node:crypto';
 import { GatewayError } from '@grevy/client';
 import { upgradeNotFinishedMessage } from '@grevy/protocol';
@@ -27,8 +30,8 @@ export class WebhookTenants {
   }
 
   /**
+   * Returns the tenant that owns a path, or null if an operator has to choose one.
    * @param propose finds the owner of a path that has none yet
-   * @throws GatewayError
    */
   async ownerOf(path: string, propose: () => Promise<string | null>): Promise<string | null> {
     const known = this.#owners.get(path);

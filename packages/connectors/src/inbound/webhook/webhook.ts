@@ -1,4 +1,4 @@
-/** The webhook connectors: what each checks, and how it gets its path (spec 34 §5). */
+/** Defines the webhook connectors, each with its guards and the way it gets its path (spec 34 §5). */
 import { once } from 'node:events';
 import type { GuardsOf, ListeningConnector } from '../listener-context.js';
 import { authorizationGuardOf } from './authorization.js';

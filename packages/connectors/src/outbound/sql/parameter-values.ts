@@ -39,7 +39,10 @@ export function hasOffset(value: JsonValue): boolean {
   return zone !== undefined && !UTC.test(zone);
 }
 
-/** @throws ConnectorInputError */
+/**
+ * Converts a placeholder's value to a parameter of the given type.
+ * @throws ConnectorInputError if the value does not fit the type
+ */
 export function parameterOf(placeholder: Placeholder, type: ParameterType): Parameter {
   const { value, isInList } = placeholder;
   if (value === null) return null;

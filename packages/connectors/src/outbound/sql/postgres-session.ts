@@ -75,7 +75,10 @@ export class PostgresSession {
     });
   }
 
-  /** @throws ConnectorError */
+  /**
+   * Connects to one PostgreSQL server.
+   * @throws ConnectorError if the connection fails
+   */
   static async open(
     settings: SessionSettings,
     { network, signal }: Pick<ConnectorContext, 'network' | 'signal'>,
@@ -109,7 +112,10 @@ export class PostgresSession {
     return connectWithChannelBinding(this.#client, unbound);
   }
 
-  /** @throws ConnectorError */
+  /**
+   * Queries whether the server is a primary or a secondary.
+   * @throws ConnectorError if the query fails
+   */
   async role(): Promise<'primary' | 'secondary'> {
     const { rows } = await this.#execute(SELECT_IS_SECONDARY).catch((error: unknown) => {
       throw failureOf(error, this.#settings);
@@ -117,7 +123,10 @@ export class PostgresSession {
     return rows[0]?.isSecondary === false ? 'primary' : 'secondary';
   }
 
-  /** @throws ConnectorError */
+  /**
+   * Binds the parameters of a statement, and runs it.
+   * @throws ConnectorError if the statement fails
+   */
   async run(statement: Statement, readsRows: boolean): Promise<StatementResult> {
     try {
       await this.#execute(SET_FORMATS);
@@ -147,7 +156,10 @@ export class PostgresSession {
     setTimeout(() => stream.destroy(), SQL_CANCEL_TIMEOUT_MS).unref();
   }
 
-  /** @param readsRows whether to convert the columns. If not, an unreadable column cannot fail a job that does not need it. */
+  /**
+   * Executes a statement whose parameters are bound.
+   * @param readsRows whether to convert the columns. If not, an unreadable column cannot fail a job that does not need it.
+   */
   #execute(statement: BoundStatement, readsRows = true): Promise<StatementResult> {
     const types = { getTypeParser: readsRows ? readerOf : () => String };
     // The extended protocol is used even without parameters, because it accepts only a single statement.

@@ -51,7 +51,10 @@ export class Statement {
   readonly #placeholders: Placeholder[] = [];
   readonly #casts: (string | undefined)[];
 
-  /** @throws ConnectorInputError if the placeholders and the variables do not match */
+  /**
+   * Parses a query, and matches its placeholders with the variables.
+   * @throws ConnectorInputError if the placeholders and the variables do not match
+   */
   constructor(query: string, variables: Variables) {
     const words = new Set<string>();
     // For each open parenthesis, whether it is the list of an IN.
@@ -101,6 +104,7 @@ export class Statement {
   }
 
   /**
+   * Converts the variables to parameter values.
    * @param types the types of the parameters, as the database has described them
    * @throws ConnectorInputError if a value does not fit its type
    */

@@ -20,7 +20,10 @@ const ROLES: Readonly<Record<ServerType, readonly ('primary' | 'secondary' | 'an
 
 const UNABLE_TO_CONNECT = '08001';
 
-/** @throws ConnectorError, which is retryable if a failover may still provide a suitable server */
+/**
+ * Connects to the first host whose role fits `targetServerType`.
+ * @throws ConnectorError, which is retryable if a failover may still provide a suitable server
+ */
 export async function openTargetServer(
   settings: ConnectionSettings,
   context: Pick<ConnectorContext, 'network' | 'signal'>,
