@@ -1,4 +1,4 @@
-/** From text to a compiled expression. */
+/** Compiles the text of a FEEL expression or of unary tests. */
 import type { Node, UnaryTests } from './ast.js';
 import { freeNamesOf } from './compiler/free-names.js';
 import { compileNode } from './compiler/compile-node.js';

@@ -13,7 +13,7 @@ export const STEPS = {
   comparison: 1 / 4,
   copiedItem: 1 / 16,
   copiedCharacter: 1 / 64,
-  /** The cost per character of a loop in JavaScript, or of native code that converts each character. */
+  /** The cost per character of a text that is scanned in a JavaScript loop, or converted by native code. */
   scannedCharacter: 1 / 8,
   context: 2,
   entry: 2,

@@ -54,7 +54,7 @@ export class EvaluationState {
     return this.#assertion;
   }
 
-  /** Takes steps from the budget; throws when it is spent. */
+  /** Charges steps to the budget, and throws if the budget is exhausted. */
   spend(steps: number): void {
     spend(steps);
   }

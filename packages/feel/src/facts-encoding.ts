@@ -18,7 +18,7 @@ export function encodeFact(value: FeelValue): Json {
 
 function encode(value: FeelValue, depth: number): Json {
   if (value === null || typeof value === 'boolean') return value;
-  // A half of a surrogate pair has no UTF-8 form; Java writes a question mark.
+  // A lone surrogate has no UTF-8 form, so it is replaced with a question mark, as in Java.
   if (typeof value === 'string') return value.replace(/\p{Surrogate}/gu, '?');
   if (isNumber(value)) return { number: String(value) };
   if (isTemporal(value)) return { [value.kind]: value.kind === 'time' ? value.feelText() : value.isoText() };

@@ -48,7 +48,7 @@ export const MAX_WARNINGS_LENGTH = 10_000_000;
 /** Significant digits to which calculations are rounded (IEEE 754-2008 decimal128). */
 export const DECIMAL_PRECISION = 34;
 
-/** `Budget.onProgress` is called after so many steps. */
+/** The number of steps between two calls of `Budget.onProgress`. */
 export const STEPS_PER_PROGRESS_REPORT = 10 * STEPS_PER_MS;
 
 /** The cache of large variables (json/json-cache.ts). Beyond these limits, a variable is scanned at every read. */

@@ -88,7 +88,10 @@ export function currentBudget(): Budget | undefined {
   return current?.budget;
 }
 
-/** @throws LimitExceeded when the budget is spent */
+/**
+ * Charges steps to the budget of the running evaluation.
+ * @throws LimitExceeded when the budget is spent
+ */
 export function spend(steps: number): void {
   if (current !== undefined && (current.budget.steps -= steps) < current.reportBelowSteps)
     reportOrFail(current);
@@ -122,7 +125,7 @@ export function hold(bytes: number): void {
     );
 }
 
-/** As `hold`, for memory that is never released during the evaluation. */
+/** Works like `hold`, but for memory that is never released during the evaluation. */
 export function holdCached(bytes: number): void {
   if (current !== undefined) current.cachedBytes += bytes;
   hold(0);
@@ -182,7 +185,10 @@ export function chargeList(length: number): void {
   hold(BYTES.list + length * BYTES.item);
 }
 
-/** V8 hashes a longer string by its length alone, so a map may compare it with every key. */
+/**
+ * The longest string that V8 hashes by its content. A longer key is hashed by its length alone, so a map may compare it with
+ * every other key.
+ */
 const LONGEST_HASHED_KEY = 16_383;
 
 export function chargeMapAccess(key: string, mapSize: number): void {

@@ -7,7 +7,11 @@ import { currentBudget, spend, type Budget } from './meter.js';
 export class MeteredCache<Value> {
   readonly #byBudget = new WeakMap<Budget, { misses: number; readonly entries: Map<string, Value> }>();
 
-  /** @param freeMisses how many misses each budget gets free, since an ordinary model's few entries are nearly always cached */
+  /**
+   * Creates the meter for one shared cache.
+   * @param freeMisses the number of first uses that each budget is not charged for, since an ordinary model's few entries are
+   * nearly always cached
+   */
   constructor(
     private readonly maxEntries: number,
     private readonly freeMisses = 0,

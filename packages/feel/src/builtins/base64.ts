@@ -22,7 +22,7 @@ export const BASE64_FUNCTIONS: readonly Builtin[] = [
 const BYTES_PER_CHUNK = 8192;
 
 function encode(text: string): string {
-  // Half of a surrogate pair has no UTF-8 form; Java writes a question mark.
+  // A lone surrogate has no UTF-8 form, so it is replaced with a question mark, as in Java.
   const bytes = new TextEncoder().encode(text.replace(/\p{Surrogate}/gu, '?'));
   if ((bytes.length * 4) / 3 > MAX_STRING_LENGTH) {
     throw new LimitExceeded(`A text would be longer than ${MAX_STRING_LENGTH} characters`);

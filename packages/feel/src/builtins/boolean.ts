@@ -21,7 +21,7 @@ export const BOOLEAN_FUNCTIONS: readonly Builtin[] = [
   }),
 ];
 
-/** A value that failed to evaluate fails the assertion too. */
+/** Returns the value of an assertion that has passed. If that value is an error, the assertion fails too. */
 function asserted(value: FeelValue, state: EvaluationState): FeelValue {
   return value instanceof FeelError ? failAssertion(value.message, state) : value;
 }

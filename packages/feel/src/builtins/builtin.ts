@@ -1,4 +1,4 @@
-/** How built-in functions are written: a name, the parameter names (named calls use them), and the invocation. */
+/** Helpers that define built-in functions from a name, the parameter names for named calls, and an implementation. */
 import type { EvaluationState } from '../evaluation.js';
 import { chargeList, chargeString, spend } from '../meter.js';
 import { FeelError } from '../values/error.js';

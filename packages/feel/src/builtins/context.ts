@@ -1,4 +1,4 @@
-/** Context functions. The contexts they make are equal by content. */
+/** The built-in functions for contexts. The contexts that they create are compared by content. */
 import { STEPS } from '../costs.js';
 import type { EvaluationState } from '../evaluation.js';
 import { chargeMapAccess, spend } from '../meter.js';

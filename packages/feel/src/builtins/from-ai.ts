@@ -6,7 +6,7 @@ import { builtin, type Builtin } from './builtin.js';
 
 export const FROM_AI_PARAMETERS = ['value', 'description', 'type', 'schema', 'options'] as const;
 
-/** All parameters but the first are optional. */
+/** The overloads of `fromAi`, one for each number of arguments, because all parameters but the first are optional. */
 export const FROM_AI_FUNCTIONS: readonly Builtin[] = FROM_AI_PARAMETERS.map((_, index) =>
   builtin('fromAi', FROM_AI_PARAMETERS.slice(0, index + 1), ([value = null]) => value),
 );

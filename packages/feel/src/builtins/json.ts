@@ -67,7 +67,7 @@ function read(text: string, state: EvaluationState): FeelValue {
   }
 }
 
-/** The text up to the end of its first value, because what follows is ignored. A number ends only at white space. */
+/** Returns the text up to the end of its first JSON value, because the rest is ignored. A number ends only at white space. */
 function firstValueOf(text: string): string {
   const scalar = /^\s*(?:[a-z]\w*|[^\s"[{]\S*)/.exec(text);
   if (scalar !== null) return scalar[0];

@@ -150,7 +150,7 @@ function zeroPosition(parameter: string): FeelError {
   return new FeelError(`${parameter} must be a non-zero number`);
 }
 
-/** Lists of `size` items each; the last one may be shorter. */
+/** Splits a list into lists of `size` items each. The last one may be shorter. */
 function partition(list: FeelList, size: FeelNumber, state: EvaluationState): FeelValue {
   if (compareNumbers(size, 1) < 0) {
     return new FeelError(`'size' should be greater than zero but was '${textOf(size)}'`);

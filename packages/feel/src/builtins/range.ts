@@ -44,7 +44,7 @@ const MEETS: Relation = {
 
 const OVERLAPS: Relation = { ranges: (left, right) => reaches(left, right) && reaches(right, left) };
 
-/** Whether `left` goes at least as far as the start of `right`. */
+/** Whether the range `left` ends after the start of `right`, or at that start with both bounds closed. */
 function reaches({ end }: FeelRange, { start }: FeelRange): boolean {
   return less(start.value, end.value) || (same(end.value, start.value) && end.closed && start.closed);
 }

@@ -17,7 +17,7 @@ import { STATISTIC_FUNCTIONS } from './statistics.js';
 import { STRING_FUNCTIONS } from './string.js';
 import { TEMPORAL_FUNCTIONS } from './temporal.js';
 
-/** Every built-in in the order of its family; a name has an entry for each signature. */
+/** All built-in functions, grouped by family. A name has one entry for each signature. */
 export const BUILTINS: readonly Builtin[] = [
   ...CONVERSION_FUNCTIONS,
   ...JSON_FUNCTIONS,

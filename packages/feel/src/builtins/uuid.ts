@@ -2,7 +2,7 @@
 import type { EvaluationEnvironment } from '../evaluation.js';
 
 export function uuidVersion7(runtime: EvaluationEnvironment): string {
-  // A seeded source may have no more than 32 bits in each number.
+  // Each draw takes only a few bits, because a seeded random source may provide no more than 32 bits per number.
   const random = (bits: number): number => Math.floor(runtime.random() * 2 ** bits);
   const time = hex(Math.max(0, Math.floor(runtime.nowMs)) % 2 ** 48, 12);
   const version = hex(0x7000 + random(12), 4);

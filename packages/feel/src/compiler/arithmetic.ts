@@ -58,7 +58,10 @@ export function compileArithmetic(
   };
 }
 
-/** V8 copies a concatenation only when it is read, so the intermediate strings of a chain cost nothing. */
+/**
+ * Charges the memory of a chain's final string. The intermediate strings cost nothing, because V8 copies a concatenation only
+ * when it is read.
+ */
 function charged(result: FeelValue): FeelValue {
   if (typeof result === 'string') chargeString(result.length);
   return result;

@@ -1,4 +1,4 @@
-/** Comparisons and `between`. */
+/** Compiles comparisons and `between`. */
 import type { BetweenNode, ComparisonNode, InputComparisonNode, OrderOperator } from '../ast.js';
 import { compareEqual, compareOrder, compareUnequal, satisfies } from '../operators/comparison.js';
 import type { Compile, Evaluator } from './evaluator.js';

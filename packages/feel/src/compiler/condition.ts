@@ -1,4 +1,4 @@
-/** `if … then … else …`. */
+/** Compiles `if … then … else …`. */
 import type { IfNode } from '../ast.js';
 import type { Compile, Evaluator } from './evaluator.js';
 import { warnNoBoolean } from './logic.js';

@@ -21,7 +21,7 @@ export interface FreePath {
   readonly path: readonly string[];
   /** Whether the path occurs in a filter, where its first name may be a field of the item instead of a variable. */
   readonly isInFilter: boolean;
-  /** Only for a path that is the whole argument of `count`, which reads none of its items. */
+  /** Set if the path is the whole argument of `count`, which reads none of the list's items. */
   readonly isCounted?: true;
 }
 

@@ -23,7 +23,7 @@ export function compileFunction(node: FunctionNode, compile: Compile): Evaluator
   if (node.body === 'external') throw new ExternalFunctionDisabled();
   const body = compile(node.body);
   return (scope) => {
-    // The closure keeps its scopes alive.
+    // Charge for the scopes that the closure keeps alive.
     spend(STEPS.context);
     hold(2 * BYTES.context);
     return new FeelFunction({

@@ -1,4 +1,4 @@
-/** Names and `?`. */
+/** Compiles variable names and the input placeholder `?`. */
 import type { VariableNode } from '../ast.js';
 import { FatalFailure } from '../failures.js';
 import { spend } from '../meter.js';

@@ -27,7 +27,7 @@ const plus: Operation = (left, right, state) =>
 const minus: Operation = (left, right, state) => {
   if (isDuration(right)) return shifted(left, right.negated()) ?? subtractValues(left, right, state);
   const [end, start] = [widened(left, right), widened(right, left)];
-  // In a process, the difference between two times with offsets loses its sign.
+  // This is computed here because the standard FEEL subtraction of two times with offsets loses the sign.
   return end instanceof FeelTime && start instanceof FeelTime
     ? start.until(end)
     : subtractValues(end, start, state);
@@ -57,8 +57,8 @@ export const FORM_OPERATIONS: Operations = {
 };
 
 /**
- * A date that is moved by a part of a day becomes a date and time, and whole days keep the time of day when daylight saving
- * time begins or ends. Undefined for all other sums.
+ * Adds a duration to a date or time as forms do. A date that is moved by a part of a day becomes a date and time, and whole days
+ * keep the time of day across daylight saving changes. Returns undefined for all other sums.
  */
 function shifted(point: FeelValue, shift: FeelValue): FeelValue | undefined {
   if (!(shift instanceof DaysTimeDuration)) return undefined;

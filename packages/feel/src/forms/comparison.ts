@@ -44,7 +44,7 @@ function allOf(operand: Evaluator, ...bounds: readonly Bound[]): Evaluator {
   };
 }
 
-/** A bound that is null, such as an empty field, leaves that end of the range open. */
+/** Compiles a range test in which a null bound, such as an empty field, leaves that end of the range open. */
 function compileOpenEndedRange({ start, end }: RangeNode, compile: Compile): Evaluator {
   const [from, to] = [compile(start.value), compile(end.value)];
   return (scope) => {

@@ -21,7 +21,7 @@ export function compileFormLoop(node: ForNode | QuantifiedNode, compile: Compile
     : compileQuantified({ ...node, iterators }, withTruthy(node.condition, compile), runNestedLoops);
 }
 
-/** Any value but false and null meets the condition, as in `if name then name else "nobody"`. */
+/** Wraps `compile` so that any value but false and null meets the condition, as in `if name then name else "nobody"`. */
 function withTruthy(condition: Node, compile: Compile): Compile {
   return (node) => {
     const evaluate = compile(node);
@@ -29,7 +29,7 @@ function withTruthy(condition: Node, compile: Compile): Compile {
   };
 }
 
-/** `for i in [1..3]` means `for i in 1..3`. */
+/** Rewrites `for i in [1..3]` to `for i in 1..3`. */
 function countingThroughRange(iterator: IteratorNode): IteratorNode {
   const { name, source } = iterator;
   if (source.kind !== 'values' || source.list.kind !== 'range') return iterator;
@@ -53,7 +53,7 @@ const runNestedLoops: RunLoops = (loops, outer, visit) => {
   return hasLists;
 };
 
-/** A single value is filtered as a list of one item, and `prices[> 5]` tests each item. */
+/** Compiles a filter in a form. A single value is filtered as a list of one item, and `prices[> 5]` tests each item. */
 export function compileFormFilter(filter: Node, compile: Compile): Step {
   const select = compileFilter(
     testsInput(filter) ? { kind: 'in', value: { kind: 'variable', name: 'item' }, tests: [filter] } : filter,
@@ -62,7 +62,10 @@ export function compileFormFilter(filter: Node, compile: Compile): Step {
   return (value, scope) => select(asList(value), scope);
 }
 
-/** A function of a context can be passed by its name: `{cheaper: function(a, b) …, sorted: sort(rows, cheaper)}`. */
+/**
+ * Compiles a variable in a form. The name may also refer to a function of a context, as in `{cheaper: function(a, b) …, sorted:
+ * sort(rows, cheaper)}`.
+ */
 export function compileFormVariable({ name }: VariableNode): Evaluator {
   return (scope) => {
     const value = readVariable(name, scope);

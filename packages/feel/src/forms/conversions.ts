@@ -12,12 +12,12 @@ import {
 } from '../temporal/index.js';
 import { type FeelValue, isList } from '../values/value.js';
 
-/** Where a list is expected, a single value counts as a list of one item. */
+/** Wraps a single value in a list, for places where a list is expected. Null stays null. */
 export function asList(value: FeelValue): FeelValue {
   return value === null || isList(value) ? value : [value];
 }
 
-/** Where a single value is expected, a list of one item counts as that item. */
+/** Unwraps a list of one item, for places where a single value is expected. */
 export function asItem(value: FeelValue): FeelValue {
   return isList(value) && value.length === 1 ? (value[0] ?? null) : value;
 }

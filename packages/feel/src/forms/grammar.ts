@@ -31,7 +31,8 @@ const KEYWORDS_AS_NAMES = ['return', 'in', 'function'];
 /** Reads names with spaces, such as `row.unit price`, without back-ticks. */
 class FormParser extends Parser {
   override referenceName(): string | undefined {
-    // `not paid` and `a AND b` stay syntax errors, instead of becoming variables that are always null.
+    // Keywords must not become part of a name, or `not paid` and `a AND b` would be variables that are always null instead of
+    // syntax errors.
     const spaced = this.attempt(() => {
       const name = this.nameWithSpaces();
       return /^(?:not|if) | (?:and|or) /i.test(name ?? '') ? undefined : name;

@@ -29,7 +29,7 @@ function temporalText(value: Temporal): string {
   }
 }
 
-/** Unlike `feelText`, this keeps the fractions of a second. */
+/** Formats a duration. Unlike `feelText`, it keeps the fractions of a second. */
 function durationText(duration: DaysTimeDuration): string {
   if (duration.nanoseconds < 0n) return `-${durationText(duration.negated())}`;
   if (duration.days === 0n) return duration.isoText();
@@ -37,7 +37,10 @@ function durationText(duration: DaysTimeDuration): string {
   return `P${String(duration.days)}D${rest.isZero() ? '' : rest.isoText().slice(1)}`;
 }
 
-/** `string(value)`. A number is written as it would be stored, so `1.50` loses its zero and `1 / 3` has 16 digits. */
+/**
+ * Implements `string(value)` for forms. A number is written as it would be stored, so `1.50` loses its zero and `1 / 3` has 16
+ * digits.
+ */
 export function formString(value: FeelValue): string | null {
   return value === null || typeof value === 'string' ? value : write(value, 0);
 }

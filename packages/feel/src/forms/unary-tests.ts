@@ -26,7 +26,7 @@ export function compileFormTests(tests: UnaryTests, compile: Compile): Evaluator
   return (scope) => evaluators.some((test) => test(scope) === true) !== tests.negated;
 }
 
-/** `a in b` is null only if `b` is null. */
+/** Compiles `in` for forms, where `a in b` is null only if `b` is null. */
 export function compileFormIn(node: InNode, compile: Compile): Evaluator {
   const operand = compile(node.value);
   const isSingle = node.tests.length === 1;

@@ -18,7 +18,7 @@ export interface ReadOptions {
   readonly contextIdentity?: ContextIdentity;
 }
 
-/** The value of a JSON text. */
+/** Parses a JSON text into a FEEL value. */
 export function fromJson(text: string, options: ReadOptions = {}): FeelValue {
   return readJson(text, options.contextIdentity ?? 'itself', holdCached);
 }
@@ -106,7 +106,7 @@ export class JsonReader {
     return value;
   }
 
-  /** Integers and long decimals are exact; other numbers are doubles. */
+  /** Reads a number. Integers and long decimals are exact, and other numbers become doubles. */
   #number(start: number): FeelValue {
     NUMBER.lastIndex = start;
     const match = NUMBER.exec(this.text);

@@ -31,7 +31,7 @@ export interface WriteOptions {
 
 type Format = Required<Omit<WriteOptions, 'budget'>>;
 
-/** The canonical JSON text; a failure for values that are nested too deep or too long. */
+/** Converts a value to canonical JSON text. It returns a failure if the value is nested too deeply or is too long. */
 export function toJson(value: FeelValue, options: WriteOptions = {}): JsonResult {
   const {
     writeString = JSON.stringify,
@@ -74,7 +74,7 @@ function write(value: FeelValue, depth: number, options: Format): string {
   return `{${joinTexts(value.entries(), entryText, ',')}}`;
 }
 
-/** From this size on, a double cannot be trusted with the cents of an amount. */
+/** The magnitude from which a double may be too imprecise for the cents of an amount. */
 const SMALLEST_COARSE_DOUBLE = 1e13;
 
 /** Formats a number as JSON. A calculated fraction of ordinary size, such as `1 / 3`, is rounded to the nearest double. */

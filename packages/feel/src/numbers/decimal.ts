@@ -41,7 +41,7 @@ export function digitCount(value: bigint): number {
   return length;
 }
 
-/** Multiplying, dividing and printing take quadratic time. */
+/** Returns the cost of an operation on a number with this many digits. Multiplying, dividing and printing take quadratic time. */
 function stepsOfDigits(digits: number): number {
   return STEPS.decimal + digits / 16 + digits ** 2 / 4096;
 }
@@ -127,7 +127,7 @@ export class Decimal {
     if (shift === 0) return this;
     if (this.unscaled === 0n) return this.#with(0n, scale);
     if (shift > 0) return this.#with(this.unscaled * powerOfTen(shift), scale);
-    // Far below the last kept digit only the sign matters.
+    // If all digits lie far below the last kept one, only the number's sign affects the rounding.
     if (-shift > this.precision + 1) return this.#with(roundQuotient(BigInt(this.sign), 100n, mode), scale);
     return this.#with(roundQuotient(this.unscaled, powerOfTen(-shift), mode), scale);
   }
@@ -188,7 +188,7 @@ export class Decimal {
     return this.#with(this.unscaled * other.unscaled, this.scale + other.scale).#round(precision);
   }
 
-  /** The divisor must not be zero. */
+  /** Divides this number at its working precision. The divisor must not be zero. */
   divide(divisor: Decimal): Decimal {
     return this.#divideTo(divisor, this.workingPrecision);
   }
@@ -272,7 +272,10 @@ export class Decimal {
     return difference === 0n ? 0 : difference < 0n ? -1 : 1;
   }
 
-  /** A text that is the same for equal numbers: plain for whole ones of up to 2^53, else without zeros at the end. */
+  /**
+   * Returns a key that is the same for equal numbers. Integers up to 2^53 are written plainly, and other numbers without trailing
+   * zeros.
+   */
   keyText(): string {
     const { unscaled, scale } = this.#stripZeros(-MAX_SCALE);
     if (unscaled === 0n) return '0';
@@ -281,7 +284,10 @@ export class Decimal {
     return isShort ? String(unscaled * powerOfTen(-scale)) : `${unscaled}e${-scale}`;
   }
 
-  /** Java's text: plain for a scale ≥ 0 and an exponent ≥ -6, else scientific (`1E-7`, `1.5E+3`). */
+  /**
+   * Formats the number as Java does: plainly for a scale ≥ 0 and an exponent ≥ -6, and otherwise in scientific notation (`1E-7`,
+   * `1.5E+3`).
+   */
   toString(): string {
     const digits = magnitude(this.unscaled).toString();
     spend(stepsOfDigits(digits.length));

@@ -10,7 +10,7 @@ const PRECISION = 160n;
 const ONE = 1n << PRECISION;
 const LN_2 = 2n * inverseHyperbolicTangent(ONE / 3n);
 
-/** e^x; Infinity and 0 beyond the range of doubles. */
+/** Returns e^x, which is Infinity or 0 beyond the range of doubles. */
 export function exponential(x: number): number {
   if (!Number.isFinite(x) || x === 0) return Math.exp(x);
   return scaledExponential(toFixed(x));

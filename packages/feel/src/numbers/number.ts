@@ -69,7 +69,7 @@ export function multiply(left: FeelNumber, right: FeelNumber): FeelNumber {
   return normalize(toDecimal(left).multiply(toDecimal(right)));
 }
 
-/** The divisor must not be zero. */
+/** Divides two numbers. The divisor must not be zero. */
 export function divide(left: FeelNumber, right: FeelNumber): FeelNumber {
   if (typeof left === 'number' && typeof right === 'number' && left % right === 0) {
     return left === 0 ? 0 : left / right;
@@ -131,7 +131,7 @@ export function withScale(value: FeelNumber, scale: number, mode: RoundingMode):
   return normalize(toDecimal(value).withScale(scale, mode));
 }
 
-/** All digits of the whole part; undefined if they are more than a variable may have. */
+/** Returns all digits of the integer part, or undefined if there are more than a variable may have. */
 export function integerText(value: FeelNumber): string | undefined {
   if (typeof value === 'number') return String(value);
   const length = value.precision - value.scale + Number(value.sign < 0);
@@ -143,7 +143,7 @@ export function integerText(value: FeelNumber): string | undefined {
 /** The magnitude at which `wholePart` saturates. It is beyond the range of every position, date and duration. */
 const SATURATION = 1e30;
 
-/** The whole part. Unlike `toInt64`, it saturates: a number that is too large never becomes a valid small one. */
+/** Returns the integer part. Unlike `toInt64`, it saturates, so a number that is too large never becomes a valid small one. */
 export function wholePart(value: FeelNumber): bigint {
   if (typeof value === 'number') return BigInt(value);
   if (Math.abs(value.toDouble()) > SATURATION) return BigInt(value.sign * SATURATION);
@@ -170,7 +170,9 @@ export function toInt64(value: FeelNumber): bigint {
   return BigInt.asIntN(64, value.withScale(0, 'DOWN').unscaled);
 }
 
-/** The decimal of a double's shortest text, with the scale that Java's text of it has (`2.0`). */
+/**
+ * Converts a double to a decimal by its shortest text. The result has the scale of Java's text for that double, such as `2.0`.
+ */
 export function fromDouble(value: number): FeelNumber {
   if (!Number.isFinite(value))
     throw new UnexpectedFailure('java.lang.NumberFormatException', 'Infinite or NaN');

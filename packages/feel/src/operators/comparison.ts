@@ -7,7 +7,7 @@ import { isComparableList, order } from '../values/order.js';
 import type { FeelRange, FeelValue } from '../values/value.js';
 import { textOf } from '../values/text.js';
 
-/** `=`: null and a warning for values of different kinds. */
+/** Implements `=`. For values of different kinds, it returns null with a warning. */
 export function compareEqual(left: FeelValue, right: FeelValue, state: EvaluationState): boolean | null {
   return equal(left, right, {
     report: (first, second) => {
@@ -38,7 +38,9 @@ export function satisfies(operator: OrderOperator, result: number): boolean {
   }
 }
 
-/** `< <= > >=`: null and a warning for values without an order; two lists fail the expression. */
+/**
+ * Implements `<`, `<=`, `>` and `>=`. For values without an order, it returns null with a warning. Two lists fail the expression.
+ */
 export function compareOrder(
   operator: OrderOperator,
   left: FeelValue,

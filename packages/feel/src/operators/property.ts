@@ -1,4 +1,7 @@
-/** `.name` on any value: entries of contexts, properties of temporals, and each item of a list. */
+/**
+ * Reads the path `.name` from a value: an entry of a context, a property of a temporal value, or that path from each item of a
+ * list.
+ */
 import { BYTES, STEPS } from '../costs.js';
 import type { EvaluationState } from '../evaluation.js';
 import { chargeList, hold, spend } from '../meter.js';

@@ -52,7 +52,7 @@ function parseOperators(
   }
 }
 
-/** `-x.y` is the negation of `x.y`. A second minus belongs to a number: `--1`. */
+/** Parses the unary minus. `-x.y` is the negation of `x.y`, and a second minus belongs to a number literal, as in `--1`. */
 function parseNegation(parser: Parser): Node | undefined {
   const negation = parser.attempt((): Node | undefined => {
     const operand = parser.accept('-') ? parser.chain() : undefined;

@@ -94,7 +94,7 @@ export function parseComparison(parser: Parser): Node | undefined {
   return parseComparisonOf(parser, left);
 }
 
-/** Returns `left` itself if no comparison follows. */
+/** Parses the comparison that follows `left`, or returns `left` itself if none follows. */
 export function parseComparisonOf(parser: Parser, left: Node): Node {
   switch (parser.peek()) {
     case 0x3c: // <

@@ -97,7 +97,7 @@ export function parseFunctionDefinition(parser: Parser): Node | undefined {
   });
 }
 
-/** `external {java: {class: "…", method signature: "…"}}`: parsed, but never executed. */
+/** Parses an external function body such as `external {java: {class: "…", method signature: "…"}}`, which is never executed. */
 function parseExternal(parser: Parser): true | undefined {
   const matches =
     parser.accept('external') &&

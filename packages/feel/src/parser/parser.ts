@@ -54,7 +54,7 @@ export class Parser extends Scanner {
     return this.nested(() => this.#remember('expression', this.rules.expression));
   }
 
-  /** All recursion of the grammar goes through here, so this is where its depth is bounded. */
+  /** Runs a nested rule and enforces the depth limit. All recursion of the grammar goes through this method. */
   nested(rule: () => Node | undefined): Node | undefined {
     if (++this.#depth > MAX_NESTING_DEPTH) {
       throw new LimitExceeded(`The expression is nested more than ${MAX_NESTING_DEPTH} levels deep`);

@@ -90,7 +90,7 @@ export class Scanner {
     return this.#unclosedComment;
   }
 
-  /** The UTF-16 unit after the blanks, without reading it; NaN at the end. */
+  /** Returns the UTF-16 unit after the blanks without consuming it, or NaN at the end of the text. */
   peek(): number {
     this.skipBlanks();
     return this.text.charCodeAt(this.position);
@@ -115,7 +115,7 @@ export class Scanner {
     return true;
   }
 
-  /** Reads a word that no letter follows; a digit may. */
+  /** Consumes a word unless a letter follows it. A digit may follow. */
   acceptWord(word: string): boolean {
     const start = this.position;
     if (!this.accept(word)) return false;

@@ -53,7 +53,10 @@ const IN_UNARY_TESTS: readonly Habit[] = [
   [/(?:and|&&)\s*[<>]|\.\./y, 'Write a range in brackets, such as [1..10].'],
 ];
 
-/** @param position where the parser has stopped; after backtracking, that is at or before the cause */
+/**
+ * Returns advice for a syntax error, or undefined if it is not a known mistake.
+ * @param position where the parser has stopped, which after backtracking is at or before the cause
+ */
 export function syntaxHint(text: string, position: number, isUnaryTests: boolean): SyntaxHint | undefined {
   if (text.length > MAX_HINTED_LENGTH) return undefined;
   if (text.trim() === '' || text === '-') return { position, advice: 'Write null for no value.' };

@@ -41,7 +41,8 @@ export function parseValue(parser: Parser): Node | undefined {
       return parser.attempt(() => {
         const inner = parser.accept('(') ? parser.expression() : undefined;
         if (inner === undefined || !parser.accept(')')) return undefined;
-        // Keeps `(a).b` apart from the qualified name `a.b`, and `f(([1..2]))` from an argument that is a range.
+        // A wrapper node distinguishes `(a).b` from the qualified name `a.b`, and `f(([1..2]))` from a call whose argument is a
+        // range.
         const isApart = inner.kind === 'variable' || inner.kind === 'range';
         return isApart ? { kind: 'chain', base: inner, steps: [] } : inner;
       });

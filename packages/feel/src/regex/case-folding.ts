@@ -13,7 +13,7 @@ export function asciiUpper(codePoint: number): number {
   return codePoint >= 0x61 && codePoint <= 0x7a ? codePoint - 0x20 : codePoint;
 }
 
-/** Characters that differ only in case have the same folding. */
+/** Returns the case folding of a code point, which is the same for characters that differ only in case. */
 export function unicodeFold(codePoint: number): number {
   return unicodeLower(unicodeUpper(codePoint));
 }

@@ -19,7 +19,7 @@ export class CharSet {
   #known: Uint8Array | undefined;
 
   /**
-   * @param contains tests whether a code point is a member
+   * Creates a set from a membership test.
    * @param weight the number of comparisons in that test, which is charged to the search
    */
   constructor(

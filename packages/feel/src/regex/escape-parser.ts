@@ -85,7 +85,7 @@ function parseHexadecimal(reader: PatternReader): number {
   return codePoint > 0x10ffff ? reader.fail('Hexadecimal codepoint is too big') : codePoint;
 }
 
-/** Two escapes that make a surrogate pair are one character. */
+/** Parses a `\u` escape. Two escapes that form a surrogate pair give one character. */
 function parseUnicode(reader: PatternReader): number {
   const pair = reader.takeMatch(/[Dd][89ABab][0-9A-Fa-f]{2}\\u[Dd][C-Fc-f][0-9A-Fa-f]{2}/y);
   if (pair !== undefined) {

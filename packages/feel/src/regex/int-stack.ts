@@ -15,7 +15,7 @@ export class IntStack {
     this.#items[this.#size++] = value;
   }
 
-  /** The top item; only for a stack that is not empty. */
+  /** Removes and returns the top item. The stack must not be empty. */
   pop(): number {
     return this.#items[--this.#size] ?? 0;
   }

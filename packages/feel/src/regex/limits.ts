@@ -1,6 +1,6 @@
 /**
- * The limits of regular expressions. Exceeding one of the first three throws a `PatternSyntaxError`, and exceeding another one
- * throws a `RegexBudgetError`.
+ * The limits of regular expressions. A pattern that is too long, is nested too deeply or has too large a repetition count throws
+ * a `PatternSyntaxError`. Too many steps or backtracking points, or too long a result, throw a `RegexBudgetError`.
  */
 
 /** The maximum length of a pattern, in characters. */

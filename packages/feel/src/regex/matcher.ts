@@ -41,7 +41,7 @@ export class Matcher {
    * `PLAIN`.
    */
   readonly #choices = new IntStack();
-  /** Registers and their former values. */
+  /** The undo log, which has each changed register with its former value. */
   readonly #undoLog = new IntStack();
   #position = 0;
   #previousMatchEnd = 0;

@@ -208,7 +208,10 @@ function blockSet(name: string): CharSet | undefined {
   return block && new CharSet((codePoint) => codePoint >= block[0] && codePoint <= block[1]);
 }
 
-/** The runtime knows the scripts by their title-case names. */
+/**
+ * Returns the set of a Unicode script, or undefined if it is unknown. The name is converted to title case, which the runtime
+ * expects.
+ */
 function scriptSet(name: string): CharSet | undefined {
   if (!/^[A-Za-z_]+$/.test(name)) return undefined;
   const title = name.toLowerCase().replace(/(?:^|_)[a-z]/g, (start) => start.toUpperCase());

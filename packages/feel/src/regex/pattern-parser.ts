@@ -17,7 +17,10 @@ export interface ParsedPattern {
   readonly groupNames: ReadonlyMap<string, number>;
 }
 
-/** @throws PatternSyntaxError */
+/**
+ * Parses a pattern into a syntax tree.
+ * @throws PatternSyntaxError if the pattern is invalid
+ */
 export function parsePattern(pattern: string, flags: PatternFlags): ParsedPattern {
   if (pattern.length > MAX_PATTERN_LENGTH) {
     throw new PatternSyntaxError(

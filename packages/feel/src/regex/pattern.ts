@@ -16,7 +16,10 @@ export class Pattern {
     private readonly program: Program,
   ) {}
 
-  /** @throws PatternSyntaxError */
+  /**
+   * Compiles a pattern, or returns it from the cache.
+   * @throws PatternSyntaxError if the pattern is invalid
+   */
   static compile(text: string, flags: PatternFlags = NO_FLAGS): Pattern {
     const key = cacheKey(text, flags);
     const steps = Math.min(text.length, MAX_PATTERN_LENGTH) * STEPS.patternCharacter;
@@ -64,7 +67,7 @@ export class Pattern {
   }
 }
 
-/** Patterns in the order of their first use. */
+/** The compiled patterns, in the order of their first use. */
 const cache = new Map<string, Pattern>();
 const PAID_PATTERNS = new MeteredCache<Pattern>(MAX_CACHED_PATTERNS);
 

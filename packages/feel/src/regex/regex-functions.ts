@@ -18,7 +18,10 @@ export function regexMatches(input: string, pattern: string, flags = '', spend?:
   return first.done !== true;
 }
 
-/** @throws ReplacementError if there is a match and the replacement text is not valid. */
+/**
+ * Replaces all matches of a pattern.
+ * @throws ReplacementError if there is a match and the replacement text is invalid
+ */
 export function regexReplace(
   input: string,
   pattern: string,

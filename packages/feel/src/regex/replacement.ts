@@ -6,10 +6,13 @@ import type { Groups } from './matcher.js';
 import type { Pattern } from './pattern.js';
 import { ReplacementError } from './regex-error.js';
 
-/** Literal texts and numbers of groups. */
+/** A parsed replacement text: a sequence of literal strings and group numbers. */
 export type Replacement = readonly (string | number)[];
 
-/** @throws ReplacementError */
+/**
+ * Parses a replacement text.
+ * @throws ReplacementError if it names an unknown group, or ends inside a reference or an escape
+ */
 export function parseReplacement(text: string, pattern: Pattern): Replacement {
   const parts: (string | number)[] = [];
   let literal = '';
@@ -32,7 +35,7 @@ export function parseReplacement(text: string, pattern: Pattern): Replacement {
   return [...parts, literal];
 }
 
-/** The replacement for one match; groups that took no part are empty. */
+/** Builds the replacement for one match. A group that did not take part in the match gives an empty string. */
 export function expandReplacement(replacement: Replacement, groups: Groups, text: string): string {
   // Concatenation copies nothing yet, so the caller can check the length before the memory is taken.
   return replacement.reduce<string>((result, part) => {

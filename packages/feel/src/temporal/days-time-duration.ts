@@ -16,13 +16,16 @@ export class DaysTimeDuration {
 
   private constructor(readonly nanoseconds: bigint) {}
 
-  /** @throws TemporalRangeError beyond 64-bit seconds. */
+  /**
+   * Creates a duration from nanoseconds.
+   * @throws TemporalRangeError if its seconds do not fit in 64 bits
+   */
   static ofNanoseconds(nanoseconds: bigint): DaysTimeDuration {
     if (nanoseconds > MAX_NANOS || nanoseconds < MIN_NANOS) throw TemporalRangeError.longOverflow();
     return new DaysTimeDuration(nanoseconds);
   }
 
-  /** @param seconds a whole number. */
+  /** Creates a duration from a whole number of seconds. */
   static ofSeconds(seconds: number): DaysTimeDuration {
     return DaysTimeDuration.ofNanoseconds(BigInt(seconds) * NANOS_PER_SECOND_EXACT);
   }
@@ -127,7 +130,7 @@ export class DaysTimeDuration {
   }
 }
 
-/** `dividend / (unscaled / 10^scale)`, cut to a whole number. */
+/** Returns `dividend / (unscaled / 10^scale)`, truncated to an integer. */
 export function divideByDecimal(dividend: bigint, unscaled: bigint, scale: number): bigint {
   return scale >= 0 ? (dividend * powerOfTen(scale)) / unscaled : dividend / (unscaled * powerOfTen(-scale));
 }

@@ -45,7 +45,7 @@ export class FeelDateTime {
     return new FeelDateTime(shifted, newOffset, typeof zone === 'number' ? undefined : zone);
   }
 
-  /** @param epochMs milliseconds since 1970-01-01T00:00Z. */
+  /** Creates a date and time in a zone from milliseconds since 1970-01-01T00:00Z. */
   static ofEpochMs(epochMs: number, zone: ZoneOrOffset): FeelDateTime {
     const epochDay = Math.floor(epochMs / MILLIS_PER_DAY);
     const milliOfDay = Math.floor(epochMs - epochDay * MILLIS_PER_DAY);

@@ -24,14 +24,17 @@ export class FeelDate {
     readonly day: number,
   ) {}
 
-  /** Undefined if there is no such date. */
+  /** Creates a date, or returns undefined if there is no such date. */
   static of(year: number, month: number, day: number): FeelDate | undefined {
     const validMonth = year >= MIN_YEAR && year <= MAX_YEAR && month >= 1 && month <= 12;
     if (!validMonth || day < 1 || day > lengthOfMonth(year, month)) return undefined;
     return new FeelDate(epochDayOf(year, month, day), year, month, day);
   }
 
-  /** @throws TemporalRangeError beyond the years −999999999…999999999. */
+  /**
+   * Creates a date from the days since 1970-01-01.
+   * @throws TemporalRangeError outside the years −999999999 to 999999999
+   */
   static ofEpochDay(epochDay: number): FeelDate {
     if (epochDay < MIN_EPOCH_DAY || epochDay > MAX_EPOCH_DAY) throw TemporalRangeError.epochDay(epochDay);
     const { year, month, day } = yearMonthDayOf(epochDay);

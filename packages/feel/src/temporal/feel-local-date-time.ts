@@ -32,7 +32,10 @@ export class FeelLocalDateTime {
     return { epochDay: this.date.epochDay, secondOfDay: Math.floor(this.nanoOfDay / NANOS_PER_SECOND) };
   }
 
-  /** @throws TemporalRangeError beyond the years −999999999…999999999. */
+  /**
+   * Adds a duration.
+   * @throws TemporalRangeError if the result is outside the years −999999999 to 999999999
+   */
   plus(duration: DaysTimeDuration): FeelLocalDateTime {
     const total = BigInt(this.nanoOfDay) + duration.nanoseconds;
     let days = total / NANOS_PER_DAY_EXACT;

@@ -15,7 +15,7 @@ export class FeelLocalTime {
 
   private constructor(readonly nanoOfDay: number) {}
 
-  /** Undefined if a field is out of its range. */
+  /** Creates a time of day, or returns undefined if a field is out of its range. */
   static of(hour: number, minute: number, second: number, nanoOfSecond = 0): FeelLocalTime | undefined {
     const nanoOfDay = nanoOfDayOf(hour, minute, second, nanoOfSecond);
     return nanoOfDay === undefined ? undefined : new FeelLocalTime(nanoOfDay);

@@ -1,6 +1,6 @@
 /**
- * Date and time texts: a date, `T`, `hh:mm[:ss[.fraction]]`, and an offset, `@zone` or `offset[zone]` if any; a date
- * alone is its midnight (spec 14 §11, spec 30 §12).
+ * Parses date and time texts: a date, `T`, `hh:mm[:ss[.fraction]]`, and optionally an offset, `@zone` or `offset[zone]`. A date
+ * alone means its midnight (spec 14 §11, spec 30 §12).
  */
 import { NANOS_PER_DAY } from './clock.js';
 import { FeelDateTime } from './feel-date-time.js';

@@ -1,4 +1,7 @@
-/** Date texts: `-?YYYY-MM-DD` with 4 to 9 digits of the year, no leading zero beyond four (spec 14 §11). */
+/**
+ * Parses dates of the form `-?YYYY-MM-DD`. The year has 4 to 9 digits, and no leading zero if it has more than four (spec 14
+ * §11).
+ */
 import { FeelDate } from './feel-date.js';
 import { UnparsableText } from './unparsable-text.js';
 

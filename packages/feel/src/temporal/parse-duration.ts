@@ -1,6 +1,6 @@
 /**
- * Duration texts (spec 14 §11): years and months (`-?P-?nY-?nM`) or days and time
- * (`-?PnDTnHnMn.nS`, each n with its own sign, a fraction on seconds only). Weeks and mixtures do not exist.
+ * Parses durations (spec 14 §11), either in years and months (`-?P-?nY-?nM`) or in days and time (`-?PnDTnHnMn.nS`). Each number
+ * may have its own sign, and only seconds may have a fraction. Weeks, and mixtures of the two kinds, are not supported.
  */
 import { DaysTimeDuration, NANOS_PER_SECOND_EXACT } from './days-time-duration.js';
 import { TemporalRangeError } from './temporal-range-error.js';
@@ -20,7 +20,7 @@ const DAYS_TIME_FORM = /^-?P-?(?:\d+D)?(?:T-?(?:\d+H)?-?(?:\d+M)?-?(?:\d+(?:.\d*
 const DAYS_TIME =
   /^([+-]?)P(?:([+-]?\d+)D)?(T(?:([+-]?\d+)H)?(?:([+-]?\d+)M)?(?:([+-]?\d+)(?:[.,](\d{0,9}))?S)?)?$/i;
 
-/** Longer numbers, their sign included, are beyond 64 bits anyway. */
+/** The length of the longest 64-bit integer, including its sign. */
 const MAX_INT64_LENGTH = 20;
 
 export type FeelDuration = DaysTimeDuration | YearsMonthsDuration;

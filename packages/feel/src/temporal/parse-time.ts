@@ -1,5 +1,5 @@
 /**
- * Time texts: `T?hh:mm[:ss[.fraction]]`, with seconds also followed by an offset or `@zone` (spec 14 §11).
+ * Parses times of the form `T?hh:mm[:ss[.fraction]]`. A time with seconds may be followed by an offset or `@zone` (spec 14 §11).
  * `24:00` is midnight.
  */
 import { NANOS_PER_DAY, nanoOfDayOf } from './clock.js';

@@ -34,7 +34,7 @@ function plusDaysTime(left: Temporal, duration: DaysTimeDuration): Temporal | un
     case 'years and months duration':
       return undefined;
     case 'date':
-      // The time of day that the duration leads to is dropped.
+      // The duration is added to the date's midnight, and the resulting time of day is dropped.
       return FeelLocalDateTime.atStartOfDay(left).plus(duration).date;
     default:
       return left.plus(duration);

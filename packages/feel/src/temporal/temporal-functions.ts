@@ -33,12 +33,12 @@ const MONTHS = [
   'December',
 ] as const;
 
-/** `date(year, month, day)`; days beyond the end of the month are invalid here. */
+/** Implements `date(year, month, day)`. A day beyond the end of the month is invalid. */
 export function dateOf(year: bigint, month: bigint, day: bigint): FeelDate | undefined {
   return FeelDate.of(Number(year), Number(month), Number(day));
 }
 
-/** `date(from)` of a date or date and time. */
+/** Implements `date(from)` for a date, or a date and time. */
 export function dateFromTemporal(from: FeelDate | AnyDateTime): FeelDate {
   return from.kind === 'date' ? from : from.date;
 }
@@ -90,7 +90,7 @@ export function dateAndTimeInZone(value: AnyDateTime, zoneId: string): FeelDateT
   return value.kind === 'date and time' ? value.withZone(zone) : FeelDateTime.ofLocal(value, zone);
 }
 
-/** `years and months duration(from, to)`; only the dates count. */
+/** Implements `years and months duration(from, to)`. Times of day are ignored. */
 export function yearsMonthsBetween(
   from: FeelDate | AnyDateTime,
   to: FeelDate | AnyDateTime,
@@ -113,7 +113,7 @@ export function dayOfYear(value: FeelDate | AnyDateTime): number {
   return dateFromTemporal(value).dayOfYear;
 }
 
-/** `day of week`: the English name. */
+/** Implements the FEEL function `day of week`, which returns the English name. */
 export function dayOfWeek(value: FeelDate | AnyDateTime): string {
   return WEEKDAYS[dateFromTemporal(value).weekday - 1] ?? '';
 }
@@ -123,7 +123,7 @@ export function weekOfYear(value: FeelDate | AnyDateTime): number {
   return dateFromTemporal(value).weekOfYear;
 }
 
-/** `month of year`: the English name. */
+/** Implements the FEEL function `month of year`, which returns the English name. */
 export function monthOfYear(value: FeelDate | AnyDateTime): string {
   return MONTHS[dateFromTemporal(value).month - 1] ?? '';
 }

@@ -53,7 +53,7 @@ const YEARS_MONTHS: Properties<YearsMonthsDuration> = {
   months: (duration) => duration.months,
 };
 
-/** Undefined if values of this kind have no such property. */
+/** Returns a property of a temporal value, or undefined if values of this kind have no such property. */
 export function temporalProperty(value: Temporal, name: string): PropertyValue | undefined {
   switch (value.kind) {
     case 'date':
@@ -71,7 +71,7 @@ export function temporalProperty(value: Temporal, name: string): PropertyValue |
   }
 }
 
-/** Names in the order in which the warning about an unknown property lists them. */
+/** Returns the property names of a temporal value, in the order in which the warning about an unknown property lists them. */
 export function temporalPropertyNames(value: Temporal): readonly string[] {
   switch (value.kind) {
     case 'date':

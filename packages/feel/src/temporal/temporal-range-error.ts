@@ -7,12 +7,12 @@ import { MAX_EPOCH_DAY, MIN_EPOCH_DAY } from './calendar.js';
 export class TemporalRangeError extends Error {
   override readonly name = 'TemporalRangeError';
 
-  /** A duration beyond 64-bit seconds, or milliseconds beyond 64 bits. */
+  /** Returns the error for a duration whose seconds or milliseconds do not fit in 64 bits. */
   static longOverflow(): TemporalRangeError {
     return new TemporalRangeError('java.lang.ArithmeticException: long overflow');
   }
 
-  /** Years of a years and months duration beyond 32 bits. */
+  /** Returns the error for a years and months duration whose years do not fit in 32 bits. */
   static integerOverflow(): TemporalRangeError {
     return new TemporalRangeError('java.lang.ArithmeticException: integer overflow');
   }

@@ -28,7 +28,10 @@ export function isTemporal(value: unknown): value is Temporal {
   );
 }
 
-/** The text that is written into a variable (spec 14 §12): `java.time` form, times with zone in FEEL form. */
+/**
+ * Returns the text that is stored in a variable (spec 14 §12). It has the `java.time` format, except that a time with a zone has
+ * the FEEL format.
+ */
 export function variableText(value: Temporal): string {
   return value.kind === 'time' ? value.feelText() : value.isoText();
 }
@@ -38,7 +41,10 @@ export function variableTextWithSeconds(value: Temporal): string {
   return value.kind === 'time' ? value.feelText() : isoTextWithSeconds(value);
 }
 
-/** ISO 8601, always with seconds. A time loses its zone; a date and time has it in brackets after the offset. */
+/**
+ * Formats a value in ISO 8601, always with seconds. A time loses its zone, and a date and time has it in brackets after the
+ * offset.
+ */
 export function isoTextWithSeconds(value: Temporal): string {
   switch (value.kind) {
     case 'time':

@@ -23,7 +23,10 @@ export class YearsMonthsDuration {
     return new YearsMonthsDuration(totalMonths, { years, months });
   }
 
-  /** @throws TemporalRangeError beyond 32-bit years. */
+  /**
+   * Creates a duration from a number of months.
+   * @throws TemporalRangeError if the number of years does not fit in 32 bits
+   */
   static ofMonths(totalMonths: number): YearsMonthsDuration {
     toInt32Exactly(Math.trunc(totalMonths / 12));
     return new YearsMonthsDuration(totalMonths === 0 ? 0 : totalMonths);
@@ -85,7 +88,7 @@ export class YearsMonthsDuration {
     return this.totalMonths === other.totalMonths;
   }
 
-  /** FEEL text: one sign in front (`-P1Y2M`), `P0Y` for zero. */
+  /** Returns the FEEL text, which has one sign in front (`-P1Y2M`), and is `P0Y` for zero. */
   feelText(): string {
     if (this.isZero()) return 'P0Y';
     // As in Zeebe, the absolute value of the smallest 32-bit integer overflows to that same negative number.
@@ -93,12 +96,12 @@ export class YearsMonthsDuration {
     return `${this.totalMonths < 0 ? '-' : ''}P${partText(years, 'Y')}${partText(Math.abs(this.months), 'M')}`;
   }
 
-  /** `java.time` text: each part with its sign (`P-1Y-2M`), `P0D` for zero. */
+  /** Returns the `java.time` text, in which each part has its sign (`P-1Y-2M`), and which is `P0D` for zero. */
   isoText(): string {
     return isoTextOf(this.years, this.months);
   }
 
-  /** `java.time` text with the parts as they were written. */
+  /** Returns the `java.time` text with the years and months as they were written, without normalizing them. */
   writtenText(): string {
     const { years, months } = this.written ?? this;
     return isoTextOf(years, months);

@@ -15,7 +15,7 @@ import { MAX_CACHED_YEARS_PER_ZONE, FREE_YEARS_PER_BUDGET, MAX_YEARS_PER_BUDGET 
 /** A day and a second within that day, in UTC or in local time depending on the use. */
 export interface DayAndSecond {
   readonly epochDay: number;
-  /** May lie outside 0…86399; it is then carried into the day. */
+  /** The second within the day. A value outside 0…86399 carries over into the day. */
   readonly secondOfDay: number;
 }
 
@@ -29,7 +29,8 @@ export interface ZoneRules {
   /** Offset at an instant (given in UTC). */
   offsetAt(instant: DayAndSecond): number;
   /**
-   * Offset of a local date and time. In an overlap: `preferredOffset` if it is one of the two, else the earlier one.
+   * Returns the offset of a local date and time. If that time occurs twice, it picks `preferredOffset` if that is valid, and
+   * otherwise the earlier offset.
    */
   resolveLocal(local: DayAndSecond, preferredOffset?: number): LocalResolution;
   /** The zone's offset without daylight saving time. */
@@ -69,7 +70,10 @@ export class RegionRules implements ZoneRules {
   readonly #format: Intl.DateTimeFormat;
   readonly #years = new Map<number, YearOfOffsets>();
 
-  /** @throws RangeError when the runtime's tz database does not know the region. */
+  /**
+   * Creates the rules of a region.
+   * @throws RangeError if the runtime's tz database does not know the region
+   */
   constructor(private readonly regionId: string) {
     this.#format = new Intl.DateTimeFormat('en-US', {
       timeZone: regionId,

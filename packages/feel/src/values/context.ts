@@ -1,4 +1,4 @@
-/** How contexts are made. Keys live in a Map, so `__proto__` is a key like any other. */
+/** Creates FEEL contexts. Their keys are stored in a `Map`, so `__proto__` is a key like any other. */
 import { BYTES, STEPS } from '../costs.js';
 import { chargeMapAccess, hold, spend } from '../meter.js';
 import { FeelContext, type ContextIdentity, type FeelFunction, type FeelValue } from './value.js';

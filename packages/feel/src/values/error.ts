@@ -1,6 +1,6 @@
 /**
- * A failure as a value. Most constructs turn it into null with a warning, lists, contexts and paths pass it on,
- * `for` keeps it as an item, and as the result of an expression it fails the evaluation.
+ * A failure represented as a FEEL value. Most constructs turn it into null with a warning. Lists, contexts and paths pass it on,
+ * and `for` keeps it as an item. If it is the result of an expression, the evaluation fails.
  */
 import { chargeString } from '../meter.js';
 export class FeelError {

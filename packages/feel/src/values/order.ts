@@ -14,7 +14,7 @@ export function chargeComparison(left: FeelValue, right: FeelValue): void {
   else spend(typeof left === 'object' ? 1 : STEPS.comparison);
 }
 
-/** Negative, zero or positive; undefined if the two values have no order. */
+/** Compares two values. Returns a negative number, zero or a positive number, or undefined if they have no order. */
 export function order(left: FeelValue, right: FeelValue): number | undefined {
   chargeComparison(left, right);
   if (isNumber(left)) return isNumber(right) ? compareNumbers(left, right) : undefined;

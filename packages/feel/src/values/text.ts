@@ -10,7 +10,7 @@ import { FeelError } from './error.js';
 type Quoting = 'quoted' | 'as in messages';
 
 /**
- * The result of `string(value)`: null for null, a string unchanged; strings inside of it in quotes.
+ * Implements `string(value)`. Null gives null and a string is unchanged, whereas strings inside a list or context are quoted.
  * @throws LimitExceeded for values that are nested too deep or too long
  */
 export function feelString(value: FeelValue): string | null {
