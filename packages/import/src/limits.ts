@@ -22,7 +22,7 @@ export const MAX_RETRY_MS = 120_000;
 /** The maximum concurrent requests for identity data and documents. A server hashes only a few passwords at a time. */
 export const SHARED_DATA_REQUESTS_IN_FLIGHT = 4;
 
-/** Items of one page of a search. */
+/** The page size of searches. */
 export const SEARCH_PAGE_ITEMS = 1_000;
 
 /** The maximum concurrent requests with instances. More requests would only queue in the server. */
@@ -64,7 +64,7 @@ export const MAX_SORTED_IN_MEMORY = 32 * 1024 ** 2;
 /** The maximum number of sorted runs that are merged at once, each with one block in memory. More runs need another pass. */
 export const MAX_MERGED_RUNS = 128;
 
-/** Records that are requested from a search server at once. */
+/** The number of records that are requested from a search server at once. */
 export const SEARCH_PAGE_SIZE = 1_000;
 
 /** A page with a larger response is requested again with half as many records. */
@@ -79,17 +79,21 @@ export const MAX_SEARCH_ATTEMPTS = 9;
 /** The maximum number of days or names that one finding lists. */
 export const MAX_LISTED_IN_FINDING = 12;
 
-/** Characters of the records of one call hierarchy, which the shadow run and the import of history hold in memory. */
+/**
+ * The maximum total length of the records of one call hierarchy, in characters. The shadow run and the history import hold them
+ * in memory.
+ */
 export const MAX_HIERARCHY_LENGTH = 512 * 1024 ** 2;
 
-/** Attempts of one request to a source that limits the rate of requests, and the longest pause between them, in ms. */
+/** The maximum number of attempts of a request that the source rejects because of its rate limit. */
 export const MAX_RATE_LIMITED_ATTEMPTS = 10;
+/** The longest pause between two attempts of a rate-limited request, in ms. */
 export const MAX_RATE_LIMIT_PAUSE_MS = 30_000;
 
-/** Keys in the filter of one search of a source. Some databases take no more than 1,000 values in a list. */
+/** The maximum number of keys in the filter of one search. Some databases accept no more than 1,000 values in a list. */
 export const KEYS_PER_SEARCH = 500;
 
-/** How many keys a partition may have issued after the newest one that its searches show. */
+/** The assumed upper bound on the number of keys that a partition has issued after the newest key that its searches show. */
 export const UNSEEN_KEY_COUNT = 2 ** 36;
 /** The maximum number of history entries in one request, and their maximum total length. A larger entry is sent alone. */
 export const HISTORY_REQUEST_ENTRIES = 500;

@@ -16,7 +16,10 @@ export interface ShadowRunOptions extends ShadowRunSettings {
 
 const PROGRESS_INSTANCES = 100;
 
-/** @throws UnreadableSource; NotRepeatable if Grevy rejects one of the given models */
+/**
+ * Replays the complete instances of a source, and returns the report.
+ * @throws UnreadableSource if the source cannot be read, or NotRepeatable if Grevy rejects one of the given models
+ */
 export async function shadowRun(source: RecordSource, options: ShadowRunOptions = {}): Promise<ShadowReport> {
   const { processIds, sinceMs = -Infinity, untilMs = Infinity, onProgress = () => undefined } = options;
   const run = new ShadowRun(options);

@@ -88,7 +88,10 @@ export const LINE_READERS: { readonly [Name in ListName]: LineReader<BundleLists
   documents: readDocument,
 };
 
-/** @throws TypeError */
+/**
+ * Parses one entry from its JSON object.
+ * @throws TypeError if the entry is invalid
+ */
 export function entryOf<V extends Variants>(variants: V, json: unknown, place = ''): VariantOf<V> {
   const read = entryFromObject(variants, json);
   if (read.ok) return read.entry;

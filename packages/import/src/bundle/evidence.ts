@@ -29,7 +29,10 @@ export function evidenceToJson({ valueTypes, completeFrom, unverifiedKeys }: Evi
   return `${JSON.stringify(json)}\n`;
 }
 
-/** @throws TypeError */
+/**
+ * Parses the content of `evidence.json`.
+ * @throws TypeError if it is invalid
+ */
 export function evidenceFromJson(json: unknown): Evidence {
   const fields = new JsonFields(json, ['valueTypes', 'completeFrom', 'unverifiedKeys']);
   const keys = (name: string): readonly Key[] =>

@@ -28,7 +28,10 @@ export function sha256Of(content: Uint8Array | string): string {
   return createHash('sha256').update(content).digest('hex');
 }
 
-/** The folder is written in place and not renamed at the end, because it may be a mounted volume. */
+/**
+ * Writes the files of a bundle. It works in the target folder itself, and not in a temporary one that is renamed, because the
+ * target may be a mounted volume.
+ */
 export class FolderWriter {
   readonly #lists: ListWriter[] = [];
 

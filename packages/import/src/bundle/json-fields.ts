@@ -5,8 +5,8 @@ export class JsonFields {
   readonly #members: Readonly<Record<string, unknown>>;
 
   /**
-   * @throws TypeError unless the JSON is an object with only known fields. The methods also throw a TypeError for an invalid
-   * field.
+   * Wraps a JSON object. The methods throw a TypeError for an invalid field.
+   * @throws TypeError unless the JSON is an object with only known fields
    */
   constructor(json: unknown, known: readonly string[]) {
     if (!isObject(json)) throw new TypeError('Expected a JSON object');
@@ -16,7 +16,7 @@ export class JsonFields {
     this.#members = json;
   }
 
-  /** Undefined if the field is absent or null. */
+  /** Returns a field's value, or undefined if the field is absent or null. */
   any(name: string): unknown {
     return this.#members[name] ?? undefined;
   }
@@ -42,7 +42,7 @@ export class JsonFields {
     return (typeof value === 'string' ? keyFromText(value) : undefined) ?? wrong(name, 'a key as a string');
   }
 
-  /** An absent list is empty. */
+  /** Returns a field that is a list. An absent field gives an empty list. */
   list(name: string): readonly unknown[] {
     const value = this.any(name) ?? [];
     return Array.isArray(value) ? value : wrong(name, 'a list');

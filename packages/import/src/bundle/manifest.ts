@@ -40,7 +40,10 @@ export function manifestToJson({ createdAt, source, lists }: Manifest): string {
   return `${JSON.stringify(manifest, undefined, 2)}\n`;
 }
 
-/** @throws TypeError */
+/**
+ * Parses the content of `manifest.json`.
+ * @throws TypeError if it is invalid
+ */
 export function manifestFromJson(json: unknown): Manifest {
   const fields = new JsonFields(json, ['format', 'formatVersion', 'createdAt', 'source', 'files']);
   const files = new JsonFields(fields.any('files'), Object.values(LIST_FILES));

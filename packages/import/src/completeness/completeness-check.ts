@@ -204,7 +204,10 @@ export class CompletenessCheck {
     return { findings: [...findings, ...this.#needs.ofElements(definition, ahead)], agentId: agent?.id };
   }
 
-  /** Reports the caught errors that `caught error()` has yet to read. Only a Grevy export contains these errors. */
+  /**
+   * Reports the caught errors that the FEEL function `caught error()` has yet to read. They would be lost, because only a Grevy
+   * export contains them.
+   */
   #lostErrors(
     elements: readonly ImportedElementInstance[],
     entries: readonly InstanceEntry[],
@@ -296,7 +299,7 @@ function* needsOf(element: ModelElement, state: ImportedElementInstance['state']
     yield ['PROCESS_EVENT', `the variables with which ${name} completes`];
   if (state === 'ELEMENT_TERMINATING' && element.elementType !== 'PROCESS')
     yield ['PROCESS_EVENT', `whether an event has interrupted ${name}`];
-  // An element whose output mappings have failed still has its subscriptions.
+  // An element that is still completing, because its output mappings have failed, keeps its subscriptions.
   const isSubscribed = state === 'ELEMENT_ACTIVATED' || state === 'ELEMENT_COMPLETING';
   for (const event of isSubscribed && 'catchEvents' in element ? element.catchEvents : [])
     for (const type of subscriptionTypesOf(event)) yield [type, `whether the event '${event.id}' is awaited`];

@@ -2,7 +2,10 @@
 import type { FlowNode } from '@grevy/bpmn';
 import type { ModelElement } from './element-needs.js';
 
-/** @param entered the elements that are about to be activated. They are included in the result. */
+/**
+ * Returns the elements that can follow the active ones.
+ * @param entered the elements that are about to be activated, which are included in the result
+ */
 export function elementsAhead(
   active: Iterable<ModelElement>,
   entered: Iterable<ModelElement>,

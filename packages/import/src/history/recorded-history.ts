@@ -32,7 +32,10 @@ const PASSING: ReadonlySet<string> = new Set([
   'ELEMENT_TERMINATING',
 ]);
 
-/** @throws UnreadableSource */
+/**
+ * Reads the history from exported records into the plan.
+ * @throws UnreadableSource if the records cannot be read
+ */
 export async function readRecordedHistory(
   source: RecordSource,
   plan: HistoryPlan,

@@ -40,7 +40,10 @@ const SCOPES: ReadonlySet<string> = new Set([
   'AD_HOC_SUB_PROCESS_INNER_INSTANCE',
 ]);
 
-/** @throws UnreadableSource */
+/**
+ * Reads the history from the source's searches into the plan.
+ * @throws UnreadableSource if the searches cannot be read
+ */
 export async function readSearchedHistory(
   connection: ServerConnection,
   plan: HistoryPlan,

@@ -28,7 +28,10 @@ export async function retentionOf(server: ServerConnection): Promise<HistoryRete
   return retention;
 }
 
-/** @throws ServerError, NoResponseError */
+/**
+ * Sends the planned history to the server.
+ * @throws ServerError or NoResponseError if a request fails
+ */
 export async function sendHistory(
   server: ServerConnection,
   plan: HistoryPlan,

@@ -163,7 +163,10 @@ export class DeployedResources {
     return isInner ? element.innerActivity : element;
   }
 
-  /** @param usedKeys the definitions that have running instances */
+  /**
+   * Yields the resources as bundle items, and returns the findings about them.
+   * @param usedKeys the definitions that have running instances
+   */
   *items(usedKeys: ReadonlySet<Key>): Generator<BundleItem, readonly Finding[]> {
     const findings: Finding[] = [];
     const deletedVersions = new Map(this.data.highestVersions);

@@ -1,4 +1,4 @@
-/** What the readers have to know about the elements of a model. */
+/** Rules about model elements that several readers share. */
 import type { ExecutableProcess, FlowNode } from '@grevy/bpmn';
 
 export function joinsTokens({ elementType }: FlowNode): boolean {

@@ -1,4 +1,7 @@
-/** The side of a message subscription that lives with the messages, on the partition of its correlation key (spec 12 §12.3). */
+/**
+ * Tracks the message partition's side of message subscriptions. That side is stored on the partition of the correlation key (spec
+ * 12 §12.3).
+ */
 import { type Key, keyToText } from '@grevy/protocol';
 import { groupBy } from '@grevy/protocol/group-by';
 import type { Finding } from '../bundle/bundle-item.js';

@@ -17,7 +17,10 @@ export class ModelFiles {
   readonly rejections: string[] = [];
   readonly #byId: ReadonlyMap<string, readonly Candidate[]>;
 
-  /** @param contents the content of each file, by path */
+  /**
+   * Parses the model files, and indexes them by the ids that they define.
+   * @param contents the content of each file, by path
+   */
   constructor(contents: ReadonlyMap<string, Uint8Array> = new Map()) {
     const candidates = [...contents].flatMap(([path, resource]) => {
       const { resource: file, rejection } = readAlone(basename(path), resource);
@@ -28,7 +31,10 @@ export class ModelFiles {
     this.#byId = groupBy(candidates, ({ kind, id }) => `${kind} ${id}`);
   }
 
-  /** @throws UnreadableSource */
+  /**
+   * Reads all model files in a folder.
+   * @throws UnreadableSource if the folder cannot be read or has no model
+   */
   static async inFolder(folder: string): Promise<ModelFiles> {
     const contents = new Map<string, Uint8Array>();
     try {
@@ -52,7 +58,10 @@ export class ModelFiles {
     return this.#candidates(wanted).some(({ file }) => hasChecksum(file, wanted.checksum));
   }
 
-  /** @throws UnreadableSource if neither a checksum nor a version tag decides between different files */
+  /**
+   * Finds the file that defines the wanted resource.
+   * @throws UnreadableSource if neither a checksum nor a version tag decides between different files
+   */
   find(wanted: Wanted): DeployedResource | undefined {
     const candidates = this.#candidates(wanted);
     const [first] = candidates;

@@ -1,4 +1,4 @@
-/** The running instances that a reader has found so far, and how they become the hierarchies of a bundle. */
+/** Collects the running instances that a reader finds, and groups them into the call hierarchies of a bundle. */
 import {
   type EntryOf,
   type ImportedElementInstance,

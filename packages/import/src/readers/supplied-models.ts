@@ -10,7 +10,10 @@ import { hasChecksum, type ModelFiles } from './model-files.js';
 import { formKeyOf, type RunningInstances } from './running-instances.js';
 
 export class SuppliedModels {
-  /** @param newKey returns a key of the first partition that the source has not issued */
+  /**
+   * Prepares to add the supplied files to the source's resources.
+   * @param newKey returns a key of the first partition that the source has not issued
+   */
   constructor(
     private readonly resources: DeployedResources,
     private readonly files: ModelFiles,

@@ -20,7 +20,10 @@ const DUMP_START = /^\{"data":\[\s*\{"cf":"/;
 const INDENTED_START = /^\s*\{[ \t]*\r?\n/;
 const START_LENGTH = 64;
 
-/** @throws Error if the file cannot be read, decompressed or decoded, or its list does not end */
+/**
+ * Yields the JSON values of a file.
+ * @throws Error if the file cannot be read, decompressed or decoded, or its list does not end
+ */
 export async function* jsonItemsOf(path: string): AsyncGenerator<JsonItem, void> {
   let splitter: Splitter | undefined;
   let start = '';
@@ -98,7 +101,10 @@ class LineSplitter implements Splitter {
   }
 }
 
-/** zdb does not escape the keys of its rows, so their quotes and brackets cannot be counted. A row ends where the next begins. */
+/**
+ * Splits a state dump into rows at the start of each next row. Counting quotes and brackets would fail, because zdb does not
+ * escape the keys of its rows.
+ */
 class RowSplitter implements Splitter {
   #rest = '';
   /** The end of the text so far, which may contain the incomplete start of the next row. */
@@ -136,7 +142,10 @@ class ListSplitter implements Splitter {
   #isEscaped = false;
   #hasEnded = false;
 
-  /** @param isList false for objects that follow each other without brackets and commas */
+  /**
+   * Creates the splitter.
+   * @param isList whether the objects are in a JSON array. If false, they follow each other without brackets and commas.
+   */
   constructor(private readonly isList = true) {}
 
   add(text: string): readonly JsonItem[] {

@@ -1,4 +1,4 @@
-/** Lists in the text of a finding. */
+/** Formats lists for the text of a finding. */
 import { MAX_LISTED_IN_FINDING } from '../limits.js';
 
 export function listed(items: Iterable<string>): string {

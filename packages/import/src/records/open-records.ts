@@ -1,4 +1,7 @@
-/** Makes one source of files, folders and search servers: merges their records, drops repeats, and parses the rest. */
+/**
+ * Combines files, folders and search servers into one record source. It merges their records, drops duplicates, and parses the
+ * rest.
+ */
 import {
   membersOf,
   readForeignRecord,
@@ -29,8 +32,9 @@ export interface RecordSourceOptions extends SearchAccess {
 }
 
 /**
+ * Opens the records at the given locations as one source.
  * @param locations paths of files and folders, and URLs of search servers, all with records of the same installation
- * @throws UnreadableSource
+ * @throws UnreadableSource if a location cannot be read
  */
 export async function openRecordSource(
   locations: readonly string[],

@@ -23,10 +23,15 @@ const LOCAL_VALUE_TYPES = new Set([
   '"COMMAND_DISTRIBUTION"',
 ]);
 
-/** The id of a list in the spill. A zdb log gets a negative id, because its partition is known only from its keys. */
+/**
+ * The id of a list in the temporary sort file. A zdb log gets a negative id, because its partition is known only from its keys.
+ */
 type List = number;
 
-/** @throws UnreadableSource */
+/**
+ * Reads and sorts the records in the given files and folders.
+ * @throws UnreadableSource if a file cannot be read
+ */
 export async function openRecordFiles(
   paths: readonly string[],
   onProgress: (text: string) => void,

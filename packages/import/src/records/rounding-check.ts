@@ -17,7 +17,10 @@ export class RoundingCheck {
     this.#hasOddKey ||= counterOfKey(key) % 2 === 1;
   }
 
-  /** @throws UnreadableSource */
+  /**
+   * Checks the keys after a partition's last record.
+   * @throws UnreadableSource if they have been rounded
+   */
   end(partitionId: number): void {
     if (this.#hasTarget && !this.#hasOddKey)
       throw new UnreadableSource(`All keys of partition ${partitionId} are even. ${ROUNDED_KEYS}.`);

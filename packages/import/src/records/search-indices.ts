@@ -28,7 +28,10 @@ interface PartitionBucket {
   readonly timestamp: { readonly value: number };
 }
 
-/** @throws UnreadableSource */
+/**
+ * Finds the partitions in the indices with this prefix, and returns a store for their records.
+ * @throws UnreadableSource if the server cannot be read or has no records
+ */
 export async function openSearchIndices(server: SearchServer, prefix: string): Promise<RecordStore> {
   const indices = `${prefix}_*`;
   const aggs = { position: { max: { field: 'position' } }, timestamp: { max: { field: 'timestamp' } } };

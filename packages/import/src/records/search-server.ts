@@ -52,8 +52,8 @@ export class SearchServer {
   }
 
   /**
-   * @returns the members of a response that all shards have contributed to
-   * @throws UnreadableSource
+   * Runs a search with retries, and returns the members of a response to which all shards have contributed.
+   * @throws UnreadableSource if the search keeps failing
    */
   async search(indices: string, body: object): Promise<Members> {
     const url = new URL(

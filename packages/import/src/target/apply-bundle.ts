@@ -29,7 +29,10 @@ export interface ApplyResult {
   readonly unchangedHierarchies: number;
 }
 
-/** @throws BundleError, ImportError, ServerError, NoResponseError */
+/**
+ * Checks a bundle, and sends it to the server if the check passes.
+ * @throws BundleError, ImportError, ServerError, NoResponseError
+ */
 export async function applyBundle(
   bundle: Bundle,
   server: ServerConnection,

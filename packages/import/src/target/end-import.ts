@@ -11,7 +11,10 @@ export type Confirm = (state: ImportState) => Promise<void>;
 const ON_EXPORT_HOLD =
   'The server is on hold for an export, not for an import. "grevy export --lift-hold" lets it go on.';
 
-/** @throws ImportError if the server has no import, or only a part of it */
+/**
+ * Releases a complete import, so that the server starts running its instances.
+ * @throws ImportError if the server has no import, or only a part of it
+ */
 export async function releaseImport(server: ServerConnection, confirm?: Confirm): Promise<ImportState> {
   let state = await readImportState(server);
   if (state.phase === 'released') return state;
@@ -38,8 +41,8 @@ export async function releaseImport(server: ServerConnection, confirm?: Confirm)
 }
 
 /**
- * @returns whether there was an import to abort
- * @throws ImportError once the import has been released
+ * Aborts the server's import, and returns whether there was one.
+ * @throws ImportError if the import has already been released
  */
 export async function abortImport(server: ServerConnection, confirm?: Confirm): Promise<boolean> {
   const state = await readImportState(server);

@@ -51,7 +51,7 @@ export async function* exportServer(server: ServerConnection): SourceReading {
   };
 }
 
-/** @returns whether the server was on hold for an export */
+/** Lifts the hold that an export has put on the server, and returns whether there was such a hold. */
 export async function liftHold(server: ServerConnection): Promise<boolean> {
   if ((await readImportState(server)).phase !== 'exporting') return false;
   await server.json('POST', IMPORT_PATHS.lift);

@@ -1,4 +1,7 @@
-/** The state of a server's import, and whether it has everything that `apply` set out to send (spec 37 §4, ADR 213). */
+/**
+ * Reads the state of a server's import, including whether the server has received everything that `apply` announced (spec 37 §4,
+ * ADR 213).
+ */
 import { IMPORT_PATHS, type ImportStatus } from '@grevy/api';
 import { type ServerConnection, ServerError } from './server-connection.js';
 import { ImportError } from './import-error.js';

@@ -1,4 +1,4 @@
-/** What is imported of a bundle once the keys of `--skip` are left out (spec 37 §6). */
+/** Selects the parts of a bundle to import, by leaving out the keys that `--skip` names (spec 37 §6). */
 import { keyOfResource } from '@grevy/engine';
 import { type EntryOf, type Key, type MessageEntry, type ResourceEntry } from '@grevy/protocol';
 import { type Bundle, readWhole } from '../bundle/bundle.js';

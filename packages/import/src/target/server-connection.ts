@@ -37,15 +37,18 @@ const TRANSIENT_STATUSES = [502, 503, 504];
 export class ServerConnection {
   #hasResponded = false;
 
-  /** @param onRetry is called with the reason whenever a request is retried */
+  /**
+   * Creates a connection over a transport.
+   * @param onRetry is called with the reason whenever a request is retried
+   */
   constructor(
     readonly transport: ImportTransport,
     private readonly onRetry: (reason: string) => void = () => undefined,
   ) {}
 
   /**
-   * The body of a successful response.
-   * @throws ServerError, NoResponseError
+   * Sends a request with retries, and returns the body of the successful response.
+   * @throws ServerError if the server rejects it, or NoResponseError if it does not respond
    */
   async send(request: TransportRequest): Promise<Uint8Array> {
     const deadlineMs = this.transport.monotonicMs() + MAX_RETRY_MS;

@@ -26,7 +26,10 @@ export interface ImportTransport {
   monotonicMs(): number;
 }
 
-/** The server was unreachable, or the connection ended, or the time was up. The request may have been executed. */
+/**
+ * The error for a request without a response, because the server was unreachable, the connection broke, or it timed out. The
+ * request may have been executed.
+ */
 export class NoResponseError extends Error {
   override readonly name = 'NoResponseError';
 }

@@ -40,7 +40,10 @@ export interface VerifyResult {
   readonly differences: readonly string[];
 }
 
-/** @throws ImportError unless the server is on hold with this bundle */
+/**
+ * Compares the state of the server with the bundle.
+ * @throws ImportError unless the server is on hold with this bundle
+ */
 export async function verifyBundle(
   bundle: Bundle,
   server: ServerConnection,

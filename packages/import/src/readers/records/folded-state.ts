@@ -54,7 +54,7 @@ export interface GlobalData {
   findings: readonly Finding[];
   readonly partitions: Map<number, PartitionProgress>;
   readonly valueTypes: Set<AnyRecord['valueType']>;
-  /** The value types that other records prove must have records. */
+  /** The value types for which records must exist, because other records imply them. */
   readonly calledFor: Set<ValueType>;
   readonly evidence: Map<number, PartitionEvidence>;
   /** The broker versions that have exported more than the default value types of Camunda 8.8. */
@@ -69,7 +69,7 @@ export interface GlobalData {
   readonly messageStarts: Map<Key, ValueOf<'MESSAGE_START_EVENT_SUBSCRIPTION'>>;
   /** The buffered messages that a process has received, by correlation key. */
   readonly receivedMessages: Map<string, Set<Key>>;
-  /** For each buffered message, the migrated instances whose new process is assumed to have received it. */
+  /** For each buffered message, the migrated instances whose new process is assumed to have received that message. */
   readonly derivedReceipts: Map<Key, Set<Key>>;
   readonly identities: Map<string, IdentityEntity>;
   readonly clusterVariables: Map<string, ValueOf<'CLUSTER_VARIABLE'>>;

@@ -1,6 +1,7 @@
 /**
- * A process receives each buffered message once. When an instance is migrated to another process, Grevy copies its receipts, with
- * events that are not exported (spec 30 §8.5). The reader assumes that copy, so that no message arrives twice, and reports it.
+ * Derives which buffered messages a migrated instance's new process has received. A process receives each buffered message once,
+ * and Grevy copies these receipts at a migration, with events that are not exported (spec 30 §8.5). The reader assumes the copy,
+ * and reports it.
  */
 import { type Key, keyToText, partitionOfKey, type ValueOf } from '@grevy/protocol';
 import type { Finding } from '../../bundle/bundle-item.js';

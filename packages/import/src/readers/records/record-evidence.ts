@@ -1,7 +1,7 @@
 /**
- * Collects the evidence of what records show (ADR 217). The models say which records the batch of an element's event must have.
- * If such a record is missing and its value type never occurs, the exporter leaves that type out. If the type does occur, records
- * have been lost or the exporter's settings have changed, and nothing before that point is known to be complete.
+ * Collects evidence of how complete the exported records are (ADR 217). The models say which records must accompany an element's
+ * event. If one is missing and its value type never occurs, the exporter omits that type. If the type does occur, records were
+ * lost or the exporter's settings changed, so nothing before that point is known to be complete.
  */
 import {
   type AnyRecord,
@@ -42,7 +42,8 @@ const DEFAULT_TYPES: readonly ValueType[] = [
 const DEPLOYED_TYPES: readonly ValueType[] = ['PROCESS', 'DECISION_REQUIREMENTS', 'FORM', 'RESOURCE'];
 
 /**
- * Pairs of value types. If a source shows the second type, and no record implies the first, it has no entity of the first type.
+ * Pairs of a value type and its witness type. If a source shows the witness type, and no record implies the first type, the
+ * source is known to have no entity of the first type.
  */
 const WITNESSES: readonly (readonly [ValueType, ValueType])[] = [
   ...DEPLOYED_TYPES.map((type) => [type, 'DEPLOYMENT'] as const),
@@ -159,8 +160,8 @@ export class PartitionWitness {
       if (isCreated && this.#own.lastCreatedKey < value.processInstanceKey) {
         global.calledFor.add('PROCESS_INSTANCE_CREATION');
         this.gap('PROCESS_INSTANCE_CREATION');
-        // A larger distance proves that variables exist, because otherwise only the creation record takes a key between the
-        // instance and its start event.
+        // A gap of more than two keys between the instance and its start event proves that variables exist. Without variables,
+        // only the creation record takes a key in between.
         if (key - value.processInstanceKey > 2 && !this.#own.lastBatches.has('VARIABLE'))
           this.#expect(['VARIABLE']);
       }
@@ -253,7 +254,8 @@ function shownTypes({ global }: FoldedState): ReadonlySet<ValueType> {
   const shown = new Set([...seen].filter((type) => isUnreduced || DEFAULT_TYPES.includes(type)));
   for (const [type, witness] of WITNESSES) if (shown.has(witness) && !calledFor.has(type)) shown.add(type);
   if (global.filtersVariables) shown.delete('VARIABLE');
-  // Only the subscriptions show which processes have already received a buffered message.
+  // Messages count as shown only together with their subscriptions, which tell which processes have already received a buffered
+  // message.
   if (calledFor.has('PROCESS_MESSAGE_SUBSCRIPTION') && !shown.has('MESSAGE_SUBSCRIPTION'))
     shown.delete('MESSAGE');
   return shown;

@@ -25,7 +25,8 @@ export async function stepOf(searched: SearchedElement, derivation: Derivation):
   if (incident !== undefined && state === undefined) {
     const reason = `Searches do not show whether the incident of ${nameOf(searched)} has stopped its start or its end.`;
     derivation.report('unsearchable-state', reason);
-    // In both possible states the element waits for no event, so this choice causes no findings about missing subscriptions.
+    // The activation is assumed. In both possible states the element waits for no event, so this choice causes no findings about
+    // missing subscriptions.
     return { state: 'ELEMENT_ACTIVATING' };
   }
   if (state === 'ELEMENT_ACTIVATING') reportEventVariables(searched, derivation);

@@ -1,4 +1,4 @@
-/** Derives a message subscription that searches do not show, from the model and from the variables as they are now. */
+/** Derives a message subscription that searches do not show, from the model and the current values of the variables. */
 import type { MessageSubscription } from '@grevy/api';
 import type { CatchEvent, Expression, MessageDefinition } from '@grevy/bpmn';
 import { type FeelValue, fromJson, toJson } from '@grevy/feel';

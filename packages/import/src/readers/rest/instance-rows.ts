@@ -34,7 +34,10 @@ const OPEN_TASK_STATES = ['CREATING', 'CREATED', 'ASSIGNING', 'UPDATING', 'COMPL
 
 type ByInstance<Row> = ReadonlyMap<string | null, readonly Row[]>;
 
-/** Element instances and user tasks cannot be searched for a list of instances, so all open ones are fetched at the start. */
+/**
+ * The search results for all running instances. Element instances and user tasks cannot be searched for a list of instances, so
+ * all open ones are fetched at the start.
+ */
 export class RunningRows {
   #hasWaitStates = true;
 
@@ -152,7 +155,10 @@ export class RunningRows {
   }
 }
 
-/** The traces of an instance's migrations. Ended element instances keep their old definition keys, and so reveal a migration. */
+/**
+ * The evidence of an instance's past migrations. Ended element instances keep their old definition keys, and so reveal a
+ * migration.
+ */
 interface PastMigrations {
   readonly earlierDefinitionKeys: ReadonlySet<string>;
   /**

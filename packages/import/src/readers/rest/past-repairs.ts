@@ -1,6 +1,6 @@
 /**
- * Searches show neither migrations nor modifications, after which the model alone no longer tells the state of an element.
- * The element instances that have ended reveal both, because they keep their states and their definitions.
+ * Detects past migrations and modifications of an instance, after which the model alone does not determine an element's state.
+ * Searches do not show them, but ended element instances reveal both, because they keep their states and their definitions.
  */
 import type { ElementInstance } from '@grevy/api';
 import type { CatchEvent, FlowNode } from '@grevy/bpmn';

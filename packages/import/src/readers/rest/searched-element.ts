@@ -1,4 +1,4 @@
-/** An active element instance with what the searches say about it, from which its state is derived. */
+/** An active element instance with its search results, from which its state is derived. */
 import type { ElementWaitState, Incident, Job, MessageSubscription, UserTask } from '@grevy/api';
 import type { ExecutableProcess, FlowNode } from '@grevy/bpmn';
 import { type Key, keyToText, type ValueOf } from '@grevy/protocol';

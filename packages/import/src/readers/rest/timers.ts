@@ -1,4 +1,7 @@
-/** The timers of an element instance or a definition: as given, from the wait states of 8.10, or derived from the model. */
+/**
+ * Determines the timers of an element instance or a definition. Their due dates are given by the user, read from the wait states
+ * of Camunda 8.10, or derived from the model.
+ */
 import {
   type CatchEvent,
   type ExecutableProcess,

@@ -167,7 +167,7 @@ export function addVariable(scope: SearchedElement, variable: Variable, { report
   });
 }
 
-/** @returns undefined unless the text is exactly one JSON value */
+/** Returns the canonical form of a JSON text, or undefined unless the text is exactly one JSON value. */
 export function jsonOf(text: string): JsonText | undefined {
   const result = canonicalJson(text);
   return result.kind === 'value' && text.slice(result.end).trim() === '' ? result.text : undefined;

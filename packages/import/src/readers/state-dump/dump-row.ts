@@ -17,7 +17,7 @@ type PartKind = 'long' | 'byte' | 'text';
 
 const KEY_END = '","value":';
 const HEXADECIMAL = /^(?:[0-9a-f]{2} ){8,}[0-9a-f]{2}$/;
-/** The bytes of a key begin with the number of its column family. */
+/** The length of the prefix of a row's key, which is the number of its column family. */
 const PREFIX_BYTES = 8;
 const PART_PATTERNS: Readonly<Record<PartKind, string>> = {
   long: '(-?\\d+)',

@@ -20,7 +20,7 @@ export class DumpedInstallation {
 
 export interface DumpedPartition {
   readonly path: string;
-  /** Undefined if the partition has never issued a key. */
+  /** The highest key that the partition has issued, or undefined if it has issued none. */
   highestKey: Key | undefined;
   lastPosition: number | undefined;
   /** The keys of this partition's definitions. Each partition has its own copy of a definition, and deletes it independently. */

@@ -30,7 +30,7 @@ const HARMLESS_ORPHANS: readonly OwnedEntry['type'][] = [
   'COMPENSATION_SUBSCRIPTION',
 ];
 
-/** @returns the findings that concern no instance */
+/** Attaches the rows of a partition to their element instances, and returns the findings that concern no instance. */
 export function joinRows(dumped: DumpedInstances): readonly Finding[] {
   const { instances, messages } = dumped;
   const orphans: string[] = [];

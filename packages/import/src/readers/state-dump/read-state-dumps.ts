@@ -36,7 +36,10 @@ export async function isStateDump(path: string): Promise<boolean> {
   return false;
 }
 
-/** @param positions the last processed position of each partition of the paused source; undefined for a rehearsal */
+/**
+ * Reads the state dumps of all partitions as bundle items.
+ * @param positions the last processed position of each partition of the paused source, or undefined for a trial run
+ */
 export async function* readStateDumps(
   paths: readonly string[],
   positions: ReadonlyMap<number, number> | undefined,

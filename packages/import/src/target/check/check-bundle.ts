@@ -76,7 +76,10 @@ class BundleCheck {
   readonly #notes: Note[] = [];
   #processInstances = 0;
 
-  /** @param takenKeys the keys of the server's authorizations, which are the only identity data whose keys the API shows */
+  /**
+   * Prepares the check of one bundle.
+   * @param takenKeys the keys of the server's authorizations, which are the only identity data whose keys the API shows
+   */
   constructor(
     private readonly bundle: Bundle,
     private readonly options: CheckOptions,
@@ -102,7 +105,7 @@ class BundleCheck {
     this.#messageFindings = this.#newGroups();
   }
 
-  /** @returns the resources that are not skipped */
+  /** Checks the bundle's resources, and returns those that are not skipped. */
   async resources(): Promise<readonly ResourceEntry[]> {
     const { entries, superseded } = await this.#selection.resources(this.bundle);
     for (const entry of entries) {

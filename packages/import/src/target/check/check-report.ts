@@ -49,7 +49,10 @@ export class FindingGroups {
     { readonly first: Finding; readonly reasons: Set<string>; readonly keys: string[] }
   >();
 
-  /** @param accept the kinds of derived findings that the user accepts */
+  /**
+   * Creates an empty collection of findings.
+   * @param accept the kinds of derived findings that the user accepts
+   */
   constructor(private readonly accept: readonly string[]) {}
 
   add(findings: readonly Finding[], key?: Key): this {

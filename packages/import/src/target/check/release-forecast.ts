@@ -1,4 +1,4 @@
-/** What happens at once when an import is released (spec 37 §6). */
+/** Forecasts what happens immediately when an import is released, such as overdue timers firing (spec 37 §6). */
 import { type ImportEntry, USER_TASK_JOB_TYPE } from '@grevy/protocol';
 
 export interface JobTypeForecast {

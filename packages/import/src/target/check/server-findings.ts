@@ -1,4 +1,4 @@
-/** Whether a server can take a bundle (spec 37 §3). */
+/** Checks whether a server can import a bundle (spec 37 §3). */
 import { CONTAINER_TYPES, qualifiedId } from '@grevy/protocol';
 import { type Bundle, readWhole } from '../../bundle/bundle.js';
 import type { Finding } from '../../bundle/bundle-item.js';

@@ -23,14 +23,14 @@ export async function readJobPolicies(server: ServerConnection): Promise<JobPoli
   try {
     return await server.json<JobPolicyList>('GET', JOB_POLICIES_PATH);
   } catch (error) {
-    // The finding `unread-settings` reports a missing read model.
+    // A missing read model is ignored here, because the finding `unread-settings` reports it.
     if (error instanceof ServerError && (UNKNOWN_ROUTE.includes(error.status) || lacksReadModel(error)))
       return {};
     throw error;
   }
 }
 
-/** The paused policies come first, because a long list is truncated. */
+/** Returns the findings about a source's job policies. Paused policies are listed first, because a long list is truncated. */
 export function findingsOfJobPolicies({ items = [] }: JobPolicyList = {}): readonly Finding[] {
   if (items.length === 0) return [];
   const names = items

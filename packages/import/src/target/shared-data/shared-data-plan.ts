@@ -44,7 +44,7 @@ export async function planSharedData(
   };
 }
 
-/** @returns the additions that the server has rejected */
+/** Sends the planned additions, and returns those that the server has rejected. */
 export async function applySharedData(
   { stages }: SharedDataPlan,
   server: ServerConnection,
