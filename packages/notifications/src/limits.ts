@@ -24,7 +24,7 @@ export const MAX_OUTBOX_LENGTH = 128 * 1024;
 /** During an outage, how often a full outbox is searched for the notifications of tasks that have ended. */
 export const OUTBOX_SWEEP_MS = 600_000;
 
-/** Overdue tasks that one query returns. */
+/** The maximum number of overdue tasks that one query returns. */
 export const OVERDUE_TASKS_PER_QUERY = 100;
 
 /** How often the read model is queried for tasks that have become overdue. */

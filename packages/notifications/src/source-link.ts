@@ -18,7 +18,8 @@ type Request = Call & { readonly id: number; readonly replyTo: string };
 type Response = { readonly id: number } & ({ readonly result: unknown } | { readonly failure: string });
 
 /**
- * @param source is a promise, because exporters open before the server has started; their calls wait for it
+ * Serves a source to the exporters under a name.
+ * @param source a promise, because exporters open before the server has started; their calls wait for it
  * @returns a function that stops serving
  */
 export function serveSource<Source extends Methods<Source>>(

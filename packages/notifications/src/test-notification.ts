@@ -6,7 +6,10 @@ import type { Notice } from './channels/notice.js';
 import type { ChannelSettings, Mailbox, MessageSettings } from './settings.js';
 import { TEXTS } from './texts.js';
 
-/** @throws {Error} unless the mail server or the webhook has accepted the notification; there is no retry */
+/**
+ * Sends one test notification through a channel, without retries.
+ * @throws {Error} unless the mail server or the webhook has accepted it
+ */
 export async function sendTestNotification(
   settings: ChannelSettings,
   { language, tasklistUrl }: MessageSettings,

@@ -2,7 +2,7 @@
 import type { ProblemReason } from '@grevy/protocol';
 import type { AlertKind } from '../settings.js';
 
-/** What an alert is about. It is stored, so it must not have error messages or other values of instances. */
+/** The subject of an alert. It is stored, so it must not contain error messages or other values of instances. */
 export interface AlertSubject {
   readonly processDefinitionId: string;
   readonly processName: string | null;

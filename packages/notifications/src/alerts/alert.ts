@@ -1,4 +1,6 @@
-/** An alert, and the two events in its life that cause a message. Both are stored as JSON. */
+/**
+ * Defines an alert and its two events, firing and clearing, each of which causes a message. Alerts and events are stored as JSON.
+ */
 import type { AlertKind } from '../settings.js';
 import type { Condition } from './alert-source.js';
 

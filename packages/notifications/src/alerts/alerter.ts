@@ -102,7 +102,10 @@ export class Alerter {
     );
   }
 
-  /** @throws when the channel fails for all recipients */
+  /**
+   * Tries to send one outbox entry to its remaining recipients.
+   * @throws if the channel fails for all recipients
+   */
   async #attempt(entry: Entry): Promise<void> {
     const { channel, settings, runtime } = this.options;
     const { event, remaining } = entry;

@@ -5,8 +5,8 @@ import type { Notice } from './notice.js';
 export type SendOutcome =
   | { readonly kind: 'sent' }
   /**
-   * `rejected` and `deferred` concern only this message, so other messages do not wait for it. Only a deferred message is
-   * retried.
+   * The outcomes `rejected` and `deferred` concern only this message, so other messages do not wait for it. Only a deferred
+   * message is retried.
    */
   | { readonly kind: 'rejected' | 'deferred'; readonly reason: string }
   /**
@@ -19,7 +19,10 @@ export interface Message {
   readonly recipient: string;
   /** Replaces a masked recipient in the log. */
   readonly loggedAs?: string;
-  /** @throws when the channel is down or wrongly set up, so that other messages would fail too */
+  /**
+   * Sends the message.
+   * @throws if the channel is down or misconfigured, so that other messages would fail too
+   */
   readonly send: (signal: AbortSignal) => Promise<SendOutcome>;
 }
 

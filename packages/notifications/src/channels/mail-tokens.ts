@@ -20,7 +20,10 @@ export class MailTokens {
     private readonly runtime: Runtime,
   ) {}
 
-  /** @throws {Error} when the provider is unreachable, or gives no token */
+  /**
+   * Returns the cached access token, or fetches a new one.
+   * @throws {Error} when the provider is unreachable, or gives no token
+   */
   async get(signal: AbortSignal): Promise<string> {
     const nowMs = this.runtime.monotonicMs();
     if (this.#token !== undefined && nowMs < this.#token.renewAtMs) return this.#token.value;

@@ -1,6 +1,6 @@
 /**
- * Decides from an SMTP reply (RFC 5321 §4.2) and its enhanced status code (RFC 3463) whether one e-mail or the whole channel has
- * failed.
+ * Decides from an SMTP reply (RFC 5321 §4.2) and its enhanced status code (RFC 3463) whether a single e-mail or the whole channel
+ * has failed.
  */
 import type { SendOutcome } from './channel.js';
 

@@ -27,7 +27,10 @@ const TLS_OPTIONS: Readonly<Record<MailServer['tls'], SMTPTransportOptions>> = {
   opportunistic: { secure: false, tls: { rejectUnauthorized: false } },
 };
 
-/** @throws {Error} when the server is unreachable, or refuses the connection, the credentials or the sender */
+/**
+ * Sends one e-mail.
+ * @throws {Error} when the server is unreachable, or refuses the connection, the credentials or the sender
+ */
 export function sendMail(
   mail: Mail,
   server: MailServer,
@@ -37,7 +40,10 @@ export function sendMail(
   return runSession({ from: mail.from, mail }, server, tokens, signal);
 }
 
-/** @throws {Error} when the server is unreachable, or refuses the connection or the credentials */
+/**
+ * Checks the mail server by connecting and signing in, without sending an e-mail.
+ * @throws {Error} when the server is unreachable, or refuses the connection or the credentials
+ */
 export async function probeServer(
   from: Mailbox,
   server: MailServer,

@@ -7,7 +7,7 @@ import type { WebhookChannelSettings } from '../settings.js';
 import type { Channel, SendOutcome } from './channel.js';
 import { WEBHOOK_FORMATS } from './webhook-formats.js';
 
-/** The connectors of Teams report a failure, such as their rate limit, in the body of a response with the status 200. */
+/** Matches the failure that a Microsoft Teams connector reports in the body of a 200 response, for example for its rate limit. */
 const TEAMS_FAILURE = /Microsoft Teams endpoint returned HTTP error (\d{3})/;
 
 export function webhookChannel(webhook: WebhookChannelSettings, runtime: Runtime): Channel {

@@ -58,7 +58,10 @@ export class DeliveryLoop {
     return this.#sentCount;
   }
 
-  /** @param step returns the delay before the next step */
+  /**
+   * Starts the loop.
+   * @param step does one round of work, and returns the delay before the next
+   */
   start(step: () => Promise<number>, countWaiting: () => number): void {
     this.#running = this.#run(step, countWaiting);
   }
@@ -108,7 +111,10 @@ export class DeliveryLoop {
     this.#failedAttempts = { count: FAILURES_BEFORE_BLOCKED, reason };
   }
 
-  /** @param forgetsFailedAttempts true if a message was sent, or no message is waiting */
+  /**
+   * Resets the failures after a successful step, and updates whether the exporter is blocked.
+   * @param forgetsFailedAttempts true if a message was sent, or no message is waiting
+   */
   recover(forgetsFailedAttempts: boolean): void {
     if (forgetsFailedAttempts) this.#failedAttempts = undefined;
     this.#failures = 0;

@@ -36,7 +36,10 @@ export class DeliveryReport {
     this.metrics.gauge(`${this.#prefix}_waiting`, 'Notifications that wait to be sent').set(count);
   }
 
-  /** @param problem why the check was incomplete */
+  /**
+   * Records a check of the alert conditions in the metrics.
+   * @param problem the reason why the check was incomplete, if it was
+   */
   checkedAlerts(firing: number, problem: string | undefined): void {
     this.metrics.gauge(`${this.#prefix}_firing`, 'Alerts that are firing').set(firing);
     this.metrics

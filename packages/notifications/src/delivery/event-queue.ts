@@ -24,7 +24,7 @@ export class EventQueue {
     return this.#records[0] ?? [];
   }
 
-  /** No record up to this position is needed any more. */
+  /** The log position up to which no record is needed any more. */
   get takenPosition(): number {
     const { oldest } = this;
     return oldest === undefined ? this.#lastPosition : oldest.position - 1;

@@ -201,7 +201,10 @@ export class Notifier {
     if (tasks !== undefined) backlog.takeDueTasks(tasks, { nowMs: untilMs, position }, isComplete);
   }
 
-  /** @throws when the task cannot be read, or the channel fails for all recipients */
+  /**
+   * Tries to send one outbox entry to its remaining recipients.
+   * @throws if the task cannot be read, or the channel fails for all recipients
+   */
   async #attempt(entry: OutboxEntry<TaskEvent>, backlog: Backlog): Promise<void> {
     const { channel, noticeOf, report } = this.options;
     const { event, remaining } = entry;

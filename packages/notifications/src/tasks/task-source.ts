@@ -50,7 +50,7 @@ export interface Recipients extends Addressees {
 }
 
 export interface TaskDetails {
-  /** The task. As in `caseName`, the values of masked variables are removed. */
+  /** The user task, without the values of masked variables. They are removed from `caseName` too. */
   readonly task: UserTask;
   readonly caseName: string | null;
   /** The assignee, or else the candidates: by name where one is known, and otherwise by ID. */
