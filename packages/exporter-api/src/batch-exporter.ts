@@ -39,7 +39,7 @@ export interface BatchExporterContext extends ExporterContext {
   readonly runtime: Runtime;
   /** When the broker's process started, in epoch milliseconds. A partition may take commands before its exporters are open. */
   readonly brokerStartedAt?: number;
-  /** Limits that are not named keep their defaults. */
+  /** Sets the limits of a batch. Limits that are omitted keep their defaults. */
   setBatchLimits(limits: Partial<BatchLimits>): void;
 }
 
@@ -87,7 +87,7 @@ export interface BatchResult {
 export interface BatchExporter {
   /** True if the exporter gets every record with all its fields, regardless of `recordFormat`. See `Exporter.readsWholeLog`. */
   readonly readsWholeLog?: boolean;
-  /** Reads the configuration and sets filter and limits; a throw stops the start. Opens no connections. */
+  /** Reads the configuration, and sets the filter and the limits. If it throws, the start fails. It must not open connections. */
   configure(context: BatchExporterContext): void | Promise<void>;
   /**
    * Called once before the first batch. A failure is retried like a failed batch.

@@ -45,6 +45,7 @@ export class ExportedRecord {
   #readable: ReadableRecord | undefined;
 
   /**
+   * Wraps a record for exporters.
    * @param source the record, or a log batch that contains it at `index` and is decoded on demand
    * @param recordFormat the JSON format for a single record; a batch specifies its own format
    */

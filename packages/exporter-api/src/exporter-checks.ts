@@ -15,7 +15,10 @@ import type { RecordFilter } from './record-filter.js';
 export class ExporterContractError extends Error {
   override readonly name = 'ExporterContractError';
 
-  /** @param positionBeyondLog is set if the value was a position that the log has not reached */
+  /**
+   * Creates the error.
+   * @param positionBeyondLog the wrong value, if it was a position that the log has not reached
+   */
   constructor(
     message: string,
     readonly positionBeyondLog?: number,
@@ -26,7 +29,9 @@ export class ExporterContractError extends Error {
 
 const UPDATE = 'updateLastExportedRecordPosition()';
 
-/** Each method throws an `ExporterContractError` for a wrong value. */
+/**
+ * Validates the values that one exporter passes to the server. Each method throws an `ExporterContractError` for a wrong value.
+ */
 export class ExporterChecks {
   /** The last position of the log when exporting began. An earlier run of the exporter cannot have seen a later record. */
   logEnd = Infinity;
@@ -111,7 +116,10 @@ export class ExporterChecks {
     return { position: Math.min(position, this.#received ?? Infinity), metadata };
   }
 
-  /** @param callback the method that has returned or received the metadata */
+  /**
+   * Validates an exporter's metadata, and returns it as bytes.
+   * @param callback the method that has returned or received the metadata
+   */
   metadata(callback: string, value: unknown): Uint8Array {
     const bytes = Array.isArray(value) && value.every(isByte) ? Uint8Array.from(value) : value;
     const subject = `the metadata of ${callback}`;
@@ -137,7 +145,10 @@ export class ExporterChecks {
     throw this.#error("'refused' from exportBatch()", shape, value);
   }
 
-  /** @param seen the highest position that is known to be right */
+  /**
+   * Validates a position that the exporter has passed or returned.
+   * @param seen the highest position that is known to be valid
+   */
   #position(subject: string, value: unknown, seen: number): number {
     if (typeof value !== 'number' || !Number.isSafeInteger(value) || value < -1) {
       const advice =

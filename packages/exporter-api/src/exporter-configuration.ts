@@ -10,7 +10,7 @@ export class ExporterConfigurationError extends Error {
   override readonly name = 'ExporterConfigurationError';
 }
 
-/** A shape: nested plain objects whose leaves are the default values. */
+/** The shape of an exporter's arguments: nested plain objects whose leaves are the default values. */
 export type ConfigurationShape = Readonly<Record<string, unknown>>;
 
 export class ExporterConfiguration {
@@ -22,8 +22,8 @@ export class ExporterConfiguration {
   readonly recordFormat: RecordFormat;
 
   /**
-   * @param id the exporter's id
-   * @param args the arguments as parsed from the configuration
+   * Creates the configuration of one exporter.
+   * @param args the arguments as parsed from the server's configuration
    * @param recordFormat the default format. An argument of that name overrides it if its value is a valid record format.
    */
   constructor(

@@ -19,16 +19,19 @@ export interface Exporter {
    * value types and intents that later releases add.
    */
   readonly readsWholeLog?: boolean;
-  /** Reads the configuration and sets the filter; a throw stops the start. Opens no connections: it may be called on an instance that is never opened. */
+  /**
+   * Reads the configuration and sets the filter. If it throws, the start fails. It must not open connections, because it may be
+   * called on an instance that is never opened.
+   */
   configure(context: ExporterContext): void | Promise<void>;
-  /** Allocates what is needed; called once before the first record. */
+  /** Allocates the exporter's resources. It is called once, before the first record. */
   open(controller: ExporterController): void | Promise<void>;
   /**
    * Exports one record. The next record is passed after the promise settles. If this throws or rejects, the same record is
    * retried after a delay.
    */
   export(record: ExportedRecord): void | Promise<void>;
-  /** Flushes if possible. Positions acknowledged here still count. */
+  /** Closes the exporter, which should flush its records if possible. Positions that it acknowledges here are still stored. */
   close(): void | Promise<void>;
 }
 

@@ -38,9 +38,10 @@ const STATUS_ADVICE: Readonly<Record<number, string>> = {
 const MAX_ANSWER_LENGTH = 500;
 
 /**
- * @returns the body of a successful response. Redirects are not followed, because they would lose the request's body.
+ * Sends an HTTP request, and returns the body of a successful response. Redirects are not followed, because they would lose the
+ * request's body.
  * @throws {HttpStatusError} for any other response
- * @throws {Error} when the server cannot be reached or is too slow
+ * @throws {Error} if the server cannot be reached or is too slow
  */
 export async function httpRequest(url: URL, request: HttpRequest): Promise<string> {
   const { timeoutMs: silenceTimeoutMs, ...message } = request;

@@ -1,4 +1,6 @@
-/** Which records an exporter wants. Both predicates must be pure functions of their argument (spec 04 §A4). */
+/**
+ * The filter with which an exporter selects its records. Both predicates must be pure functions of their argument (spec 04 §A4).
+ */
 import type { RecordType, ValueType } from '@grevy/protocol';
 
 export interface RecordFilter {

@@ -1,4 +1,4 @@
-/** What an exporter sees of the log, before its own filter. */
+/** Selects and formats the records that are visible to an exporter, before its own filter applies. */
 import {
   EMPTY_DOCUMENT,
   LATEST_RECORD_FORMAT,
@@ -16,7 +16,10 @@ export class RecordView {
   readonly readsWholeLog: boolean;
   readonly #cutsJobVariables: boolean;
 
-  /** @param hasJobVariables whether `JOB COMPLETED` keeps its variables in the record format 8.10 */
+  /**
+   * Creates the view for one exporter.
+   * @param hasJobVariables whether `JOB COMPLETED` keeps its variables in the record format 8.10
+   */
   constructor(
     { readsWholeLog = false }: Pick<Exporter, 'readsWholeLog'>,
     { recordFormat }: ExporterConfiguration,

@@ -45,7 +45,10 @@ export class PlayedExporter {
   readonly #view: RecordView;
   readonly #abort = new AbortController();
   readonly #checks = new ExporterChecks('test', this.#logger());
-  /** A server retries with the same objects, by which an exporter may recognize the records that it has sent. */
+  /**
+   * The exported form of each played record. It is reused because a server retries with the same objects, by which an exporter
+   * may recognize the records that it has sent.
+   */
   readonly #shown = new WeakMap<AnyRecord, readonly ExportedRecord[]>();
   /** The first wrong value that the exporter has passed to its controller. */
   #mistake: { readonly error: unknown } | undefined;

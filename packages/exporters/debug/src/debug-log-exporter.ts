@@ -18,7 +18,10 @@ export class DebugLogExporter implements Exporter {
   #log: (message: string) => void = () => undefined;
   #isPretty = false;
 
-  /** @throws Error for a level that does not exist */
+  /**
+   * Reads the arguments `logLevel` and `prettyPrint`.
+   * @throws Error if the log level is unknown
+   */
   configure({ configuration, logger }: ExporterContext): void {
     const { logLevel, prettyPrint } = configuration.instantiate({ logLevel: 'debug', prettyPrint: false });
     const level = LEVELS[logLevel.toLowerCase()];

@@ -7,7 +7,10 @@ export interface Address {
   readonly authorization: string | undefined;
 }
 
-/** @throws {Error} that identifies the invalid address */
+/**
+ * Parses a comma-separated list of server addresses.
+ * @throws {Error} that identifies an invalid address
+ */
 export function parseAddresses(
   text: string,
   authentication: { readonly username: string; readonly password: string },

@@ -5,7 +5,10 @@ import type { IndexNames } from './index-names.js';
 import type { SequenceCounters } from './sequence-counters.js';
 
 export class Documents {
-  /** @param ends where the lines of each record end */
+  /**
+   * Creates the body of a bulk request.
+   * @param ends for each record, the offset in `lines` at which its lines end
+   */
   constructor(
     readonly records: readonly ExportedRecord[],
     readonly lines: Uint8Array<ArrayBuffer>,

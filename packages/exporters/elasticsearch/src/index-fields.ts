@@ -40,7 +40,10 @@ const PROPERTIES: Readonly<Record<IndexKind, Property>> = {
   nested: { type: 'nested', dynamic: 'strict' },
 };
 
-/** @param lists the space-separated field paths for each kind */
+/**
+ * Builds the map from field paths to their index kinds.
+ * @param lists the space-separated field paths for each kind
+ */
 export function listedFields(lists: Readonly<Partial<Record<IndexKind, string>>>): IndexFields {
   return new Map(
     (Object.entries(lists) as [IndexKind, string][]).flatMap(([kind, paths]) =>

@@ -11,7 +11,10 @@ import { addedValueFields } from './value-mappings.js';
 /** The HTTP statuses for which a retry would fail in the same way. */
 const FINAL_REFUSALS: ReadonlySet<number> = new Set([400, 403, 404]);
 
-/** @throws {Error} when the server refuses or cannot be reached */
+/**
+ * Installs the retention policy and the index templates, and updates the existing indices.
+ * @throws {Error} if the server rejects a request or cannot be reached
+ */
 export async function prepareServer(preparation: ServerPreparation, policy: RetentionPolicy): Promise<void> {
   const { index, retention } = preparation.configuration;
   if (retention.enabled && retention.managePolicy) await policy.put(preparation);

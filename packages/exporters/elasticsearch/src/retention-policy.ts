@@ -4,7 +4,10 @@ import type { SearchConfiguration } from './search-configuration.js';
 import type { ServerPreparation } from './server-preparation.js';
 import { indexedValueTypes } from './value-mappings.js';
 
-/** Servers take request lines of up to 4,096 bytes (`http.max_initial_line_length`). */
+/**
+ * The maximum length of a list of index names in a request's path. Servers accept request lines of up to 4,096 bytes
+ * (`http.max_initial_line_length`).
+ */
 const MAX_PATH_LIST_LENGTH = 3_000;
 
 export type TemplateKind = 'component_template' | 'index_template';

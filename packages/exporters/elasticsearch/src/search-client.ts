@@ -45,14 +45,17 @@ export class SearchClient {
   readonly #awayUntil = new Map<Address, number>();
   #turn = 0;
 
-  /** @throws {Error} if `url` is invalid */
+  /**
+   * Creates the client.
+   * @throws {Error} if `url` is invalid
+   */
   constructor(options: SearchClientOptions) {
     this.#options = options;
     this.#addresses = parseAddresses(options.url, options.authentication);
   }
 
   /**
-   * @returns the parsed JSON of the response
+   * Sends a request to the first address that responds, and returns the parsed JSON of the response.
    * @throws {HttpStatusError} if the server rejects the request
    * @throws {Error} if no address is reachable, or the response does not come from a search server
    */

@@ -25,7 +25,7 @@ const READ_BY_OPTIMIZE: ReadonlySet<ValueType> = new Set([
 const RECOMMENDED_MAX_BULK_BYTES = 100 * 1024 * 1024;
 
 const DEFAULTS = {
-  /** One or more addresses with commas between. */
+  /** The server's address, or several addresses separated by commas. */
   url: 'http://localhost:9200',
   requestTimeoutMs: 30_000,
   /** Setting this to false has the same effect as setting `index.optimizeModeEnabled`. */
@@ -64,7 +64,10 @@ export type SearchConfiguration = typeof DEFAULTS & {
   readonly valueTypes: ReadonlySet<ValueType>;
 };
 
-/** @throws {Error} for a value that cannot work */
+/**
+ * Reads and validates the exporter's arguments.
+ * @throws {Error} if a value is invalid
+ */
 export function readSearchConfiguration(
   configuration: ExporterConfiguration,
   { name }: SearchProduct,

@@ -115,7 +115,10 @@ export class SearchExporter implements BatchExporter {
     return lifecyclePolicy(retention);
   }
 
-  /** Subclasses override this method if their server requires signed requests. */
+  /**
+   * Returns the function that signs requests, which is none by default. Subclasses override it if their server requires
+   * signatures.
+   */
   protected signer(_context: BatchExporterContext): SignRequest | undefined {
     return undefined;
   }

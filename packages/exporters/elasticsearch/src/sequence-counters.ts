@@ -19,7 +19,10 @@ export class SequenceCounters {
   #position: number | undefined;
   #floor: number;
 
-  /** @param metadata as `toMetadata` gave it; undefined before the first record */
+  /**
+   * Restores the counters of a partition.
+   * @param metadata the result of an earlier `toMetadata`, or undefined before the first record
+   */
   constructor(partitionId: number, metadata: Uint8Array | undefined) {
     const stored =
       metadata === undefined ? {} : (JSON.parse(Buffer.from(metadata).toString()) as StoredCounters);

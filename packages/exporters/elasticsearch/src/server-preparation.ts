@@ -13,7 +13,10 @@ export interface ServerPreparation {
   readonly signal: AbortSignal;
 }
 
-/** @param task completes the message "Failed to …" */
+/**
+ * Sends a PUT request, and warns if the server does not acknowledge it in time.
+ * @param task the text that completes the error message "Failed to …"
+ */
 export async function putAcknowledged(
   { client, logger, signal }: ServerPreparation,
   task: string,

@@ -21,7 +21,7 @@ export function indexedValueTypes(format: RecordFormat): readonly ValueType[] {
   return valueTypesIn(format).filter((valueType) => valueType !== 'PROCESS_INSTANCE_RESULT');
 }
 
-/** Shards of an index, unless the configuration says otherwise. */
+/** Returns the default number of shards for a value type's index. */
 export function shardsOf(valueType: ValueType): number {
   return MAPPINGS_OF_8_3[valueType]?.shards ?? 1;
 }

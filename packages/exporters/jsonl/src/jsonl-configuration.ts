@@ -19,7 +19,10 @@ const DEFAULTS: JsonlConfiguration = {
   flushIntervalMs: 500,
 };
 
-/** @throws {Error} for an invalid value */
+/**
+ * Reads and validates the exporter's arguments.
+ * @throws {Error} if a value is invalid
+ */
 export function readJsonlConfiguration(
   configuration: ExporterConfiguration,
   partitionId: number,

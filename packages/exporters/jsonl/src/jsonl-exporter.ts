@@ -17,7 +17,7 @@ export class JsonlExporter implements Exporter {
   #configuration: JsonlConfiguration | undefined;
   #running: { readonly file: RotatedFile; readonly controller: ExporterController } | undefined;
   readonly #lines = new JsonBytes();
-  /** Last record that is in `#lines` or in the file. */
+  /** The position of the last record that is in `#lines` or in the file. */
   #position = -1;
   #unsynced = false;
   #gatheredBytes = MAX_GATHERED_BYTES;

@@ -53,7 +53,7 @@ export class RotatedFile {
     await syncDirectory(dirname(path));
   }
 
-  /** @returns false when the file was full and has been rotated instead */
+  /** Appends the lines and returns true. If the file is full, it rotates the file instead and returns false. */
   async #appendOrRotate(file: FileHandle, lines: Uint8Array): Promise<boolean> {
     const repairable = truncatable(file, this.options.path);
     const size = await repairUnfinishedLine(repairable, RECORD_START);

@@ -19,14 +19,17 @@ const PROTOCOL = 'security.protocol';
 const PROTOCOLS = ['PLAINTEXT', 'SSL', 'SASL_PLAINTEXT', 'SASL_SSL'];
 const JAAS = 'sasl.jaas.config';
 
-/** The last three are librdkafka's names, which hosted services show for clients other than Java. */
+/**
+ * The properties that configure SASL. The last three are librdkafka's names, which hosted services show for clients other than
+ * Java.
+ */
 const SASL_PROPERTIES = ['sasl.mechanism', JAAS, 'sasl.mechanisms', 'sasl.username', 'sasl.password'];
 
-/** A line that belongs to the JAAS entry above it, although the backslash between them is missing. */
+/** Matches a line that continues the JAAS entry above it, although the backslash between them is missing. */
 const JAAS_CONTINUATION =
   /^([\w.]+LoginModule\b|required\b|(username|password|serviceName|tokenauth)\s*=|\}?;)/;
 
-/** A comment, or an option whose value is in double quotes, in single quotes or bare. */
+/** Matches a comment or an option in a JAAS entry. An option's value may be in double quotes, in single quotes or bare. */
 const JAAS_OPTION =
   /\/\*.*?\*\/|\/\/[^\n]*|(\w+)\s*=\s*(?:"((?:\\.|[^\\"])*)"|'((?:\\.|[^\\'])*)'|([^\s;]+))/gs;
 
@@ -36,10 +39,9 @@ const QUOTED_LOGIN = /\b(?:username|password)\s*=\s*"[^"]*"/g;
 const PLAIN_BACKSLASHES = /(?<!\\)(?!(?:\\{4})+(?!\\))\\+(?![\\"'=:#! ]|u[\da-fA-F]{4})/g;
 
 /**
- * @param config the text of a properties file, or the properties as a map
- * @param source where users have written them, for messages
- * @param readFile without it, the properties that name files are ignored
- * @throws {Error} for a way to log in that is incomplete or not supported; it never quotes a password
+ * Reads the security settings from Kafka client properties, given as the text of a properties file or as a map.
+ * @param readFile reads a file that a property names; without it, such properties are ignored
+ * @throws {Error} if the login is incomplete or unsupported. The message names `source`, and never quotes a password.
  */
 export function readClientProperties(
   config: unknown,

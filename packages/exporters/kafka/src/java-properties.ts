@@ -2,7 +2,7 @@
 
 const ESCAPES: Readonly<Record<string, string>> = { t: '\t', n: '\n', r: '\r', f: '\f' };
 
-/** A name ends at the first `=`, `:` or blank that is not escaped. */
+/** Matches one property with its name and value. The name ends at the first `=`, `:` or blank that is not escaped. */
 const PROPERTY = /^((?:\\.|[^\\\s=:])*)\s*[=:]?\s*(.*)$/s;
 
 /** The lines without comments and indentation. A line that ends with a backslash is joined with the next. */

@@ -14,11 +14,13 @@ interface Route {
 }
 
 const DEFAULTS = {
-  /** Records that are sent together. Each batch takes a round trip, and one instance has dozens of records. */
+  /**
+   * The maximum number of records that are sent together. Each batch takes a round trip, and one instance has dozens of records.
+   */
   maxBatchSize: 1_000,
   flushIntervalMs: 1_000,
   producer: {
-    /** Addresses with commas between. */
+    /** The addresses of the Kafka brokers, separated by commas. */
     servers: 'localhost:9092',
     clientId: 'zeebe',
     requestTimeoutMs: 5_000,
@@ -36,7 +38,10 @@ export interface KafkaConfiguration {
   readonly routes: ReadonlyMap<ValueType, Route>;
 }
 
-/** @throws {Error} for an unknown record type */
+/**
+ * Reads and validates the exporter's arguments.
+ * @throws {Error} if a record type is unknown
+ */
 export function readKafkaConfiguration(configuration: ExporterConfiguration): KafkaConfiguration {
   const kinds = valueTypesIn(configuration.recordFormat).map(
     (valueType) => [valueType, kindOf(valueType)] as const,

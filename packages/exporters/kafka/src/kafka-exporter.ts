@@ -69,7 +69,10 @@ export class KafkaExporter implements BatchExporter {
     });
   }
 
-  /** Each topic gets a request of its own, because the client does not tell which topics of a failed request were written. */
+  /**
+   * Sends a batch with one request for each topic, because the client does not report which topics of a failed request were
+   * written.
+   */
   async exportBatch({ records }: RecordBatch): Promise<BatchResult> {
     const configuration = this.#configuration;
     if (configuration === undefined) throw new Error('The exporter was not configured.');
@@ -80,7 +83,10 @@ export class KafkaExporter implements BatchExporter {
     return { refused };
   }
 
-  /** Divides a request that is too large. @returns the records that are too large by themselves */
+  /**
+   * Sends records to a topic, and splits a request that is too large.
+   * @returns the records that are too large by themselves
+   */
   async #send(
     topic: string,
     records: readonly ExportedRecord[],

@@ -28,7 +28,10 @@ interface Prototypes {
 
 const corrected = new WeakSet<RequestQueue>();
 
-/** @param importer the URL of the module that imports kafkajs, because two packages may each have a copy */
+/**
+ * Applies the corrections to kafkajs.
+ * @param importer the URL of the module that imports kafkajs, because two packages may each have a copy
+ */
 export function correctKafkaJs(importer: string): void {
   const prototypeOf = <File extends keyof Prototypes>(file: File) =>
     (createRequire(importer)(`kafkajs/src/${file}.js`) as { readonly prototype: Prototypes[File] }).prototype;

@@ -1,6 +1,6 @@
 /** The limits of the Kafka exporter. */
 
-/** A batch ends with the record that reaches this size. Kafka takes 1 MB by default, and keys and framing need room too. */
+/** The JSON size at which a batch ends. Kafka accepts 1 MB by default, which also has to cover keys and framing. */
 export const MAX_BATCH_JSON_BYTES = 768 * 1024;
 
 /** The idle time after which TCP sends keep-alive probes. */

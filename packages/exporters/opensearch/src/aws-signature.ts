@@ -7,8 +7,8 @@ import { AwsV4Signer } from 'aws4fetch';
 type Environment = Readonly<Record<string, string | undefined>>;
 
 /**
- * @returns undefined unless `aws.enabled` is set
- * @throws {Error} without a region
+ * Returns the function that signs requests, or undefined unless `aws.enabled` is set.
+ * @throws {Error} if no region is configured
  */
 export function awsSignature(
   configuration: ExporterConfiguration,

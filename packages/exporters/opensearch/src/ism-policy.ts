@@ -22,7 +22,7 @@ const MAX_PUT_ATTEMPTS = 3;
  */
 const POLICY_FIELDS = ['policy_id', 'index.plugins.index_state_management.policy_id'] as const;
 
-/** Says which new indices get the policy. */
+/** An ISM template, which selects the new indices that get the policy. */
 interface IsmTemplate {
   readonly index_patterns: readonly string[];
   readonly priority: number;
@@ -43,7 +43,7 @@ interface StoredPolicy {
   readonly policy: Policy;
 }
 
-/** The response has the status 200 even if the request has failed for every index. */
+/** The response of an ISM action on several indices. It has the status 200 even if the action has failed for every index. */
 interface IndexResults {
   readonly failed_indices?: readonly { readonly index_name: string; readonly reason: string }[];
 }

@@ -21,7 +21,10 @@ export interface OpenTelemetryConfiguration extends TracingSettings {
   readonly maxSpansPerRequest: number;
 }
 
-/** @throws {Error} for an invalid value */
+/**
+ * Reads and validates the exporter's arguments.
+ * @throws {Error} if a value is invalid
+ */
 export function readOpenTelemetryConfiguration(
   configuration: ExporterConfiguration,
 ): OpenTelemetryConfiguration {

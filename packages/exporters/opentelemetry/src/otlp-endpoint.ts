@@ -69,7 +69,7 @@ export class OtlpEndpoint {
     throw new Error(reason, { cause: error });
   }
 
-  /** Does not wait for a request that was aborted. */
+  /** Shuts the OTLP exporter down, without waiting for a request that was aborted. */
   close(): void {
     this.#exporter.shutdown().catch(() => undefined);
   }

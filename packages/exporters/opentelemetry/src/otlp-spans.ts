@@ -1,4 +1,4 @@
-/** Gives the span of a record its ids and times, in the form that the OpenTelemetry libraries send. */
+/** Adds ids and times to the span of a record, and converts it to the form that the OpenTelemetry libraries send. */
 import { type SpanContext, SpanKind, SpanStatusCode, TraceFlags } from '@opentelemetry/api';
 import { millisToHrTime } from '@opentelemetry/core';
 import {

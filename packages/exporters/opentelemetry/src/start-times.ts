@@ -22,6 +22,7 @@ export class StartTimes {
   #highestCounter = 0;
 
   /**
+   * Restores the start times.
    * @param stored the result of an earlier `toBytes`. Bytes in another format, which a different exporter with the same id may
    * have left, are ignored.
    */

@@ -16,7 +16,10 @@ export class SettingError extends Error {
 export class ExportProblem extends Error {
   override readonly name = 'ExportProblem';
 
-  /** @param summary a fixed sentence for the health endpoint, which anybody may read */
+  /**
+   * Creates the problem.
+   * @param summary a fixed sentence for the health endpoint, which anybody may read
+   */
   constructor(
     readonly summary: string,
     detail: string,

@@ -53,7 +53,7 @@ export const DRAIN_TIMEOUT_MS = 3_000;
 /** The pause before a thread that has died is started again. */
 export const THREAD_RESTART_PAUSE_MS = 5_000;
 
-/** The young generation of the thread's heap. */
+/** The size of the young generation of the export thread's heap, in MB. */
 export const YOUNG_GENERATION_MB = 8;
 
 /** The number of keys that one transaction of a full copy reads, in addition to the recent changes. */

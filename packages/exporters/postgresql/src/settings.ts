@@ -1,4 +1,4 @@
-/** What the exporter is started with. It is plain data, because it is sent to the exporter's thread. */
+/** The settings of the PostgreSQL export. They are plain data, because they are sent to the exporter's thread. */
 import type { VariableRules } from '@grevy/read-model/change-feed';
 import { DEFAULT_AUDIT_RETENTION_MS } from '@grevy/read-model/limits';
 import { type ConnectionSettings, parseConnectionUrl } from './connection/connection-url.js';
@@ -12,7 +12,7 @@ export interface PostgresqlOptions {
   readonly url: string;
   /** A password that overrides the password in the URL. */
   readonly password?: string | undefined;
-  /** Default: `grevy`. */
+  /** The schema that contains the tables. The default is `grevy`. */
   readonly schema?: string | undefined;
   /** How long history stays in PostgreSQL after its end. Default: for ever. */
   readonly retentionMs?: number | undefined;
@@ -36,7 +36,10 @@ export interface ExportSettings {
   readonly variables: VariableRules;
 }
 
-/** @throws {SettingError} whose message does not repeat the URL */
+/**
+ * Validates the options, and applies their defaults.
+ * @throws {SettingError} whose message does not repeat the URL
+ */
 export function exportSettings(options: PostgresqlOptions): ExportSettings {
   const { schema = DEFAULT_SCHEMA, maxOutageMs = DEFAULT_MAX_OUTAGE_MS, password, retentionMs } = options;
   const { maskedVariables = [], includeVariables = [], excludeVariables = [] } = options;

@@ -28,7 +28,10 @@ const METADATA =
   'int32 partitionId, int64 position, int64 key, int64 timestamp, int32 recordType, string intent, int32 valueType, ' +
   'int64 sourceRecordPosition, string rejectionType, string rejectionReason';
 
-/** The fields of each message in the order of their numbers, which begin with 2: 1 is the metadata. */
+/**
+ * The fields of each protobuf message, in the order of their field numbers. The numbers begin with 2, because field 1 is the
+ * metadata.
+ */
 const FIELDS: Readonly<Record<keyof typeof VALUE_TYPE_NUMBERS, string>> = {
   PROCESS:
     'string bpmnProcessId, int32 version, int64 processDefinitionKey, string resourceName, bytes checksum, bytes resource, string tenantId',
@@ -75,7 +78,10 @@ export function hasMessage(valueType: ValueType): boolean {
   return TYPES.has(valueType);
 }
 
-/** @throws {Error} for a value type without a message */
+/**
+ * Encodes a record as protobuf.
+ * @throws {Error} if its value type has no protobuf message
+ */
 export function encodeRecord(exported: ExportedRecord): Uint8Array {
   const { readable } = exported;
   const { valueType, recordType } = readable;

@@ -38,8 +38,9 @@ export interface RedisConfiguration extends Omit<typeof DEFAULTS, 'format'> {
 }
 
 /**
- * @param environment its variables, such as `ZEEBE_REDIS_REMOTE_ADDRESS`, override the arguments
- * @throws {Error} for an invalid value
+ * Reads and validates the exporter's arguments.
+ * @param environment the environment variables, such as `ZEEBE_REDIS_REMOTE_ADDRESS`, which override the arguments
+ * @throws {Error} if a value is invalid
  */
 export function readRedisConfiguration(
   configuration: ExporterConfiguration,

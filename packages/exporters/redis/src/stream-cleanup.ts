@@ -2,7 +2,10 @@
 import type { Redis } from 'ioredis';
 import type { RedisConfiguration } from './redis-configuration.js';
 
-/** @throws the first failure, after all streams have been tried */
+/**
+ * Trims each of the streams.
+ * @throws the first failure, after all streams have been tried
+ */
 export async function cleanStreams(
   redis: Redis,
   streams: Iterable<string>,

@@ -7,7 +7,7 @@ const MAX_GROUPS = 50;
 export interface EventGroup {
   readonly valueType: string;
   readonly intent: string;
-  /** This field and the next two are the same for all events of the group. */
+  /** The process of the group's events. All of them also have the same `elementId` and `errorType`. */
   readonly bpmnProcessId?: string;
   readonly elementId?: string;
   readonly errorType?: string;

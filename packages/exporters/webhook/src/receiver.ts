@@ -35,7 +35,10 @@ export function receiverOf(settings: ReceiverSettings): Receiver {
   return { url, authorization, key: readKey(settings.secret), requestTimeoutMs: settings.requestTimeoutMs };
 }
 
-/** Returns the text of the response. @throws as `httpRequest` does */
+/**
+ * Posts a message, and returns the text of the response.
+ * @throws the errors of `httpRequest`
+ */
 export function postMessage(
   { url, key, authorization, requestTimeoutMs }: Receiver,
   message: PostedMessage,

@@ -16,7 +16,7 @@ const DEFAULTS = {
   events: 'INCIDENT.CREATED',
   /** Milliseconds in which events are gathered into one message. */
   groupingMs: 10_000,
-  /** Signs messages; `whsec_` and the key in base64, or any text. */
+  /** The signing secret: `whsec_` followed by a base64 key, or any other string. */
   secret: '',
   /** Value of the header `authorization`. */
   authorization: '',
@@ -30,7 +30,10 @@ export interface WebhookConfiguration {
   readonly groupingMs: number;
 }
 
-/** @throws {Error} for an invalid value */
+/**
+ * Reads and validates the exporter's arguments.
+ * @throws {Error} if a value is invalid
+ */
 export function readWebhookConfiguration(configuration: ExporterConfiguration): WebhookConfiguration {
   const given = configuration.instantiate(DEFAULTS);
   const url = URL.canParse(given.url) ? new URL(given.url) : undefined;

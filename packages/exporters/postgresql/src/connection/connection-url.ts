@@ -53,7 +53,10 @@ const URL_PARTS = /^postgres(?:ql)?:\/\/(?:([^:/?@]*)(?::([^/?]*))?@)?([^/?@]*)(
 const HOST_AND_PORT = /^(?:\[([^\]]*)\]|([^:]*))(?::(\d*))?$/;
 const ENCODING_ADVICE = 'Percent-encode the characters @ : / ? & % in a password, such as %40 for @.';
 
-/** @throws {SettingError} whose message has no part of the URL that could be a password */
+/**
+ * Parses a connection URL.
+ * @throws {SettingError} whose message has no part of the URL that could be a password
+ */
 export function parseConnectionUrl(url: string): ConnectionSettings {
   const parts = URL_PARTS.exec(url.trim());
   const authorities = parts?.[3]?.split(',').map((each) => HOST_AND_PORT.exec(each));
@@ -106,7 +109,7 @@ function settingsOf(given: (name: string) => string | undefined): ConnectionSett
   };
 }
 
-/** A single port applies to all hosts. */
+/** Pairs the hosts with their ports. A single port applies to all hosts. */
 function endpointsOf(hosts: readonly string[], ports: readonly string[]): readonly Endpoint[] {
   return hosts.map((host, index) => {
     const port = Number(ports[ports.length === 1 ? 0 : index] || DEFAULT_PORT);

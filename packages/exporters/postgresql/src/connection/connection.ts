@@ -187,7 +187,10 @@ async function connectBound(client: pg.Client, usesTls: boolean): Promise<void> 
   await connectWithChannelBinding(client, unbound);
 }
 
-/** As in libpq, the weaker modes verify the certificate only if a CA is given. The files are read anew for each connection. */
+/**
+ * Returns the TLS options, and reads their files anew for each connection. As in libpq, the modes below `verify-full` verify the
+ * certificate only if a CA is given.
+ */
 async function tlsOptionsOf({ host }: Endpoint, settings: ConnectionSettings): Promise<ConnectionOptions> {
   const { sslMode, caFile, certificateFile, keyFile, keyPassword } = settings;
   return {

@@ -12,10 +12,9 @@ import { COMPARED_INSTANCES, LEASE_MS } from '../limits.js';
 import type { PartitionStatus, StatusStore, StoredStatus, Target } from './status-store.js';
 
 /**
- * - `same`: the last record that the tables reflect is one of this log.
- * - `unknown`: that record is from before the change feed, or the tables are empty.
- * - `behind`: the read model has not reached that position yet.
- * - `diverged`: this log has another record at that position, has skipped it, or ends before it.
+ * How the tables compare with the local log. `same`: their last record is in this log. `unknown`: that record predates the change
+ * feed, or the tables are empty. `behind`: the read model has not reached it yet. `diverged`: this log has a different record at
+ * that position, has skipped it, or ends before it.
  */
 type Comparison = 'same' | 'unknown' | 'behind' | 'diverged';
 

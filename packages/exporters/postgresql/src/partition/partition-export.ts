@@ -177,7 +177,7 @@ export class PartitionExport {
     }
   }
 
-  /** @returns undefined if this replica has to wait */
+  /** Runs one export step in the current transaction. Returns undefined if this replica has to wait. */
   async #export(connection: Connection, store: StatusStore, role: Role) {
     const target = await store.lockAndRead();
     const local = this.feed.state();

@@ -41,7 +41,10 @@ interface TargetRow {
 }
 
 export class StatusStore {
-  /** @param schema the schema's name, quoted for SQL */
+  /**
+   * Creates the store for one partition.
+   * @param schema the schema's name, quoted for SQL
+   */
   constructor(
     private readonly connection: Connection,
     private readonly schema: string,
@@ -75,7 +78,10 @@ export class StatusStore {
     );
   }
 
-  /** @param exportedUntilMs undefined if no further record has been exported */
+  /**
+   * Writes the partition's row of `export_status`.
+   * @param exportedUntilMs the new value of `exported_until`, or undefined if no further record has been exported
+   */
   async write(status: PartitionStatus, exportedUntilMs: number | undefined): Promise<void> {
     const columns =
       'position, read_position, read_epoch_ms, purge_id, settings_checksum, copying_table, copying_after';

@@ -15,18 +15,21 @@ import { HISTORY_TABLES } from '../schema/history-tables.js';
 import { instanceDeletions, TABLES_OF_INSTANCES } from '../schema/instance-deletion.js';
 import { timeOf } from './upsert-statement.js';
 
-/** The first key is excluded, and the last one included. */
+/** A range of keys that excludes `after` and includes `last`. */
 type KeyRange = readonly [after: string, last: string];
 
 const ALL_KEYS: KeyRange = ['0', textOf(makeKey(MAX_PARTITIONS, MAX_KEY_COUNTER))];
 
-/** Audit entries outlive their instance. */
+/** The tables whose rows are removed with their instance. The audit log is excluded, because its entries outlive the instance. */
 const REMOVED_WITH_INSTANCES = TABLES_OF_INSTANCES.filter((table) => table !== 'audit_log');
 
 export class RowRemoval {
   readonly #ownKeys: KeyRange;
 
-  /** @param schema the schema's name, quoted for SQL */
+  /**
+   * Creates the removal for one partition.
+   * @param schema the schema's name, quoted for SQL
+   */
   constructor(
     private readonly connection: Connection,
     private readonly schema: string,
@@ -199,7 +202,7 @@ export class RowRemoval {
     }
   }
 
-  /** @returns the number of removed rows */
+  /** Deletes up to `ROWS_PER_REMOVAL` rows that match the condition, and returns their number. */
   async #removeSome(table: string, condition: string, values: readonly Parameter[]): Promise<number> {
     const removed = await this.connection.query(
       `DELETE FROM ${this.schema}.${table} WHERE ctid = ANY (ARRAY(
@@ -214,7 +217,7 @@ export class RowRemoval {
   }
 }
 
-/** The first column of every table is its key, or the first part of it. */
+/** Returns a table's first column, which is always its key or the first part of it. */
 function keyColumnOf(table: ExportedTable): string {
   return Object.keys(HISTORY_TABLES[table].columns)[0] ?? '';
 }

@@ -14,7 +14,10 @@ import { columnsOf, upsertStatement } from './upsert-statement.js';
 export class RowWriter {
   readonly #statements: ReadonlyMap<ExportedTable, string>;
 
-  /** @param schema the schema's name, quoted for SQL */
+  /**
+   * Creates a writer for one schema.
+   * @param schema the schema's name, quoted for SQL
+   */
   constructor(
     private readonly schema: string,
     private readonly warn: (message: string) => void,
@@ -23,6 +26,7 @@ export class RowWriter {
   }
 
   /**
+   * Writes the batches into their tables.
    * @param isCareful true if PostgreSQL has already rejected a value in these batches. That value is then searched for and
    * omitted.
    */

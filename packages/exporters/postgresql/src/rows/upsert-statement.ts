@@ -11,7 +11,10 @@ type DescribedColumn<Name extends HistoryTableName> = Exclude<
 type Mismatch<Name extends ExportedTable> =
   Exclude<ExportedColumn<Name>, DescribedColumn<Name>> | Exclude<DescribedColumn<Name>, ExportedColumn<Name>>;
 
-/** This stops compiling when a column is only in the read model's export or only in the schema. The message names it. */
+/**
+ * A compile-time check that the read model's export and the schema have the same columns. The compiler's error names a column
+ * that only one has.
+ */
 export const MISMATCHED_COLUMNS: Readonly<
   Record<{ [Name in ExportedTable]: Mismatch<Name> }[ExportedTable], never>
 > = {};
@@ -46,7 +49,10 @@ export function columnsOf(name: ExportedTable): readonly (Column & { readonly na
   );
 }
 
-/** @param schema the schema's name, quoted for SQL */
+/**
+ * Returns the SQL that inserts or updates a batch of rows in a table.
+ * @param schema the schema's name, quoted for SQL
+ */
 export function upsertStatement(schema: string, name: ExportedTable): string {
   const { primaryKey }: Table = HISTORY_TABLES[name];
   const columns = columnsOf(name);

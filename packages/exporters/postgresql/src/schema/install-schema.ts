@@ -10,8 +10,9 @@ const ADVICE = 'Have an administrator run the output of "grevy postgresql schema
 type Need = 'nothing' | 'views' | 'tables' | 'schema';
 
 /**
+ * Creates or migrates the schema if necessary.
  * @returns a warning if only the views could not be replaced, which does not hinder the export
- * @throws {ExportProblem}
+ * @throws {ExportProblem} if the tables cannot be created or migrated
  */
 export async function installSchema(connection: Connection, schema: string): Promise<string | undefined> {
   const need = await needOf(connection, schema);

@@ -2,7 +2,10 @@
 import { SettingError } from '../errors.js';
 import { MAX_NAME_BYTES } from '../limits.js';
 
-/** @throws {SettingError} */
+/**
+ * Validates the name of the schema.
+ * @throws {SettingError} if the name is invalid
+ */
 export function checkSchemaName(name: string): void {
   const bytes = Buffer.byteLength(name);
   // PostgreSQL reserves `pg_` for itself, and `$user` has a meaning of its own in a search path.

@@ -59,7 +59,7 @@ export class ExportLoop {
     }
   }
 
-  /** @returns whether the partition has more to do at once */
+  /** Runs one export step of a partition, and returns whether it has more to do at once. */
   async #take(turn: Turn): Promise<boolean> {
     const failure = this.#failures.get(turn);
     if (!this.#has(turn) || SYSTEM_RUNTIME.monotonicMs() < (failure?.retryAtMs ?? 0)) return false;

@@ -12,7 +12,7 @@ const EVENTS = [
 
 const listOf = (types: readonly string[]): string => `(${types.map(quoteString).join(', ')})`;
 
-/** The same elements as in the event log of `grevy history export`. */
+/** The element types in the event log view, which are the same as in the event log of `grevy history export`. */
 export const LOGGED_TYPES = listOf([...ACTIVITIES, ...EVENTS]);
 
 /**

@@ -45,7 +45,7 @@ export const CASE_EVENTS: Report = {
     process_version: 'integer',
     case_state: 'text',
   },
-  // Without OFFSET 0, PostgreSQL may join the instances to all events of the history.
+  // The query uses OFFSET 0, because PostgreSQL may otherwise join the instances to all events of the history.
   query: (isInPeriod) => `
     SELECT i.process_instance_key, e.activity, e.completed_at, e.resource, e.started_at, e.element_id, e.element_type,
       e.element_instance_key, i.process_id, i.tenant_id, i.business_id, i.process_version,

@@ -1,4 +1,4 @@
-/** Incidents by their cause, as the monitor groups them, but for all versions of a process. */
+/** The report of incidents by their cause. It groups them as the monitor does, but across all versions of a process. */
 import { OF_ELEMENT, type Report } from './view.js';
 
 export const INCIDENT_CAUSES: Report = {

@@ -16,7 +16,7 @@ export const PATHS: Report = {
     mean_time: 'interval',
     example_instance_key: 'bigint',
   },
-  // Most instances take their flows in one of a few orders, so the flows are sorted once for each order.
+  // The query sorts the flows once for each distinct order and not for each instance, because most instances share a few orders.
   query: (isInPeriod) => `
     SELECT p.tenant_id, p.process_id, p.sequence_flows,
       (SELECT string_agg(steps.activity, ' > ' ORDER BY steps.first_key) FROM (

@@ -1,4 +1,4 @@
-/** Activities that an instance has entered more than once. */
+/** The report of rework: activities that an instance has entered more than once. */
 import { WORK_TYPES } from './element-types.js';
 import { OF_ELEMENT, type Report } from './view.js';
 

@@ -1,11 +1,14 @@
-/** The work of people by candidate group. A task counts for each of its groups, and for the group null if it has none. */
+/** The report of user tasks by candidate group. A task counts for each of its groups, and for the group null if it has none. */
 import { TIME_COLUMNS, TIME_STATISTICS } from './times.js';
 import { OF_PROCESS, type Report, type View } from './view.js';
 
 const TASKS_BY_GROUP = `user_tasks t
       LEFT JOIN LATERAL (SELECT DISTINCT unnest(t.candidate_groups) AS candidate_group) offered ON true`;
 
-/** As in the task list, a task is not open while listeners check its creation or its cancellation. */
+/**
+ * The SQL condition for an open task. As in the task list, a task is not open while listeners check its creation or its
+ * cancellation.
+ */
 const IS_OPEN = "t.ended_at IS NULL AND t.state NOT IN ('CREATING', 'CANCELING')";
 
 export const WORKLOAD: View = {

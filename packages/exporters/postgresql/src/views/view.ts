@@ -35,8 +35,8 @@ export function viewStatements(name: string, { comment, query }: View): string[]
 }
 
 /**
- * A body in `BEGIN ATOMIC` is bound to its tables when it is created, so the caller's `search_path` does not matter. PostgreSQL
- * inlines such a function, and applies a condition on the process or the tenant before it aggregates.
+ * Returns the SQL that creates a report's function. Its body is in `BEGIN ATOMIC`, so the caller's `search_path` does not matter.
+ * PostgreSQL inlines such a function, and applies a condition on the process or the tenant before it aggregates.
  */
 export function reportStatements(name: string, report: Report): string[] {
   const { comment, time, columns } = report;

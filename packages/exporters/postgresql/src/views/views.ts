@@ -24,8 +24,8 @@ export const VIEWS: Readonly<Record<string, View>> = {
 };
 
 /**
- * The statements run in the transaction of the migration, after the tables exist, with the schema as the only entry of
- * `search_path`. Each must be repeatable, as `CREATE OR REPLACE VIEW` is, which also keeps the privileges that were granted.
+ * The statements that create the views. They run in the migration's transaction after the tables exist, with only the schema in
+ * `search_path`. Each must be repeatable, like `CREATE OR REPLACE VIEW`, which also keeps the granted privileges.
  */
 export const VIEW_STATEMENTS: readonly string[] = [
   ...Object.entries(VIEWS).flatMap(([name, view]) => viewStatements(name, view)),
