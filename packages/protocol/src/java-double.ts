@@ -1,7 +1,7 @@
 /**
- * Text of 64-bit floats as the reference prints them (spec 03 §1.1, rule 10): plain with at least one
- * fraction digit for 10^-3 <= |x| < 10^7 (`1.0`), else scientific (`1.0E7`, `1.234E-4`). The text reads back as the
- * same number, but is not always the shortest that does: the digits are those of Java up to 18.
+ * Formats a double as Zeebe does (spec 03 §1.1, rule 10): plain with at least one fraction digit for 10^-3 <= |x| < 10^7 (`1.0`),
+ * otherwise scientific (`1.0E7`, `1.234E-4`). The digits are the ones that Java 18 and older print: they parse back to the same
+ * number, but are not always the shortest.
  */
 export function javaDoubleText(value: number): string {
   if (!Number.isFinite(value)) return String(value);
@@ -16,11 +16,11 @@ function withFraction(digits: string): string {
   return digits.includes('.') ? digits : `${digits}.0`;
 }
 
-/** Below, the shortest digits are Java's, from 10^-3 on. */
+/** From 10^-3 up to this limit, JavaScript and Java print the same digits. */
 const EXACT_INTEGERS_END = 2 ** 53;
 const LONG_END = 2 ** 63;
 
-/** `d` or `d.ddd`, and the decimal exponent, of a positive number outside of 10^-3 … 10^7. */
+/** Returns the mantissa (`d` or `d.ddd`) and the decimal exponent of a positive number outside of 10^-3 … 10^7. */
 function digitsOf(value: number): readonly [digits: string, exponent: number] {
   if (value >= EXACT_INTEGERS_END && value < LONG_END) return integerDigits(BigInt(value));
   if (value < 1e-3 || value >= LONG_END) return generatedDigits(value);
@@ -28,7 +28,9 @@ function digitsOf(value: number): readonly [digits: string, exponent: number] {
   return [digits, Number(exponent)];
 }
 
-/** All digits of an integer but for those that its last binary digits do not tell. */
+/**
+ * Returns the mantissa and exponent of a large integer, after rounding off the trailing digits that exceed a double's precision.
+ */
 function integerDigits(value: bigint): readonly [string, number] {
   const untoldBits = Math.max(value.toString(2).length - 55, 0);
   const untoldDigits = Math.floor(untoldBits * Math.log10(2));
@@ -38,14 +40,14 @@ function integerDigits(value: bigint): readonly [string, number] {
 }
 
 /**
- * Digits one by one until what is left is less than half the step between neighbouring numbers, two at least. (G. L.
- * Steele, J. L. White: How to Print Floating-Point Numbers Accurately, 1990.) Above a power of two the step is that
- * below it.
+ * Generates at least two digits, and stops when the remainder is less than half the gap between neighbouring doubles (G. L.
+ * Steele, J. L. White: How to Print Floating-Point Numbers Accurately, 1990). For a power of two, the smaller gap below the
+ * number is used on both sides.
  */
 function generatedDigits(value: number): readonly [string, number] {
   const [fraction, binaryExponent] = decompose(value);
   const narrowing = (fraction & (fraction - 1n)) === 0n ? 1n : 0n;
-  // value = rest / unit, and half a step = margin / unit
+  // The value is `rest / unit`, and half the gap to the neighbouring double is `margin / unit`.
   let rest = fraction << (1n + narrowing + atLeastZero(binaryExponent));
   let unit = 1n << (1n + narrowing + atLeastZero(-binaryExponent));
   let margin = 1n << atLeastZero(binaryExponent);
@@ -73,7 +75,7 @@ function generatedDigits(value: number): readonly [string, number] {
   }
 }
 
-/** fraction × 2^exponent, exactly. */
+/** Splits a double into two integers, so that it is exactly fraction × 2^exponent. */
 function decompose(value: number): readonly [fraction: bigint, exponent: bigint] {
   const bits = new DataView(new ArrayBuffer(8));
   bits.setFloat64(0, value);
@@ -91,7 +93,7 @@ function isBelowPowerOfTen(rest: bigint, unit: bigint, exponent: number): boolea
   return exponent >= 0 ? rest < unit * 10n ** BigInt(exponent) : rest * 10n ** BigInt(-exponent) < unit;
 }
 
-/** `d.ddd` without zeros at the end. */
+/** Formats digits as `d.ddd`, without trailing zeros. */
 function mantissa(digits: string): string {
   const first = digits.charAt(0);
   const others = digits.slice(1).replace(/0+$/, '');

@@ -1,4 +1,4 @@
-/** Job policies as users write them, and which of them govern a job (spec 38 §1). */
+/** Job policies as users define them, and the rules that decide which policies apply to a job (spec 38 §1). */
 import {
   MAX_JOB_BACKOFF_FACTOR,
   MAX_JOB_POLICY_COUNT,
@@ -7,16 +7,22 @@ import {
 } from './limits.js';
 import { jobPolicy, type JobPolicyValue } from './values/job-policy.js';
 
-/** Identifies a policy. For a job, all four are given. */
+/**
+ * The four fields that identify a policy. A policy may leave the process and the element empty, but the scope of a job has all
+ * four.
+ */
 export type JobPolicyScope = Pick<JobPolicyValue, 'tenantId' | 'jobType' | 'bpmnProcessId' | 'elementId'>;
 
 export interface JobPolicyDefinition {
   readonly jobType: string;
   /** Narrows the policy to all versions of one process. */
   readonly processDefinitionId?: string | undefined;
-  /** Narrows the policy to one element of that process. */
+  /** Narrows the policy to one element of the process that `processDefinitionId` names. */
   readonly elementId?: string | undefined;
-  /** For failures that name no backoff. By default it doubles, up to one hour or the initial delay, whichever is longer. */
+  /**
+   * The retry backoff for job failures that specify none. By default the delay doubles with each failure, up to one hour or the
+   * initial delay, whichever is longer.
+   */
   readonly backoff?:
     | {
         readonly initialDelayMs: number;
@@ -24,28 +30,31 @@ export interface JobPolicyDefinition {
         readonly maxDelayMs?: number | undefined;
       }
     | undefined;
-  /** The timeout with this number raises an incident. */
+  /** An incident is raised when a job has timed out this many times. */
   readonly maxTimeouts?: number | undefined;
-  /** If it is left out, a paused policy stays paused. */
+  /** Whether the activation of jobs is paused. If the field is omitted, a paused policy stays paused. */
   readonly paused?: boolean | undefined;
-  /** Activated jobs in the whole cluster. */
+  /** The maximum number of jobs that may be activated at the same time in the whole cluster. */
   readonly maxActive?: number | undefined;
-  /** Activations in any period of this length, in the whole cluster. */
+  /** The rate limit: the maximum number of activations in any period of `periodMs`, in the whole cluster. */
   readonly rate?: { readonly activations: number; readonly periodMs: number } | undefined;
 }
 
 const DEFAULT_BACKOFF_FACTOR = 2;
 const DEFAULT_MAX_BACKOFF_MS = 3_600_000;
 
-/** How the error messages begin with which a gateway fails the jobs that no worker has received. A policy adds no backoff to those. */
+/**
+ * The prefixes of the error messages with which a gateway fails jobs that it could not deliver to a worker. A policy adds no
+ * backoff to such failures.
+ */
 export const UNDELIVERED_JOB_MESSAGES = {
   clientGone: 'Failed to send activated jobs to client',
   tooLarge: 'the response is bigger than the maximum allowed message size',
 } as const;
 
 /**
- * The policies that govern a job, narrowest first. The first one with a backoff decides the backoff, and likewise for
- * `maxTimeouts`. The pauses and limits of all of them apply.
+ * Returns the policies that apply to a job, narrowest first. The narrowest policy that sets a backoff decides the backoff, and
+ * likewise for `maxTimeouts`. The pauses and limits of all returned policies apply.
  */
 export function governingJobPolicies<Policy extends JobPolicyScope>(
   policies: readonly Policy[],
@@ -68,12 +77,12 @@ export function narrowestPolicyFirst(one: JobPolicyScope, other: JobPolicyScope)
   return widthOf(one) - widthOf(other);
 }
 
-/** The same for two policies exactly if they have the same scope. */
+/** Returns an ID that is equal for two policies if and only if they have the same scope. */
 export function jobPolicyId({ tenantId, jobType, bpmnProcessId, elementId }: JobPolicyScope): string {
   return JSON.stringify([tenantId, jobType, bpmnProcessId, elementId]);
 }
 
-/** `charge`, `charge in order` or `charge in order/pay`. */
+/** Formats the scope of a policy for display: `charge`, `charge in order` or `charge in order/pay`. */
 export function jobPolicyName({ jobType, bpmnProcessId, elementId }: JobPolicyScope): string {
   if (bpmnProcessId === '') return jobType;
   return `${jobType} in ${bpmnProcessId}${elementId === '' ? '' : `/${elementId}`}`;
@@ -83,7 +92,7 @@ export function jobPolicyName({ jobType, bpmnProcessId, elementId }: JobPolicySc
 export function jobPolicyViolation(definition: JobPolicyDefinition): string | undefined {
   const { processDefinitionId, elementId, backoff, rate } = definition;
   for (const name of ['jobType', 'processDefinitionId', 'elementId'] as const) {
-    // An empty ID must not widen the policy to the whole type.
+    // A blank process or element ID is rejected, because it would silently widen the policy to the whole job type.
     if (definition[name]?.trim() === '') return `Expected the ${name} of a job policy not to be blank`;
     if ((definition[name]?.length ?? 0) > MAX_JOB_POLICY_ID_LENGTH)
       return `Expected the ${name} of a job policy to have at most ${MAX_JOB_POLICY_ID_LENGTH} characters`;
@@ -108,7 +117,7 @@ export function jobPolicyViolation(definition: JobPolicyDefinition): string | un
   return undefined;
 }
 
-/** The value of a command, for a valid definition. */
+/** Converts a valid definition to the record value of a job policy command. */
 export function jobPolicyValue(definition: JobPolicyDefinition, tenantId: string): JobPolicyValue {
   const { jobType, processDefinitionId = '', elementId = '', backoff, paused, rate } = definition;
   return jobPolicy.create({

@@ -1,6 +1,6 @@
 /**
  * An immutable list of canonical JSON texts. A changed copy shares all but one chunk of items with the original, and the text of
- * the whole list is built only when somebody asks for it.
+ * the whole list is built lazily.
  */
 import { endOfValue } from './json-scanner.js';
 import { JSON_NULL, type JsonText } from './json-text.js';
@@ -10,7 +10,7 @@ const CHUNK_ITEMS = 64;
 
 interface Chunk {
   readonly items: readonly JsonText[];
-  /** The items with commas between them, once they have been joined. */
+  /** The items joined with commas; undefined until that text is first needed. */
   text: string | undefined;
 }
 
@@ -28,7 +28,7 @@ export class JsonList {
     this.#text = text;
   }
 
-  /** The list of this text; undefined if the text is not a list. */
+  /** Parses the JSON text of a list. Returns undefined if the text is not a list. */
   static of(text: JsonText): JsonList | undefined {
     if (!text.startsWith('[')) return undefined;
     const items: JsonText[] = [];
@@ -44,7 +44,7 @@ export class JsonList {
     return new JsonList(chunks, items.length, text.length, text);
   }
 
-  /** The text of a list of this many nulls. */
+  /** Returns the JSON text of a list of `size` nulls. */
   static textOfNulls(size: number): JsonText {
     return (size === 0 ? EMPTY_LIST : `[${JSON_NULL}${`,${JSON_NULL}`.repeat(size - 1)}]`) as JsonText;
   }
@@ -61,7 +61,7 @@ export class JsonList {
     return this.#chunks[Math.floor(index / CHUNK_ITEMS)]?.items[index % CHUNK_ITEMS];
   }
 
-  /** The first characters of the text. The rest of it is not built. */
+  /** Returns the first `length` characters of the list's JSON text, without building the whole text. */
   textStart(length: number): string {
     if (this.textLength <= length) return this.text;
     let start = '';
@@ -73,8 +73,8 @@ export class JsonList {
   }
 
   /**
-   * A copy with this item at the index. The index behind the last item appends it.
-   * @throws RangeError for an index beyond that
+   * Returns a copy of the list with the item at `index` replaced. An index equal to the size appends the item.
+   * @throws RangeError if the index is negative or greater than the size
    */
   with(index: number, item: JsonText): JsonList {
     if (index < 0 || index > this.size) {

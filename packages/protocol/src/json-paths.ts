@@ -4,10 +4,10 @@ import { JsonList } from './json-list.js';
 import { jsonString } from './json-string.js';
 import type { JsonDocument, JsonText } from './json-text.js';
 
-/** Keys of objects, and indexes of lists as decimal text. */
+/** A path into a JSON value. Each step is the key of an object, or the index of a list as decimal text. */
 export type JsonPath = readonly string[];
 
-/** Undefined if there is no string at the path. */
+/** Returns the string at the path, or undefined if there is no string. */
 export function stringAt(json: JsonText, path: JsonPath): string | undefined {
   let found: JsonText | undefined = json;
   for (const step of path) found = found && childrenOf(found).find(([name]) => name === step)?.[1];
@@ -15,8 +15,8 @@ export function stringAt(json: JsonText, path: JsonPath): string | undefined {
 }
 
 /**
- * Gives each string that contains `part` to `replace`, and puts the result in its place. Keys stay.
- * @param part has no character that JSON escapes
+ * Replaces each string value that contains `part` with the result of `replace`. The keys of objects are not changed.
+ * @param part must not contain a character that JSON escapes
  */
 export function replaceStrings<Json extends JsonText>(
   json: Json,

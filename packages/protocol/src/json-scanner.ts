@@ -1,4 +1,4 @@
-/** Finds where values end in canonical JSON text, without reading them. */
+/** Finds where values end in canonical JSON text, without parsing them. */
 
 const DOUBLE_QUOTE = 0x22;
 const COMMA = 0x2c;
@@ -8,7 +8,7 @@ const CLOSING_BRACKET = 0x5d;
 const OPENING_BRACE = 0x7b;
 const CLOSING_BRACE = 0x7d;
 
-/** Offset behind the closing quote of the string that begins at `start`. */
+/** Returns the offset after the closing quote of the string that begins at `start`. */
 export function endOfString(text: string, start: number): number {
   let end = text.indexOf('"', start + 1);
   while (end > 0 && isEscaped(text, end)) end = text.indexOf('"', end + 1);
@@ -16,14 +16,14 @@ export function endOfString(text: string, start: number): number {
   return end + 1;
 }
 
-/** Whether an odd number of backslashes stands before the offset. */
+/** Whether the character at the offset is preceded by an odd number of backslashes. */
 function isEscaped(text: string, offset: number): boolean {
   let start = offset;
   while (text.charCodeAt(start - 1) === BACKSLASH) start--;
   return (offset - start) % 2 === 1;
 }
 
-/** Offset behind the value that begins at `start`. */
+/** Returns the offset after the value that begins at `start`. */
 export function endOfValue(text: string, start: number): number {
   let depth = 0;
   let at = start;

@@ -1,11 +1,11 @@
 /**
- * Strings in JSON, escaped as the reference does (spec 01 §9.3): quote, backslash and control characters;
- * supplementary characters as surrogate pairs with upper-case hex; everything else as it is.
+ * Escapes JSON strings as Zeebe does (spec 01 §9.3). Quotes, backslashes and control characters are escaped, and supplementary
+ * characters become surrogate pairs in upper-case hex. All other characters stay unchanged.
  */
 import type { JsonText } from './json-text.js';
 
 const NEEDS_ESCAPE = /["\\\u0000-\u001f\ud800-\udfff]/;
-/** Up to here a loop over the characters is faster than the regular expression. */
+/** For strings up to this length, a loop over the characters is faster than the regular expression. */
 const SHORT_LENGTH = 32;
 
 const SHORT_ESCAPES = new Map([
@@ -18,7 +18,7 @@ const SHORT_ESCAPES = new Map([
   [0x5c, '\\\\'],
 ]);
 
-/** The escape of a UTF-16 code unit, or undefined if it stands for itself. */
+/** Returns the escape sequence of a UTF-16 code unit, or undefined if it needs none. */
 export function jsonEscape(codeUnit: number): string | undefined {
   if (
     codeUnit >= 0x20 &&

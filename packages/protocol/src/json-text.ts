@@ -1,8 +1,7 @@
 /**
- * Canonical JSON text: how variables are stored, compared, exported and sent to workers.
- *
- * Invariants of both types: no white space, exact integers and long decimals, floats in the format of `javaDoubleText`, escapes as
- * written by `jsonString`. Two values are equal if their texts are equal (names in an object keep their order).
+ * Canonical JSON text, the form in which variables are stored, compared, exported and sent to workers. It has no white space,
+ * keeps integers and long decimals exact, formats floats with `javaDoubleText` and escapes strings with `jsonString`. Two values
+ * are equal if their texts are equal (the names in an object keep their order).
  */
 
 declare const jsonTextBrand: unique symbol;
@@ -20,5 +19,5 @@ export const EMPTY_DOCUMENT = '{}' as JsonDocument;
 /** The JSON value null. */
 export const JSON_NULL = 'null' as JsonText;
 
-/** What stands in a record that leaves its value out; no JSON. */
+/** The empty string, which a record has in place of an omitted value. It is not valid JSON. */
 export const NO_JSON = '' as JsonText;

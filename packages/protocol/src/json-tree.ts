@@ -1,4 +1,4 @@
-/** Canonical JSON text that is taken apart only where a path leads. Everything else keeps its text, so numbers stay exact. */
+/** A lazily parsed tree over canonical JSON text. Parts that are not visited keep their text, so numbers stay exact. */
 import { documentEntries, documentFromEntries } from './documents.js';
 import { JsonList } from './json-list.js';
 import type { JsonDocument, JsonText } from './json-text.js';
@@ -17,7 +17,7 @@ export class JsonTree {
     return this.text.startsWith('[');
   }
 
-  /** The fields by name, or the items by position. */
+  /** The fields of an object by name, or the items of a list by their 1-based position. */
   get children(): ReadonlyMap<PathStep, JsonTree> {
     return (this.#children ??= new Map<PathStep, JsonTree>(
       this.isObject
@@ -30,7 +30,9 @@ export class JsonTree {
     return path.reduce<JsonTree | undefined>((tree, step) => tree?.children.get(step), this);
   }
 
-  /** The text of this object or list with other children. Undefined removes a child, and new fields come last. */
+  /**
+   * Returns the JSON text of this object or list with the changes applied. Undefined removes a child, and new fields come last.
+   */
   with(changed: ReadonlyMap<PathStep, JsonText | undefined>): JsonText {
     const texts = new Map<PathStep, JsonText | undefined>();
     for (const [step, { text }] of this.children) texts.set(step, text);

@@ -13,18 +13,18 @@ import { MAX_KEY_COUNTER, MAX_PARTITIONS } from './limits.js';
 
 declare const keyBrand: unique symbol;
 
-/** Key of an entity, exact in memory. Convert with `keyToInt64` or `keyToText` before it leaves the process. */
+/** The key of an entity in its in-memory form. Convert it with `keyToInt64` or `keyToText` before it leaves the process. */
 export type Key = number & { readonly [keyBrand]: true };
 
 const COUNTER_SPAN = 2 ** 45;
 const WIRE_COUNTER_BITS = 51n;
 const WIRE_COUNTER_MASK = (1n << WIRE_COUNTER_BITS) - 1n;
 const LOW_HALF = 1e8;
-/** Decimal halves of 2^51, which is what one partition adds. */
+/** 2^51, the distance between the 64-bit keys of neighbouring partitions, split into its high digits and its low 8 digits. */
 const WIRE_PARTITION_HIGH = 22_517_998;
 const WIRE_PARTITION_LOW = 13_685_248;
 
-/** "No key": -1 in every form. */
+/** Stands for a missing key. It is -1 in memory, on the wire and in JSON. */
 export const NO_KEY: Key = brand(-1);
 
 /**
@@ -45,23 +45,23 @@ export function makeKey(partitionId: number, counter: number): Key {
   return brand(partitionId * COUNTER_SPAN + counter);
 }
 
-/** Partition that generated the key; -1 for `NO_KEY`. */
+/** Returns the partition that generated the key, or -1 for `NO_KEY`. */
 export function partitionOfKey(key: Key): number {
   return Math.floor(key / COUNTER_SPAN);
 }
 
-/** Counter part of the key; -1 for `NO_KEY`. */
+/** Returns the counter part of the key, or -1 for `NO_KEY`. */
 export function counterOfKey(key: Key): number {
   return key < 0 ? -1 : key - partitionOfKey(key) * COUNTER_SPAN;
 }
 
-/** The key as the signed 64-bit integer of the wire. */
+/** Converts a key to the signed 64-bit integer that is sent on the wire. */
 export function keyToInt64(key: Key): bigint {
   if (key < 0) return -1n;
   return (BigInt(partitionOfKey(key)) << WIRE_COUNTER_BITS) + BigInt(counterOfKey(key));
 }
 
-/** The key of a 64-bit integer, or undefined if it has none in memory (partition or counter beyond the limits). */
+/** Converts a 64-bit integer to a key. Returns undefined if its partition or counter exceeds the limits. */
 export function keyFromInt64(int64: bigint): Key | undefined {
   if (int64 === -1n) return NO_KEY;
   const partitionId = Number(int64 >> WIRE_COUNTER_BITS);
@@ -70,7 +70,7 @@ export function keyFromInt64(int64: bigint): Key | undefined {
   return brand(partitionId * COUNTER_SPAN + counter);
 }
 
-/** Decimal text of the 64-bit integer, as in JSON and in messages. */
+/** Formats a key as the decimal text of its 64-bit integer, as JSON and messages show it. */
 export function keyToText(key: Key): string {
   if (key < 0) return '-1';
   const { high, low } = keyToHalves(key);
@@ -78,8 +78,8 @@ export function keyToText(key: Key): string {
 }
 
 /**
- * The 64-bit integer of a key other than `NO_KEY` in two halves, since the whole may not be an exact number: the lower
- * one has 8 decimal digits.
+ * Splits the 64-bit integer of a key into its low 8 decimal digits and the rest, because the whole may exceed 2^53. The key must
+ * not be `NO_KEY`.
  */
 export function keyToHalves(key: Key): { readonly high: number; readonly low: number } {
   const partitionId = partitionOfKey(key);
@@ -90,13 +90,13 @@ export function keyToHalves(key: Key): { readonly high: number; readonly low: nu
   return { high: partitionId * WIRE_PARTITION_HIGH + counterHigh + carry, low: low - carry * LOW_HALF };
 }
 
-/** The key of a decimal text, or undefined if it is no 64-bit integer or beyond the limits. */
+/** Parses a key from decimal text. Returns undefined if the text is not a 64-bit integer or exceeds the limits of keys. */
 export function keyFromText(text: string): Key | undefined {
   if (!/^-?\d{1,19}$/.test(text)) return undefined;
   return keyFromInt64(BigInt(text));
 }
 
-/** Whether a number is a key: the check decoders need before they trust one. */
+/** Whether a number is a valid key. Decoders check this before they use a number as a key. */
 export function isKey(value: number): value is Key {
   return (
     value === -1 || (Number.isSafeInteger(value) && value >= 0 && value < (MAX_PARTITIONS + 1) * COUNTER_SPAN)

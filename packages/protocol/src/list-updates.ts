@@ -1,8 +1,7 @@
 /**
- * Turns the records of a list that is written item by item back into VARIABLE UPDATED records with whole values (ADR 244).
- *
- * LIST_UPDATED has the whole list and is the base of the ITEM_UPDATED records that follow it. A base and its changes lie in
- * one window of the log, so a reader never has to go back further than to the start of that window.
+ * Turns the records of a list that is written item by item back into VARIABLE UPDATED records with whole values (ADR 244). A
+ * LIST_UPDATED record has the whole list and is the base of the ITEM_UPDATED records that follow it. A base and its updates lie
+ * in the same window of the log, so a reader never has to go back beyond the start of that window.
  */
 import { JsonList } from './json-list.js';
 import type { Key } from './key.js';
@@ -17,12 +16,12 @@ export function isListUpdate(record: AnyRecord): record is ListUpdate {
   return valueType === 'VARIABLE' && (intent === 'LIST_UPDATED' || intent === 'ITEM_UPDATED');
 }
 
-/** The first position of the window that holds this one. */
+/** Returns the first position of the log window that contains `position`. */
 export function listWindowStart(position: number): number {
   return position - (position % LIST_WINDOW_RECORDS);
 }
 
-/** The last position at which a change may refer to this base. */
+/** Returns the last position at which an item update may refer to the whole list at `basePosition`. */
 export function listWindowEnd(basePosition: number): number {
   return listWindowStart(basePosition) + LIST_WINDOW_RECORDS - 1;
 }
@@ -30,17 +29,20 @@ export function listWindowEnd(basePosition: number): number {
 interface KnownList {
   readonly list: JsonList;
   readonly basePosition: number;
-  /** Of the last record that it reflects. */
+  /** The position of the last record that was applied to the list. */
   readonly position: number;
 }
 
-/** The current values of lists. It must be given every list update of a variable from its base on, in the order of the log. */
+/**
+ * Tracks the current values of list variables. It needs a variable's LIST_UPDATED record and all later item updates, in log
+ * order.
+ */
 export class UpdatedLists {
-  /** By the key of the variable, the least recently updated first. */
+  /** The lists by variable key, the least recently updated first. */
   readonly #lists = new Map<Key, KnownList>();
   #textLength = 0;
 
-  /** Records that it has had already change nothing, so a part of the log may be read again. */
+  /** Applies an update to its list. Updates that were already applied are ignored, so a part of the log may be read again. */
   apply({ key, intent, position, value }: ListUpdate): void {
     const known = this.#lists.get(key);
     if (known !== undefined && known.position >= position) return;
@@ -53,7 +55,10 @@ export class UpdatedLists {
     this.#textLength += list.textLength;
   }
 
-  /** The UPDATED record for the update that was applied last to its variable; undefined if its base is not known. */
+  /**
+   * Converts the update that was applied last to an UPDATED record with the whole list. Returns undefined if the list is not
+   * known.
+   */
   wholeRecordOf(update: ListUpdate): RecordOf<'VARIABLE'> | undefined {
     const known = this.#lists.get(update.key);
     if (known?.position !== update.position) return undefined;
@@ -74,7 +79,7 @@ export class UpdatedLists {
     this.#lists.delete(key);
   }
 
-  /** Forgets the least recently updated lists, except one, until their texts have at most this length together. */
+  /** Evicts the least recently updated lists, except `keptKey`, until their total text length is at most `maxTextLength`. */
   shrink(maxTextLength: number, keptKey: Key): void {
     for (const key of this.#lists.keys()) {
       if (this.#textLength <= maxTextLength) return;

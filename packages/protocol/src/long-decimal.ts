@@ -1,7 +1,10 @@
-/** Tells a decimal whose digits a double would lose from the text of a double (spec 01 §9.2). */
+/** Detects decimal numbers that would lose digits if they were stored as a double (spec 01 §9.2). */
 import { MAX_NUMBER_LENGTH } from './limits.js';
 
-/** FEEL depends on no package, and has the same rule in its `numbers/long-decimal.ts`. */
+/**
+ * Whether a decimal has more digits than a double can keep. The FEEL package has no dependencies, so it has its own copy of this
+ * rule in `numbers/long-decimal.ts`.
+ */
 export function isLongDecimal(text: string): boolean {
   if (text.length <= 16) return false;
   const size = Math.abs(Number(text));

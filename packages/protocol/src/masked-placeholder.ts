@@ -1,16 +1,21 @@
-/** Recognizes JSON that was copied with the placeholder of a masked value, which must never be stored as data (ADR 312). */
+/**
+ * Detects the placeholder of a masked value in JSON that a user has copied, because the placeholder must never be stored (ADR
+ * 312).
+ */
 
-/** The string that is shown in place of a masked value, or of the part of a string that repeats one. */
+/** The string that is shown in place of a masked value, also where that value appears inside another string. */
 export const PLACEHOLDER = '(hidden)';
 
-/** A gateway that masks variables adds this trailer to its topology, with the value `true`; any other with `false`. */
+/** The gRPC trailer of the topology response that says whether the gateway masks variables (`true` or `false`). */
 export const MASKS_TRAILER = 'grevy-masks';
 
-/** The rejection of a request that has no stored value which the placeholder could keep. */
+/** The rejection message for a request that contains the placeholder where there is no stored value to keep. */
 export const PLACEHOLDER_REJECTION =
   '"(hidden)" stands for a masked value and cannot be stored. Enter the real value, or leave the variable out.';
 
-/** Whether the placeholder occurs at all, also within a string of which only a part was hidden. Ordinary text may have it too. */
+/**
+ * Whether the placeholder occurs anywhere in the JSON, even inside a longer string. Ordinary text can therefore match by chance.
+ */
 export function mayHaveHiddenPart(json: string): boolean {
   return json.includes(PLACEHOLDER);
 }
@@ -20,20 +25,20 @@ export function hasPlaceholder(json: string): boolean {
 }
 
 export interface NamedScalar {
-  /** The name of the variable that has it. */
+  /** The name of the variable that contains this string or number. */
   readonly variable: string;
   readonly text: string;
   /** Whether the variable, or a field on the way to the value, has a masked name. */
   readonly isMasked: boolean;
 }
 
-/** The strings and numbers of variables, which are given as names with JSON texts. */
+/** Yields every string and number inside the variables, which are given as pairs of name and JSON text. */
 export function* scalarsOf(
   variables: Iterable<readonly [name: string, json: string]>,
   maskedNames: RegExp,
 ): Generator<NamedScalar> {
   for (const [variable, json] of variables) {
-    // A stack instead of recursion: values may be nested deeply.
+    // The traversal uses a stack instead of recursion, because values may be deeply nested.
     const open: (readonly [unknown, boolean])[] = [[JSON.parse(json), maskedNames.test(variable)]];
     for (let next = open.pop(); next !== undefined; next = open.pop()) {
       const [value, isMasked] = next;

@@ -15,7 +15,10 @@ interface Container {
   index: number;
 }
 
-/** @throws RangeError if the bytes are not exactly one value that JSON can express */
+/**
+ * Converts one MessagePack value to canonical JSON text.
+ * @throws RangeError if the bytes are not exactly one value that JSON can express
+ */
 export function messagePackToJson(bytes: Uint8Array): JsonText {
   const reader = new MessagePackReader(bytes);
   const open: Container[] = [];
@@ -56,7 +59,7 @@ class MessagePackReader {
     return this.#at === this.#bytes.length;
   }
 
-  /** The JSON of a scalar, or the header of a container. */
+  /** Reads the next item, and returns the JSON of a scalar or the header of a container. */
   next(): string | Container {
     const format = this.#unsigned(1);
     if (format < 0x80) return String(format);
@@ -82,7 +85,7 @@ class MessagePackReader {
     );
   }
 
-  /** Bytes behind their length, which takes 1, 2 or 4 bytes. */
+  /** Reads length-prefixed bytes. The prefix has 2^exponent bytes. */
   #sized(exponent: number): Uint8Array {
     return this.#take(this.#unsigned(2 ** exponent));
   }
@@ -99,7 +102,7 @@ class MessagePackReader {
     return this.#bytes.subarray(this.#skip(size), this.#at);
   }
 
-  /** @returns where the skipped bytes begin */
+  /** Skips `size` bytes, and returns the offset at which they begin. */
   #skip(size: number): number {
     if (this.#at + size > this.#bytes.length) throw new RangeError('Expected more bytes of MessagePack');
     this.#at += size;

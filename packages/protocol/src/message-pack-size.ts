@@ -1,7 +1,6 @@
 /**
- * Sizes in MessagePack, the form in which the reference keeps values: its limits count these bytes (spec 10 §1.2.2).
- *
- * Invariants: nothing is copied or parsed into objects; nesting is followed in a list of our own. Time is linear.
+ * Computes the size that values have in MessagePack, because Zeebe stores values in that form and its limits count those bytes
+ * (spec 10 §1.2.2). The functions run in linear time, without recursion, copying or parsing into objects.
  */
 import type { JsonText } from './json-text.js';
 
@@ -22,17 +21,17 @@ const OPENING_BRACE = 0x7b;
 const CLOSING_BRACE = 0x7d;
 
 const FLOAT_BYTES = 9;
-/** Integers with more digits take the largest form. */
+/** Integers with more digits than this need MessagePack's largest integer format. */
 const MAX_SHORT_DIGITS = 10;
 /** A longer number is neither a double nor a 64-bit integer. MessagePack has no form for it, so it counts as text. */
 const MAX_FLOAT_LENGTH = 26;
 
-/** Bytes of a text in UTF-8. */
+/** Returns the length of a text in UTF-8 bytes. */
 export function utf8Size(text: string): number {
   let size = text.length;
   for (let i = 0; i < text.length; i++) {
     const codeUnit = text.charCodeAt(i);
-    // Either half of a surrogate pair counts two of its four bytes.
+    // A surrogate pair takes four bytes, so each half counts as two.
     if (codeUnit >= 0x80) size += codeUnit < 0x800 || (codeUnit & 0xf800) === 0xd800 ? 1 : 2;
   }
   return size;
@@ -42,7 +41,7 @@ export function stringSize(text: string): number {
   return sizeWithHeader(utf8Size(text));
 }
 
-/** A string or binary of this length with its header. */
+/** Returns the size of a string or binary value of `bytes` bytes, including its header. */
 export function sizeWithHeader(bytes: number): number {
   if (bytes < 32) return 1 + bytes;
   if (bytes < 256) return 2 + bytes;
@@ -62,17 +61,17 @@ export function integerSize(value: number): number {
   return value >= -(2 ** 31) ? 5 : 9;
 }
 
-/** Header of an array or map with this many items or entries. */
+/** Returns the header size of an array or map with this many items. */
 export function listHeaderSize(items: number): number {
   if (items < 16) return 1;
   return items < 65_536 ? 3 : 5;
 }
 
-/** The value of canonical JSON text; 0 for no text. */
+/** Returns the MessagePack size of the value that the JSON text describes, or 0 for an empty text. */
 export function jsonTextSize(text: JsonText): number {
   let size = 0;
   let at = 0;
-  /** Commas so far of every open array and object: one less than its items, unless it is empty. */
+  /** For each open array or object, the number of commas seen so far. A container has one more item than commas. */
   const commas: number[] = [];
   while (at < text.length) {
     const codeUnit = text.charCodeAt(at);
@@ -140,7 +139,7 @@ export function jsonTextSize(text: JsonText): number {
   return size;
 }
 
-/** `\u001f` or half of a pair, `\ud83d`. */
+/** Returns the UTF-8 size of a `\uXXXX` escape, which is a control character or half of a surrogate pair. */
 function escapedCodeSize(text: string, start: number): number {
   const code = Number.parseInt(text.slice(start + 2, start + 6), 16);
   if (code < 0x80) return 1;

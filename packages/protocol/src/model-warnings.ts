@@ -1,27 +1,27 @@
 /** The warnings of a deployment, and how they travel in the trailers of a gRPC call (ADR 185). */
 
-/** Something in a deployed file that is not executed. */
+/** A warning about a part of a deployed file that the engine does not execute. */
 export interface ModelWarning {
   readonly resourceName: string;
   /** The BPMN element or the decision; absent if the warning is about the whole file. */
   readonly elementId?: string;
   readonly line?: number;
-  /** A whole sentence: it names file and element, and says what happens instead. */
+  /** A complete sentence that names the file and the element, and says what the engine does instead. */
   readonly message: string;
 }
 
-/** What the answer to a deployment has besides its protobuf message. Both are absent if there is no warning. */
+/** The fields that a deployment response has in addition to its protobuf message. Both are absent if there are no warnings. */
 export interface DeploymentWarnings {
   readonly warnings?: readonly ModelWarning[];
   /** How many further warnings did not fit into the trailers. */
   readonly omittedWarnings?: number;
 }
 
-/** A JSON list of warnings in printable ASCII. */
+/** The gRPC trailer that carries the warnings as a JSON list in printable ASCII. */
 const WARNINGS_TRAILER = 'grevy-warnings';
 const OMITTED_TRAILER = 'grevy-warnings-omitted';
 
-/** As many of the first warnings as fit into `maxBytes`, and the number of the others. */
+/** Builds the trailers with as many warnings as fit into `maxBytes`, and with the number of omitted warnings. */
 export function warningTrailers(warnings: readonly ModelWarning[], maxBytes: number): Record<string, string> {
   const items: string[] = [];
   let bytes = '['.length;
@@ -38,7 +38,7 @@ export function warningTrailers(warnings: readonly ModelWarning[], maxBytes: num
   };
 }
 
-/** Trailers that cannot be read count as none: the deployment has succeeded all the same. */
+/** Reads the warnings from gRPC trailers. Malformed trailers are ignored, because the deployment itself has succeeded. */
 export function warningsOfTrailers(
   trailers: Readonly<Record<string, string | undefined>>,
 ): DeploymentWarnings {
@@ -57,7 +57,7 @@ export function warningsOfTrailers(
   }
 }
 
-/** The warnings of an answer that was made in the same process. */
+/** Returns the warnings of a response from a gateway in the same process, which needs no trailers. */
 export function warningsOfAnswer(answer: object): DeploymentWarnings {
   const { warnings }: DeploymentWarnings = answer;
   return warnings === undefined ? {} : { warnings };

@@ -1,4 +1,6 @@
-/** The brokers and partitions that are out of service. Every report of a cluster's health derives them here, so all reports agree. */
+/**
+ * Finds the brokers and partitions that are out of service. All health reports of a cluster use this file, so that they agree.
+ */
 import type { ClusterTopology } from './bus/bus.js';
 import { partitionsInUse } from './bus/partitions-in-use.js';
 
@@ -9,10 +11,13 @@ export interface Outage {
   readonly unavailablePartitionIds: readonly number[];
 }
 
-/** The response to `Topology` lists only running brokers, so this gRPC trailer names the others, separated by commas. */
+/**
+ * The gRPC trailer that lists the IDs of the brokers that are down, separated by commas. The `Topology` response omits those
+ * brokers.
+ */
 export const DOWN_BROKERS_TRAILER = 'grevy-down-brokers';
 
-/** Without the log of its `nats-server`, nobody can tell these causes apart. */
+/** The possible reasons why a gateway sees no broker. Only the log of the gateway's `nats-server` shows which reason applies. */
 export const NO_BROKER_CAUSES =
   'the brokers are down, or its contact points, its GREVY_CLUSTER_SECRET or its certificate do not match theirs';
 
@@ -34,7 +39,7 @@ export function outageOf(topology: ClusterTopology): Outage {
   };
 }
 
-/** Returns one sentence for each broker and each partition, and none for a healthy cluster. */
+/** Returns one sentence for each broker that is down and each unavailable partition. The list is empty for a healthy cluster. */
 export function formatOutage({ downBrokerIds, unavailablePartitionIds }: Outage): readonly string[] {
   return [
     ...downBrokerIds.map((id) => `Broker ${id} is down.`),

@@ -71,11 +71,11 @@ export type PermissionType = PermissionOn<ResourceType>;
 /** The resource id that stands for every resource of a type. */
 export const ANY_RESOURCE = '*';
 
-/** A permission on a user task can be granted to whoever the task names in one of these properties. */
+/** The properties of a user task through which a permission can be granted, for example to the task's assignee. */
 export const USER_TASK_PROPERTIES = ['assignee', 'candidateUsers', 'candidateGroups'] as const;
 export type UserTaskProperty = (typeof USER_TASK_PROPERTIES)[number];
 
-/** Where one permission holds. */
+/** The resources to which a permission applies. */
 export interface Scope {
   /** Exact ids, or `ANY_RESOURCE`. */
   readonly resourceIds: readonly string[];
@@ -86,19 +86,22 @@ export type Grants = {
   readonly [Type in ResourceType]?: { readonly [Permission in PermissionOn<Type>]?: Scope };
 };
 
-/** Limits permissions to what the task list does (ADR 205). */
+/** Restricts some of a caller's permissions to the operations that the task list performs (ADR 205). */
 export interface TaskListLimit {
-  /** The part of the caller's grants that is limited. */
+  /** The caller's grants to which the restriction applies. */
   readonly grants: Grants;
-  /** In a command: the names of the variables that the sender's form was opened without. */
+  /** The names of the variables that were hidden from the sender when the form was opened. It is only set in commands. */
   readonly maskedVariables?: readonly string[];
-  /** In an assignment: the groups of the new assignee. */
+  /** The groups of the new assignee. It is only set in a command that assigns a task. */
   readonly groupsOfAssignee?: readonly string[];
-  /** In an assignment with multi-tenancy: the tenants of the new assignee, if the gateway can know them. */
+  /**
+   * The tenants of the new assignee. It is only set when a task is assigned with multi-tenancy on, and if the gateway knows the
+   * tenants.
+   */
   readonly tenantsOfAssignee?: readonly string[];
 }
 
-/** Plain data, so that it can be passed to other threads and brokers. */
+/** The permissions of a caller. They are plain data, so that they can be passed to other threads and brokers. */
 export type Permissions =
   /** Authorizations are disabled, or the server itself is the caller. */
   | { readonly kind: 'all' }
@@ -109,11 +112,19 @@ export type Permissions =
       readonly username: string | undefined;
       /** The ids and the names of the caller's groups, since a model may name a candidate group by either. */
       readonly groups: readonly string[];
-      /** Absent unless the caller has some of its grants only as a requester or a clerk. */
+      /**
+       * Restricts the grants that the caller has only through the built-in roles `requester` or `clerk`. It is absent if there
+       * are none.
+       */
       readonly taskList?: TaskListLimit;
-      /** The processes, or `*`, for which the caller has the ready role `support`. No command carries them. */
+      /**
+       * The IDs of the processes (or `*`) for which the caller has the built-in role `support`. Commands do not carry this field.
+       */
       readonly repairedProcessIds?: readonly string[];
-      /** In a repair by that role: the processes that the caller may update without the role. In the others, repairs are limited. */
+      /**
+       * Only set in a repair by the role `support`: the processes that the caller may update even without that role. In all other
+       * processes, the role's limits apply.
+       */
       readonly unlimitedProcessIds?: readonly string[];
     };
 

@@ -2,11 +2,11 @@
 
 export const DEADLINE_PROPERTY = 'io.grevy:deadline';
 
-/** Years and months are left out, because they have no fixed length. */
+/** Matches an ISO 8601 duration without years and months, which have no fixed length. */
 const DURATION = /^P(?:(\d+)W)?(?:(\d+)D)?(?:T(?=\d)(?:(\d+)H)?(?:(\d+)M)?(?:(\d+)S)?)?$/;
 const UNITS_MS = [604_800_000, 86_400_000, 3_600_000, 60_000, 1_000];
 
-/** Undefined unless the value is a positive ISO 8601 duration. */
+/** Converts a deadline to milliseconds. Returns undefined unless the value is a positive ISO 8601 duration. */
 export function deadlineMsOf(value: string): number | undefined {
   const amounts = DURATION.exec(value.trim())?.slice(1) ?? [];
   const durationMs = UNITS_MS.reduce((sum, unitMs, index) => sum + unitMs * Number(amounts[index] ?? 0), 0);

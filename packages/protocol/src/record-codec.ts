@@ -1,11 +1,7 @@
 /**
- * The binary form of records inside a batch.
- *
- * Most records of a batch share their envelope with the record before, but for the position, which is the next;
- * one flag says so. And many carry the very value object that the record before of their value type had (an
- * element instance on its way through its life cycle); another flag says so, and the reader shares the object, too.
- *
- * A record may have an attachment: bytes that are no part of it, for whoever wrote the batch. Other readers ignore them.
+ * The binary form of the records in a batch. One flag says that a record has the previous record's envelope with the next
+ * position. Another says that it has the same value object as the previous record of its value type.
+ * A record may have an attachment: extra bytes that only the writer of the batch interprets. Other readers ignore them.
  */
 import type { BatchReader } from './codec/batch-reader.js';
 import type { BatchWriter } from './codec/batch-writer.js';
@@ -19,7 +15,7 @@ import { jsonOfPermissions, permissionsOfJson } from './stored-permissions.js';
 import { valueTypeById, valueTypeDescription } from './value-types.js';
 
 const RECORD_TYPE_MASK = 0b11;
-/** In place of the record type: a second byte follows, with the record type and further flags. */
+/** If the record type bits have this value, a second byte follows with the real record type and further flags. */
 const EXTENDED = 0b11;
 const PROCESSED_IN_BATCH = 1 << 2;
 const REJECTION = 1 << 3;
@@ -32,24 +28,25 @@ const SAME_VALUE = 1 << 7;
 const OPERATION_REFERENCE = 1 << 2;
 const SENT_BY_USER = 1 << 3;
 const SENT_BY_CLIENT = 1 << 4;
-/** From feature level EXACTLY_ONCE_DELIVERY on. */
+/** Says that the record has an attachment. It is only written from feature level EXACTLY_ONCE_DELIVERY on. */
 const ATTACHMENT = 1 << 5;
-/** From feature level ENGINE_OF_8_9 on. */
+/** Says that the record has the sender's permissions. It is only written from feature level ENGINE_OF_8_9 on. */
 const SENDER_PERMISSIONS = 1 << 6;
 /**
- * From feature level ENGINE_OF_8_10 on, in the first record of a batch: values of the batch may be references (ADR 244).
- * Older readers stop here. This is the last free flag; the next extension can put EXTENDED in place of the record type again.
+ * Set in the first record of a batch whose values may contain references (ADR 244), from feature level ENGINE_OF_8_10 on. Older
+ * readers cannot read such a batch. This is the last free flag: to add more, write EXTENDED as the record type in the second byte
+ * too.
  */
 const SHARES_TEXTS = 1 << 7;
 const EXTENDED_DETAILS = OPERATION_REFERENCE | SENT_BY_USER | SENT_BY_CLIENT;
 
-/** Any of them: there is more between envelope and value. */
+/** If any of these flags is set, optional details follow between the envelope and the value. */
 const WITH_DETAILS = REJECTION | OTHER_TENANTS | OTHER_RECORD_VERSION;
 
 const FIRST_RECORD_VERSION = 1;
 const DEFAULT_TENANTS: readonly string[] = Object.freeze([DEFAULT_TENANT_ID]);
 
-/** What most records do not have: they share `NO_DETAILS`. */
+/** The envelope fields that have their defaults in most records. All such records share the object `NO_DETAILS`. */
 export type RecordDetails = Pick<
   RecordEnvelope,
   | 'rejectionType'
@@ -69,7 +66,7 @@ export const NO_DETAILS: RecordDetails = Object.freeze({
   sender: undefined,
 });
 
-/** A record up to its value, but for what `previous` of the reader has. */
+/** The fields of a record that precede its value, except those that the reader keeps in `reader.previous`. */
 export interface RecordHeader {
   readonly kind: RecordKind;
   readonly key: Key;
@@ -79,7 +76,7 @@ export interface RecordHeader {
 
 /**
  * Appends a record to a batch.
- * @throws RangeError if a number is no safe integer. The batch holds half a record then: `reset` the writer.
+ * @throws RangeError if a number is not a safe integer. The batch then contains a partial record, so `reset` the writer.
  */
 export function encodeRecord(writer: BatchWriter, record: AnyRecord, attachment?: Uint8Array): void {
   const { authorizedTenants, valueType, value, operationReference, sender } = record;
@@ -146,13 +143,14 @@ export function decodeRecord(reader: BatchReader): AnyRecord {
   const header = readHeader(reader);
   const record = envelopeOf(header, reader) as RecordEnvelope & { value: unknown };
   record.value = readValue(reader, header.kind);
-  // The parts of the union were read together, by the schema and the intents of this value type.
+  // The cast is safe, because the intent and the value were both read according to the same value type.
   return record as AnyRecord;
 }
 
 /**
- * Reads the next record of a batch up to its value. That follows in the batch, unless `reader.previous.hasSameValue`.
- * @throws DecodeError as `decodeRecord`
+ * Reads the next record of a batch up to its value. The value comes next in the batch, unless `reader.previous.hasSameValue` is
+ * set.
+ * @throws DecodeError if the bytes are damaged, or if a newer version wrote the record.
  */
 export function readHeader(reader: BatchReader): RecordHeader {
   const flags = reader.readByte();
@@ -205,7 +203,7 @@ export function envelopeOf(
     partitionId: previous.partitionId,
     authorizedTenants: details.authorizedTenants,
     recordVersion: details.recordVersion,
-    // The place of the value, so that every record has the same hidden class.
+    // This reserves the property, so that every record has the same hidden class in V8.
     value: undefined,
     processedInBatch,
     operationReference: details.operationReference,
@@ -266,7 +264,7 @@ function writeEnvelope(writer: BatchWriter, record: AnyRecord): void {
   previous.brokerVersion = brokerVersion;
 }
 
-/** Index in `RECORD_TYPES`. */
+/** Returns the index of the record type in `RECORD_TYPES`. */
 function recordTypeId(recordType: RecordType): number {
   return recordType === 'EVENT' ? 0 : recordType === 'COMMAND' ? 1 : 2;
 }
@@ -282,7 +280,7 @@ function readValue(reader: BatchReader, { valueType, valueTypeId, schema }: Reco
   return value;
 }
 
-/** In two halves, since the whole may not be an exact number. */
+/** Writes a 64-bit integer as two 32-bit halves, because the whole may not be a safe integer. */
 function writeInt64(writer: BatchWriter, value: bigint): void {
   writer.writeUnsigned(Number(BigInt.asUintN(32, value)));
   writer.writeUnsigned(Number(BigInt.asUintN(32, value >> 32n)));

@@ -12,7 +12,7 @@ import { VALUE_TYPE_NAMES, valueTypeDescription } from './value-types.js';
 /** The JSON text of each member of an object. Numbers stay text, because keys do not fit into a double. */
 export type Members = ReadonlyMap<string, string>;
 
-/** Returns the JSON of a field as we write it, or undefined if the field has its default. */
+/** Returns the JSON of a field in the form that Grevy writes, or undefined if the field has its default. */
 export type Dialect = (members: Members, name: string, field: AnyField) => string | undefined;
 
 const OWN_DIALECT: Dialect = (members, name, { presence }) =>
@@ -24,7 +24,10 @@ export interface Authorizations {
   readonly authorized_client_id?: string;
 }
 
-/** @throws Error when the text is not that of a record, exactly as it was written */
+/**
+ * Parses a record from its exported JSON.
+ * @throws Error if the text is not the JSON of a record exactly as it was exported
+ */
 export function recordFromJson(json: string): AnyRecord {
   const members = membersOf(json);
   const plain = (name: keyof RecordEnvelope | 'authorizations'): unknown =>
@@ -57,7 +60,7 @@ export function recordFromJson(json: string): AnyRecord {
     operationReference: operationReference === undefined ? undefined : BigInt(operationReference),
     sender: senderOf(authorizations),
   };
-  // The value was read by the schema of its value type.
+  // The cast is safe, because the value was read with the schema of its value type.
   return record as AnyRecord;
 }
 
@@ -102,7 +105,7 @@ function readField(kind: FieldKind, json: string, dialect: Dialect): unknown {
   }
 }
 
-/** JSON does not name the type of a variant, so it is the one whose fields differ least from the members. */
+/** Reads a variant. JSON does not name the variant's type, so this chooses the type whose fields best match the members. */
 function readVariant(variants: Variants, members: Members, dialect: Dialect): object | null {
   const distanceIn = (format: RecordFormat, { fields, jsonConstants }: AnyObjectSchema) => {
     const shown = fields.filter(([, { since }]) => isShownIn(format, since)).map(([name]) => name);
@@ -115,7 +118,7 @@ function readVariant(variants: Variants, members: Members, dialect: Dialect): ob
   return nearest === undefined ? null : { type: nearest[0], value: readObject(nearest[1], members, dialect) };
 }
 
-/** @param json canonical, as that of `elementsOf` */
+/** Splits a JSON object into its members. The text must be canonical JSON. */
 export function membersOf(json: string): Members {
   return new Map(documentEntries(json as JsonDocument));
 }

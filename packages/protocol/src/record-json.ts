@@ -11,7 +11,10 @@ export function recordToJson(record: AnyRecord): string {
   return recordToJsonIn(DEFAULT_RECORD_FORMAT, record);
 }
 
-/** The fields of a format, in the order of the specification. Whether it has the record at all, `recordInFormat` says. */
+/**
+ * Serializes a record with the fields of a format, in the order of the specification. It does not check whether the format omits
+ * the record; `recordInFormat` does that.
+ */
 export function recordToJsonIn(format: RecordFormat, record: AnyRecord): string {
   return (
     `{"position":${record.position}` +
@@ -23,7 +26,7 @@ export function recordToJsonIn(format: RecordFormat, record: AnyRecord): string 
   );
 }
 
-/** The fields that are the same in many records, up to the value. */
+/** Serializes the envelope fields that many records have in common, from `recordType` up to the name of the `value` field. */
 export function kindToJson(record: RecordEnvelope): string {
   return (
     `,"recordType":"${record.recordType}"` +
@@ -40,13 +43,16 @@ export function kindToJson(record: RecordEnvelope): string {
   );
 }
 
-/** As later versions name them (ADR 137); where nobody signs in, the object is that of 8.3. */
+/**
+ * Serializes the sender with the field names of later Camunda versions (ADR 137). Without a sender, the JSON is the same as in
+ * 8.3.
+ */
 function senderJson({ sender }: RecordEnvelope): string {
   if (sender === undefined) return '';
   return `,"${sender.kind === 'user' ? 'authorized_username' : 'authorized_client_id'}":${jsonString(sender.name)}`;
 }
 
-/** A field of later versions, so only records of clients that use it have it (spec 03 §12). */
+/** Serializes the operation reference. Zeebe 8.3 lacks this field, so it only appears if the client has set it (spec 03 §12). */
 function operationReferenceJson({ operationReference }: RecordEnvelope): string {
   return operationReference === undefined ? '' : `,"operationReference":${operationReference}`;
 }

@@ -1,23 +1,23 @@
-/** Kinds of records: what all with the same record type, value type and intent have in common, found by their numbers. */
+/** A record kind is a combination of record type, value type and intent. This file looks up kinds by their stored numbers. */
 import { isIntentShownIn } from './record-format/record-in-format.js';
 import { RECORD_TYPES, type RecordEnvelope } from './record.js';
 import type { AnyObjectSchema } from './schema/description.js';
 import { RECORD_FORMATS, type RecordFormat } from './schema/since.js';
 import { intentByNumber, valueTypeById, valueTypeDescription } from './value-types.js';
 
-/** There is one object for each kind. */
+/** A combination of record type, value type and intent. Each combination has only one such object. */
 export type RecordKind = Pick<RecordEnvelope, 'recordType' | 'valueType' | 'intent'> & {
   readonly valueTypeId: number;
-  /** Of the value. */
+  /** The schema of the record's value. */
   readonly schema: AnyObjectSchema;
-  /** The record formats that have its value type and intent. */
+  /** The record formats that include this value type and intent. */
   readonly formats: readonly RecordFormat[];
 };
 
-/** By the id of the value type, then by `RECORD_TYPES.length * intent + record type`. */
+/** The cached kinds, indexed by the ID of the value type and then by `RECORD_TYPES.length * intent + record type`. */
 const kinds: (RecordKind | undefined)[][] = [];
 
-/** Undefined when the value type or its intent is unknown. */
+/** Returns the kind with these stored numbers, or undefined if the value type or the intent is unknown. */
 export function recordKind(
   recordTypeId: number,
   valueTypeId: number,

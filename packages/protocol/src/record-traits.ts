@@ -1,4 +1,4 @@
-/** What the description of its value type says about a record: who owns it, and who consumes it. */
+/** Derives from a record's value type which process instance owns the record, and which components consume it. */
 import type { Key } from './key.js';
 import type { AnyRecord } from './record.js';
 import {
@@ -15,14 +15,16 @@ type OwnedValueType = {
   [V in ValueType]: Descriptions[V]['owner'] extends 'instance' ? V : never;
 }[ValueType];
 
-/** The value types that name a consumer. */
+/** The value types whose description lists the consumer `C`. */
 export type ValueTypeFor<C extends Consumer> = {
   [V in ValueType]: C extends Descriptions[V]['consumers'][number] ? V : never;
 }[ValueType];
 
 export type RecordFor<C extends Consumer> = Extract<AnyRecord, { readonly valueType: ValueTypeFor<C> }>;
 
-/** Tells the records of a consumer from the others. A `switch` behind it can be exhaustive. */
+/**
+ * Returns a type guard for the records that the consumer handles, so that a `switch` over their value types can be exhaustive.
+ */
 export function consumerFilter<C extends Consumer>(
   consumer: C,
 ): (record: AnyRecord) => record is RecordFor<C> {

@@ -8,18 +8,21 @@ import type { IntentOf, ValueOf, ValueType } from './value-types.js';
 export const RECORD_TYPES = ['EVENT', 'COMMAND', 'COMMAND_REJECTION'] as const;
 export type RecordType = (typeof RECORD_TYPES)[number];
 
-/** Who sent a command, as far as a sign-in tells. */
+/** The authenticated user or client that sent a command. */
 export interface Sender {
-  /** `client`: a program with credentials of its own. */
+  /** A `client` is a program that has its own credentials. */
   readonly kind: 'user' | 'client';
   readonly name: string;
-  /** What the partition has to compare with the target of the command; undefined if nothing restricts it (ADR 149). */
+  /**
+   * The permissions that the partition must check against the command's target; undefined if the sender is unrestricted (ADR
+   * 149).
+   */
   readonly permissions?: GrantedPermissions;
 }
 
 /** A record of one value type. */
 export interface RecordOf<V extends ValueType> {
-  /** From 1, without gaps. */
+  /** The position in the partition's log. Positions start at 1 and have no gaps. */
   readonly position: number;
   /** Position of the log command whose processing wrote this record; -1 if none did. */
   readonly sourceRecordPosition: number;
@@ -36,27 +39,29 @@ export interface RecordOf<V extends ValueType> {
   readonly brokerVersion: string;
   readonly partitionId: number;
   readonly authorizedTenants: readonly string[];
-  /** Version of the event semantics: chooses the applier on replay. */
+  /** The version of the event's semantics, which selects the event applier on replay. */
   readonly recordVersion: number;
   readonly value: ValueOf<V>;
-  /** A command that was processed in the batch that wrote it. Internal: not in JSON. */
+  /**
+   * Whether the record is a command that was processed in the batch that wrote it. The field is internal and not shown in JSON.
+   */
   readonly processedInBatch: boolean;
   /**
-   * What the client that caused the record calls its operation, a signed 64-bit integer; undefined if it said nothing
+   * The signed 64-bit integer with which the client labelled the request that caused the record; undefined if the client set none
    * (spec 01 §1.4).
    */
   readonly operationReference: bigint | undefined;
-  /** Only of commands, and only where clients sign in. */
+  /** The authenticated sender. It is only set on commands, and only if authentication is enabled. */
   readonly sender?: Sender | undefined;
 }
 
 /** A record of any value type; `valueType` tells which. */
 export type AnyRecord = { [V in ValueType]: RecordOf<V> }[ValueType];
 
-/** All of a record but its value. */
+/** All fields of a record except its value. */
 export type RecordEnvelope = Omit<AnyRecord, 'value'>;
 
-/** What answers a command. */
+/** The parts of a record that are sent to the client as the response to a command. */
 export type ResponseRecord = {
   [V in ValueType]: {
     readonly valueType: V;

@@ -8,7 +8,9 @@ export const REJECTION_TYPES = {
   INVALID_STATE: { id: 3, grpcStatus: 'FAILED_PRECONDITION' },
   PROCESSING_ERROR: { id: 4, grpcStatus: 'INTERNAL' },
   EXCEEDED_BATCH_RECORD_SIZE: { id: 5, grpcStatus: 'UNKNOWN' },
-  /** Only for a command that carries permissions, so no older broker reads it (spec 32 §4). */
+  /**
+   * Only a command that carries permissions can get this rejection, so it never reaches a broker too old to know it (spec 32 §4).
+   */
   FORBIDDEN: { id: 7, grpcStatus: 'PERMISSION_DENIED' },
   /** Not a rejection. */
   NULL_VAL: { id: 255, grpcStatus: 'UNKNOWN' },
@@ -16,13 +18,13 @@ export const REJECTION_TYPES = {
 
 export type RejectionType = keyof typeof REJECTION_TYPES;
 
-/** The record of such a rejection has no reason (spec 10 §1.5.3), but a client needs one. */
+/** The explanation that a client gets for EXCEEDED_BATCH_RECORD_SIZE, whose rejection record has no reason (spec 10 §1.5.3). */
 const TOO_LARGE =
   'The records that the command would write are larger than the maximum message size ' +
   '(zeebe.broker.network.maxMessageSize, 4 MB by default). Variables are written at least twice, so they can take ' +
   'less than half of it. Store large data elsewhere and pass a reference.';
 
-/** The text a client sees. */
+/** Formats a rejection as the error message that the client sees. */
 export function rejectionMessage(intent: string, type: RejectionType, reason: string): string {
   const explanation = type === 'EXCEEDED_BATCH_RECORD_SIZE' && reason === '' ? TOO_LARGE : reason;
   return `Command '${intent}' rejected with code '${type}': ${explanation}`;

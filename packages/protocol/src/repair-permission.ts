@@ -1,6 +1,7 @@
 /**
- * The changes that the ready role `support` may make (ADR 205). No permission allows just that: `UPDATE_PROCESS_INSTANCE` also migrates
- * instances, completes jobs, and gets their secrets. So the role lacks that permission, and counts as having it for repairs alone.
+ * The repairs that the built-in role `support` may make (ADR 205). `UPDATE_PROCESS_INSTANCE` would be too broad for the role,
+ * because it also allows migrating instances, completing jobs and reading their secrets. The role therefore gets that permission
+ * only while a repair command is checked.
  */
 import type { Access } from './access.js';
 import { memoize } from './memoize.js';
@@ -8,7 +9,7 @@ import { ANY_RESOURCE } from './permissions.js';
 import { type GrantedPermissions, scopeOfPermission } from './required-permissions.js';
 import type { CommandIntentOf, ValueType } from './value-types.js';
 
-/** Every other command is refused, also one that is added later. */
+/** The commands that count as repairs. This is an allowlist, so commands that are added later are excluded by default. */
 const REPAIR_COMMANDS: { readonly [V in ValueType]?: readonly CommandIntentOf<V>[] } = {
   INCIDENT: ['RESOLVE'],
   JOB: ['UPDATE_RETRIES'],
@@ -35,7 +36,10 @@ const withUpdate = memoize(
   },
 );
 
-/** The access with which a repair is checked. */
+/**
+ * Returns the access for checking a repair: the caller also gets `UPDATE_PROCESS_INSTANCE` on the processes for which it has the
+ * role `support`.
+ */
 export function repairingAccess(access: Access): Access {
   const { permissions } = access;
   if (permissions.kind === 'all' || permissions.repairedProcessIds === undefined) return access;

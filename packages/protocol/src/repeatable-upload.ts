@@ -1,2 +1,5 @@
-/** An upload with such a document id may be repeated with the same content, and then gives the existing document (ADR 125). */
+/**
+ * An upload is idempotent if its document ID has this prefix: repeating it with the same content returns the existing document
+ * (ADR 125).
+ */
 export const REPEATABLE_ID_PREFIX = 'grevy-once-';

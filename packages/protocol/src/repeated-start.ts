@@ -1,11 +1,11 @@
-/** The rules for repeatable starts on which gateways, partitions and the history have to agree (ADR 120). */
+/** The rules for idempotent starts of process instances, which gateways, partitions and the read model share (ADR 120). */
 import { type Key, keyToText } from './key.js';
 import type { AnyRecord } from './record.js';
 import type { ProcessInstanceCreationValue } from './values/process-instance-creation.js';
 
 /**
- * The text whose hash chooses the partition of a start; undefined if any partition may take it. Only that partition knows whether
- * the business ID or the idempotency key is taken.
+ * Returns the string whose hash selects the partition for a new process instance, or undefined if any partition will do. Only
+ * that partition knows whether the business ID or the idempotency key is already in use.
  */
 export function routingKeyOfStart({
   businessId,
@@ -17,7 +17,7 @@ export function routingKeyOfStart({
 
 const REPETITION = 'The request repeats the start of process instance';
 
-/** A repetition changes nothing, so the log has a rejection with this reason, while the client gets the original response. */
+/** Returns the rejection reason that the log records for a repeated start. The client gets the original response instead. */
 export function repetitionReason(processInstanceKey: Key): string {
   return `${REPETITION} '${keyToText(processInstanceKey)}'`;
 }

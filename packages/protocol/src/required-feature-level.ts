@@ -8,7 +8,10 @@ import { isDefault } from './schema/field.js';
 import { SINCE_8_9, SINCE_8_10 } from './schema/since.js';
 import { type ValueType, valueTypeDescription } from './value-types.js';
 
-/** The lowest level at which a command or an event may be on a log. Fields that have their default are not written. */
+/**
+ * Returns the lowest feature level at which the record may be written. Fields with their default value are not stored and do not
+ * count.
+ */
 export function requiredFeatureLevel({
   valueType,
   intent,
@@ -30,7 +33,7 @@ export function requiredFeatureLevel({
   );
 }
 
-/** What a client is told whose request needs a higher feature level than the cluster has. */
+/** Returns the error message for a request that needs a higher feature level than the cluster has. */
 export function upgradeNotFinishedMessage(what: string): string {
   return `${what} cannot be used while a broker runs an older version. Finish the upgrade of the cluster, then try again.`;
 }

@@ -1,4 +1,4 @@
-/** The permission that an operation needs, how it is compared with what a caller was granted, and the words of a refusal (spec 32 §4). */
+/** Describes the permission that an operation needs, checks it against a caller's grants, and formats the denial (spec 32 §4). */
 import {
   ANY_RESOURCE,
   type Grants,
@@ -14,22 +14,25 @@ import {
 /** A type of resource with one of its permissions, such as `BATCH.READ`. */
 export type Permission = { [Type in ResourceType]: `${Type}.${PermissionOn<Type>}` }[ResourceType];
 
-/** One of them is enough. Refusals name the first. */
+/** Alternative permissions, any one of which is enough. The error message of a denial names the first. */
 export type AnyPermission = readonly [Permission, ...Permission[]];
 
 export type GrantedPermissions = Extract<Permissions, { readonly kind: 'granted' }>;
 
 export type RequiredPermission =
-  /** Every caller who is signed in may do it. */
+  /** Every authenticated caller may perform the operation. */
   | 'none'
-  /** It is checked before the work begins. */
+  /** The permission is checked once, before the operation starts. */
   | Permission
   | AnyPermission
   | PerResource;
 
-/** It is compared with each resource that the work touches: by the read model, by a partition, or by the operation itself. */
+/**
+ * A requirement that is checked for each resource that the operation touches, by the read model, a partition or the operation
+ * itself.
+ */
 export interface PerResource {
-  /** Those that the work looks at. Refusals name the first. */
+  /** The permissions that are checked for each resource. The error message of a denial names the first. */
   readonly perResource: AnyPermission;
 }
 
@@ -41,12 +44,14 @@ export function isPerResource(required: RequiredPermission): required is PerReso
   return typeof required === 'object' && 'perResource' in required;
 }
 
-/** Splitting a name for each check would make new strings, which are slow as the keys of properties. */
+/**
+ * Caches the two parts of each permission. Splitting on every check would create new strings, which are slow as property keys.
+ */
 const PARTS = new Map<Permission, readonly [ResourceType, PermissionType]>();
 
 export function partsOfPermission(permission: Permission): readonly [ResourceType, PermissionType] {
   let parts = PARTS.get(permission);
-  // The type `Permission` is made of these two.
+  // The cast is safe, because a `Permission` is always a resource type and a permission type joined by a dot.
   if (parts === undefined)
     PARTS.set(permission, (parts = permission.split('.') as [ResourceType, PermissionType]));
   return parts;
@@ -56,7 +61,7 @@ export function scopeOfPermission(permissions: Permissions, permission: Permissi
   return scopeOf(permissions, ...partsOfPermission(permission));
 }
 
-/** Without an id, the permission must hold for every resource of its type. */
+/** Whether the caller has the permission on a resource. Without an ID, the caller must have it on every resource of the type. */
 export function isPermitted(
   permissions: Permissions,
   permission: Permission,
@@ -70,7 +75,9 @@ export function isPermittedAnywhere(permissions: Permissions, permission: Permis
   return resourceIds.length + properties.length > 0;
 }
 
-/** Undefined if the permission holds for every resource. */
+/**
+ * Returns the IDs of the resources on which the caller has the permission, or undefined if the caller has it on all resources.
+ */
 export function permittedIds(
   permissions: Permissions,
   permission: Permission,
@@ -81,8 +88,8 @@ export function permittedIds(
 }
 
 /**
- * The permission for which a call is refused before its work begins; undefined if it may begin. No task is known at that
- * point, so a permission on user tasks counts for whichever of them it is granted.
+ * Returns the permission that the caller lacks to start an operation, or undefined if none is missing. The task is not known at
+ * that point, so a user task permission counts if it is granted for any task.
  */
 export function missingPermission(
   permissions: Permissions,
@@ -98,7 +105,7 @@ export function missingPermission(
   return alternatives.some(holds) ? undefined : alternatives[0];
 }
 
-/** The same caller with exactly these permissions. */
+/** Returns a copy of the caller's permissions whose grants are replaced by `scopes`. */
 export function withScopes(
   permissions: GrantedPermissions,
   scopes: readonly (readonly [Permission, Scope])[],
@@ -111,7 +118,10 @@ export function withScopes(
   return { ...permissions, grants: grants satisfies Grants };
 }
 
-/** The permissions that allow the whole API: all but those that the caller has only as a requester or a clerk (ADR 205). */
+/**
+ * Returns the caller's permissions without those that come only from the roles `requester` and `clerk`, which are restricted to
+ * the task list (ADR 205).
+ */
 export function unlimitedPermissions<P extends Permissions>(permissions: P): P | GrantedPermissions {
   if (permissions.kind === 'all' || permissions.taskList === undefined) return permissions;
   const { taskList, ...granted }: GrantedPermissions = permissions;

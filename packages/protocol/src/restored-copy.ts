@@ -1,12 +1,15 @@
-/** How servers and their clients tell each other and people about a restored copy (ADR 76). */
+/** The headers and messages that identify a server as a copy that was restored from a backup (ADR 76). */
 
-/** The gRPC trailer that the response to `Topology` has in a copy. */
+/** The gRPC trailer that a restored copy adds to its `Topology` response. */
 export const COPY_TRAILER = 'grevy-copy';
 
-/** The gRPC trailer of `Topology` and the header of `GET /v2/topology` that tell a copy and other servers apart. */
+/**
+ * The gRPC trailer of `Topology`, and the header of `GET /v2/topology`, whose value distinguishes a restored copy from other
+ * servers.
+ */
 export const INSTALLATION_HEADER = 'grevy-installation';
 
-/** The name under which the connectors of every release activate jobs. */
+/** The worker name with which Grevy's connectors activate jobs. It is the same in every release. */
 export const CONNECTOR_WORKER = 'grevy-connectors';
 
 export const COPY_NOTICE =

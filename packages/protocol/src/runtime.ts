@@ -1,6 +1,6 @@
 /**
- * The port between everything that waits or measures and the platform: time, timers and randomness.
- * Types only. `@grevy/runtime` has the platform's and a virtual one; nothing else reads a clock or sets a timer.
+ * The interface to clocks, timers and randomness. `@grevy/runtime` has a real and a virtual implementation, and no other code
+ * reads a clock or sets a timer.
  */
 
 export interface Timer {
@@ -10,12 +10,15 @@ export interface Timer {
 export interface Runtime {
   /** Wall time in epoch milliseconds. It may jump, and an operator may move it: never measure a duration with it. */
   now(): number;
-  /** Milliseconds since some fixed moment, with fractions. It never goes back: for durations and deadlines. */
+  /**
+   * Returns the milliseconds since an arbitrary origin, with fractions. This clock never goes back, so use it for durations and
+   * deadlines.
+   */
   monotonicMs(): number;
-  /** Calls once after so much wall time, unless cancelled. It does not keep the process alive. */
+  /** Calls the callback once after the delay, unless the timer is cancelled. The timer does not keep the process alive. */
   after(delayMs: number, callback: () => void): Timer;
-  /** Calls as soon as what is running now has ended. */
+  /** Calls the callback as soon as the currently running code has finished. */
   defer(callback: () => void): void;
-  /** At least 0 and below 1. */
+  /** Returns a random number that is at least 0 and less than 1. */
   random(): number;
 }

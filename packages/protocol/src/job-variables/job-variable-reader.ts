@@ -1,4 +1,7 @@
-/** Puts the values back into the variables of jobs that refer to earlier records (ADR 244). */
+/**
+ * Restores the variables of jobs that are read from the log, where long values are stored as references to earlier records (ADR
+ * 244).
+ */
 import { nameOfEntry } from '../documents.js';
 import { endOfString, endOfValue } from '../json-scanner.js';
 import type { JsonDocument, JsonText } from '../json-text.js';
@@ -7,7 +10,10 @@ import type { JobValue } from '../values/job.js';
 import { RecentVariables } from './recent-variables.js';
 import { DEFINITION, mapJobVariables, REFERENCE, scopeKeyOf } from './stored-form.js';
 
-/** A YIELD command that has not been processed. If the next leader rejects it, the rejection repeats its references. */
+/**
+ * A YIELD command that has not been processed yet. Its resolved variables are kept because, if the next leader rejects the
+ * command, the rejection record repeats the command's references.
+ */
 interface WaitingYield {
   readonly position: number;
   readonly variables: JsonDocument;
@@ -16,25 +22,25 @@ interface WaitingYield {
 
 export class JobVariableReader {
   #recent = new RecentVariables();
-  /** In log order. */
+  /** The unprocessed YIELD commands, in log order. */
   readonly #yields: WaitingYield[] = [];
   #position = 0;
   #missingValues = 0;
 
-  /** How many variables it has left out so far, because it was not given the records that have their values. */
+  /** The number of variables that the reader has omitted so far, because it never saw the records that contain their values. */
   get missingValues(): number {
     return this.#missingValues;
   }
 
-  /** The oldest record that later records may refer to. */
+  /** The position of the oldest record that later records may still refer to. */
   get basePosition(): number | undefined {
     return this.#yields[0]?.basePosition ?? this.#recent.oldestPosition;
   }
 
-  /** Takes every record of the log, in order, and returns it as the engine wrote it. */
+  /** Returns the record with its references resolved. It must be called for every record of the log, in order. */
   fromStored(record: AnyRecord): AnyRecord {
     const { position, sourceRecordPosition, valueType } = record;
-    // Any value may have changed in a gap.
+    // If records were skipped, any remembered value may be outdated.
     if (position !== this.#position + 1) this.#recent = new RecentVariables();
     this.#position = position;
     this.#recent.observe(record);
@@ -49,7 +55,8 @@ export class JobVariableReader {
       if (!job.variables.includes(REFERENCE) && !job.variables.includes(DEFINITION)) return job.variables;
       if (recordType === 'COMMAND_REJECTION') {
         const command = this.#yields.find((waiting) => waiting.position === sourceRecordPosition);
-        // The recent values may have changed since the command.
+        // A rejection gets the variables that were resolved for its command, because the recent values may have changed since
+        // then.
         return command?.variables ?? this.#wholeVariables(job, position, new RecentVariables());
       }
       const variables = this.#wholeVariables(job, position, this.#recent);

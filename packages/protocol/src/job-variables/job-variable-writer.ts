@@ -1,7 +1,6 @@
 /**
- * Replaces the long values in the variables of jobs by references to the records that have them already (ADR 244).
- *
- * Invariant: a value is replaced only after it has been compared with the one that a reader will put in its place.
+ * Replaces long values in the variables of jobs with references to earlier records that contain the same values (ADR 244).
+ * Invariant: a value is replaced only if it equals the value to which a reader will resolve the reference.
  */
 import { nameOfEntry } from '../documents.js';
 import { endOfString, endOfValue } from '../json-scanner.js';
@@ -13,7 +12,7 @@ import type { JobValue } from '../values/job.js';
 import { RecentVariables } from './recent-variables.js';
 import { DEFINITION, mapJobVariables, REFERENCE, scopeText } from './stored-form.js';
 
-/** The scope of the variable that an element instance sees under a name. A wrong result costs space, and nothing else. */
+/** Finds the key of the scope in which an element instance sees the named variable. A wrong result only wastes log space. */
 export type FindScope = (elementInstanceKey: Key, name: string) => Key | undefined;
 
 export class JobVariableWriter {
@@ -25,12 +24,12 @@ export class JobVariableWriter {
     this.#findScope = findScope;
   }
 
-  /** The characters that references have replaced so far. */
+  /** The number of characters that references have saved so far. */
   get omittedLength(): number {
     return this.#omittedLength;
   }
 
-  /** Takes every record that is appended to the log, in order, and returns it in the form to store. */
+  /** Returns the record in its stored form. It must be called for every record that is appended to the log, in order. */
   toStored(record: AnyRecord): AnyRecord {
     this.#recent.observe(record);
     const { valueType, recordType } = record;
@@ -60,7 +59,7 @@ export class JobVariableWriter {
         copied = end;
         this.#omittedLength += end - start;
       } else if (recordType === 'EVENT') {
-        // A command defines nothing: the rejection of a replayed command repeats its stored form.
+        // Only events define values for later references. A command must not, because its rejection would repeat the definition.
         stored += `${variables.slice(copied, start)}${DEFINITION}${scopeText(scopeKey, job)}:`;
         copied = start;
         this.#recent.set(scopeKey, name, variables.slice(start, end) as JsonText, position);

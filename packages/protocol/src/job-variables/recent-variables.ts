@@ -1,10 +1,8 @@
 /**
- * The long values of variables that the recent part of a log has, which the variables of jobs may refer to (ADR 244). The writer
- * of a log and its readers each keep one, by the same rules. Stored logs depend on these rules, so they must not change.
- *
- * Invariant: a value and its expiry follow from the record that has the whole value and from the records behind it. A reader
- * that has begun no later than the writer therefore has every value that the writer has, and a reader that has begun later has
- * fewer values, but no different ones.
+ * A cache of the long variable values in the recent part of a log, to which the variables of jobs may refer (ADR 244). The log's
+ * writer and each reader keep their own cache, by rules that must not change because stored logs depend on them.
+ * Invariant: a reader that started no later than the writer has all of the writer's values. A reader that started later may lack
+ * some values, but never has a different value.
  */
 import { JsonList } from '../json-list.js';
 import type { JsonText } from '../json-text.js';
@@ -20,21 +18,21 @@ import type { AnyRecord, RecordOf } from '../record.js';
 interface RecentValue {
   readonly scopeKey: Key;
   readonly name: string;
-  /** Of the record that has the whole value. */
+  /** The position of the record that contains the whole value. */
   readonly position: number;
-  /** The count of characters, with this value as the last one. */
+  /** The running total of cached characters, up to and including this value. */
   readonly writtenLength: number;
-  /** Undefined once it is replaced or forgotten. */
+  /** The variable's value; undefined once it has been replaced or evicted. */
   value: JsonText | JsonList | undefined;
   next: RecentValue | undefined;
 }
 
 export class RecentVariables {
   readonly #scopes = new Map<Key, Map<string, RecentValue>>();
-  /** The ends of a queue in log order. */
+  /** The head of a linked list of the values in log order. `#newest` is its tail. */
   #oldest: RecentValue | undefined;
   #newest: RecentValue | undefined;
-  /** Counts the characters of all values so far. */
+  /** The running total of the characters of all values that were ever cached. */
   #writtenLength = 0;
 
   /** The position of the oldest record whose value is still known. */
@@ -42,7 +40,10 @@ export class RecentVariables {
     return this.#oldest?.position;
   }
 
-  /** Takes every record of the log, in order, before its references are written or read. */
+  /**
+   * Updates the cache. It must be called for every record of the log, in order, before the record's references are written or
+   * read.
+   */
   observe(record: AnyRecord): void {
     if (record.valueType === 'VARIABLE') this.#observeVariable(record);
     else if (record.valueType === 'PROCESS_INSTANCE' && endsScope(record)) this.#forgetScope(record.key);
@@ -55,7 +56,7 @@ export class RecentVariables {
     return value instanceof JsonList ? value.text : value;
   }
 
-  /** The record at this position has the whole value. */
+  /** Caches a value. `position` is the position of the record that contains the whole value. */
   set(scopeKey: Key, name: string, value: JsonText, position: number): void {
     const writtenLength = (this.#writtenLength += value.length + RECENT_VARIABLE_OVERHEAD);
     const recent: RecentValue = { scopeKey, name, position, writtenLength, value, next: undefined };

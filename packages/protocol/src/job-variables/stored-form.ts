@@ -1,12 +1,9 @@
 /**
- * The form in which the log has the variables of jobs that were activated or yielded (ADR 244). It is the job's document, in which
- * a value may be one of these two:
- *
- *     <REFERENCE><scope>           the value that `RecentVariables` has for this name in that scope
- *     <DEFINITION><scope>:<value>  a value that later jobs may refer to
- *
- * A scope is the difference between its key and the key of the job's process instance, in decimal digits, and nothing for 0.
- * The two marks are control characters, so a reader that does not know them fails to parse the document.
+ * The stored form of the variables of activated and yielded jobs (ADR 244). It is the job's JSON document, in which a value may
+ * be `<REFERENCE><scope>` (the value that `RecentVariables` has for this name in that scope) or `<DEFINITION><scope>:<value>` (a
+ * value that later jobs may refer to).
+ * `<scope>` is the scope's key minus the key of the job's process instance, in decimal digits, and empty for 0. Both markers are
+ * control characters, so a reader that does not know them fails to parse the document.
  */
 import type { Key } from '../key.js';
 import type { AnyRecord } from '../record.js';
@@ -24,7 +21,7 @@ export function scopeKeyOf(text: string, { processInstanceKey }: JobValue): Key 
   return (processInstanceKey + Number(text)) as Key;
 }
 
-/** The record with other variables in its activated or yielded jobs; the record itself if none differ. */
+/** Replaces the variables of the record's activated or yielded jobs. Returns the same record if no variables change. */
 export function mapJobVariables(record: AnyRecord, variablesOf: (job: JobValue) => JsonDocument): AnyRecord {
   if (record.intent === 'YIELD' && record.valueType === 'JOB') {
     const value = withVariables(record.value, variablesOf(record.value));

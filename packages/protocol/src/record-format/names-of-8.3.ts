@@ -1,6 +1,6 @@
 /**
- * What the record format 8.3 says in place of the names that were appended to enumerations later (spec 03 §13). Its readers
- * lose a record, or stop, at a name that they do not know.
+ * The names that record format 8.3 shows in place of enumeration values that were added later (spec 03 §13). Consumers of that
+ * format would drop a record, or stop, at an unknown name.
  */
 import {
   BPMN_ELEMENT_TYPES,
@@ -52,7 +52,10 @@ const BY_ENUMERATION = new Map<readonly string[], Replacements>([
   [VARIABLE_UPDATE_SEMANTICS, UPDATE_SEMANTICS],
 ]);
 
-/** @param enumeration the very list that the field is described with */
+/**
+ * Returns the name that format 8.3 shows for a value of an enumeration.
+ * @param enumeration must be the same array object that the field's schema uses
+ */
 export function nameIn8_3(enumeration: readonly string[], name: string): string {
   return BY_ENUMERATION.get(enumeration)?.[name] ?? name;
 }

@@ -1,4 +1,4 @@
-/** What the record format 8.9 does with the names that came with 8.10 (spec 03 §13). Its readers do not know them. */
+/** How record format 8.9 replaces or omits the names that were added in 8.10, which its consumers do not know (spec 03 §13). */
 import {
   BPMN_ELEMENT_TYPES,
   BPMN_EVENT_TYPES,
@@ -31,7 +31,7 @@ const BY_ENUMERATION = new Map<readonly string[], Replacements>([
   [JOB_LISTENER_EVENT_TYPES, LISTENER_EVENT_TYPES],
 ]);
 
-/** Types of batch operations and of resources to which no older one is near. The format leaves out their records. */
+/** The batch operation types and resource types that have no counterpart in 8.9. The format omits records with these types. */
 const LEFT_OUT_TYPES: ReadonlySet<string> = new Set([
   'SUSPEND_PROCESS_INSTANCE',
   'RESUME_PROCESS_INSTANCE',
@@ -39,7 +39,7 @@ const LEFT_OUT_TYPES: ReadonlySet<string> = new Set([
   'SECRET',
 ]);
 
-/** The format cuts them from the permissions of an authorization. */
+/** The permissions that format 8.9 removes from an authorization record. */
 const NEWER_PERMISSIONS: ReadonlySet<string> = new Set([
   'SUSPEND_PROCESS_INSTANCE',
   'CREATE_BATCH_OPERATION_SUSPEND_PROCESS_INSTANCE',
@@ -47,12 +47,15 @@ const NEWER_PERMISSIONS: ReadonlySet<string> = new Set([
   'REVEAL',
 ]);
 
-/** @param enumeration the very list that the field is described with */
+/**
+ * Returns the name that format 8.9 shows for a value of an enumeration.
+ * @param enumeration must be the same array object that the field's schema uses
+ */
 export function nameIn8_9(enumeration: readonly string[], name: string): string {
   return BY_ENUMERATION.get(enumeration)?.[name] ?? name;
 }
 
-/** @param type of a batch operation, or of the resource of an authorization */
+/** Whether a batch operation type, or the resource type of an authorization, was added after 8.9. */
 export function isTypeNewerThan8_9(type: string): boolean {
   return LEFT_OUT_TYPES.has(type);
 }

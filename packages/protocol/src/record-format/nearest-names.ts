@@ -7,7 +7,7 @@ export type After<Names, Last> = Names extends readonly [infer First, ...infer R
     : After<Rest, Last>
   : never;
 
-/** For each name after `Last`, the last name that the format has, the nearest name that it has. */
+/** A table that maps each name after `Last` to the closest older name. `Last` is the last name that the record format knows. */
 export type Nearest<Names extends readonly string[], Last extends Names[number]> = Readonly<
   Record<After<Names, Last>, Exclude<Names[number], After<Names, Last>>>
 >;

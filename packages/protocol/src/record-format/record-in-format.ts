@@ -13,7 +13,7 @@ export function valueTypesIn(format: RecordFormat): readonly ValueType[] {
   return VALUE_TYPE_NAMES.filter((valueType) => isShownIn(format, valueTypeDescription(valueType).since));
 }
 
-/** Only value types that have any are listed: this is asked for every record. */
+/** The intents that each format omits. Value types without omitted intents have no entry, to keep this per-record lookup fast. */
 const LEFT_OUT_INTENTS = forEachFormat((format) => {
   const byValueType = new Map<ValueType, ReadonlySet<string>>();
   for (const valueType of VALUE_TYPE_NAMES) {
@@ -32,8 +32,8 @@ export function isIntentShownIn(format: RecordFormat, valueType: ValueType, inte
 }
 
 /**
- * Whether `recordInFormat` may leave out a record, or a part of it, for what its value says. Where it does not, the JSON can
- * be made from the stored bytes without decoding them.
+ * Whether `recordInFormat` has to inspect the value to decide which records or parts to omit. If not, the JSON can be produced
+ * from the stored bytes without decoding them.
  * @param hasNewerFields whether a field that 8.3 lacks may differ from its default
  */
 export function dependsOnValue(format: RecordFormat, valueType: ValueType, hasNewerFields: boolean): boolean {
@@ -47,15 +47,15 @@ export function recordInFormat(format: RecordFormat, record: AnyRecord): AnyReco
   return isLeftOut(format, record) ? undefined : shownRecordInFormat(format, record);
 }
 
-/** The same for a record of which the caller knows that the format has it. */
+/** Converts a record to a format. The caller must already have checked that the format does not omit the record. */
 export function shownRecordInFormat(format: RecordFormat, record: AnyRecord): AnyRecord {
-  // An exporter may serialize the value itself, so leaving the hash out of the JSON is not enough.
+  // The password hash is cleared in the value itself, because an exporter may serialize the value in its own way.
   if (record.valueType === 'USER') return { ...record, value: { ...record.value, passwordHash: '' } };
   if (format === LATEST_RECORD_FORMAT) return record;
   const value = valueInFormat(format, record.valueType, withoutNewerItems(format, record));
   const rejectionType = format === '8.3' ? rejectionTypeIn8_3(record.rejectionType) : record.rejectionType;
   if (value === record.value && rejectionType === record.rejectionType) return record;
-  // The type names the newer fields too; the exporter API says that they are missing in this format.
+  // The cast hides that the value lacks the newer fields. The exporter API documents that they are missing in older formats.
   return { ...record, rejectionType, value } as AnyRecord;
 }
 
@@ -90,7 +90,7 @@ function isAuthorization(value: object): value is AuthorizationValue {
   return 'permissionTypes' in value;
 }
 
-/** The value without the items of its lists that the format lacks. */
+/** Returns the record's value without the jobs or permissions that the format cannot show. */
 function withoutNewerItems(format: RecordFormat, record: AnyRecord): object {
   if (record.valueType === 'JOB_BATCH' && format === '8.3') return withElementJobsOnly(record.value);
   if (record.valueType !== 'AUTHORIZATION') return record.value;
@@ -99,8 +99,8 @@ function withoutNewerItems(format: RecordFormat, record: AnyRecord): object {
 }
 
 /**
- * A reader of 8.3 takes every job for the work of its element, so the job of a listener would mislead it. A value that is
- * already in that format, as in the tests of exporters, has no kind.
+ * Whether a job does the work of its element. Format 8.3 omits listener jobs, because its consumers would mistake them for
+ * element jobs. A value that is already in format 8.3, as in tests of exporters, has no `jobKind`.
  */
 function isElementJob({ jobKind = 'BPMN_ELEMENT' }: Partial<JobValue>): boolean {
   return jobKind === 'BPMN_ELEMENT';

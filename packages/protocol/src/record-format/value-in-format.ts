@@ -1,6 +1,6 @@
 /**
- * Values as objects in a record format: with the fields and the names of enumerations that exporters got before the next
- * format was added, which include a few fields that JSON does not show.
+ * Converts record values to the objects of an older record format. They have the fields and enumeration names that exporters
+ * received while that format was the newest, including a few fields that JSON does not show.
  */
 import type { AnyObjectSchema, FieldKind } from '../schema/description.js';
 import { fieldOfValue, generated } from '../schema/generated.js';
@@ -14,7 +14,7 @@ const UNCHANGED: Convert = (value) => value;
 
 const CONVERTERS = forEachFormat(() => new Map<ValueType, Convert>());
 
-/** The value itself if nothing in its description is newer. */
+/** Converts a value to a format. Returns the same object if its schema has nothing newer than the format. */
 export function valueInFormat(format: RecordFormat, valueType: ValueType, value: object): object {
   const converters = CONVERTERS[format];
   let convert = converters.get(valueType);
@@ -36,7 +36,7 @@ function objectConverter(format: RecordFormat, { fields }: AnyObjectSchema): Con
   return generated(`function valueInFormat(value) { return { ${members.join(', ')} }; }`, { converters });
 }
 
-/** Undefined for what stays as it is. */
+/** Returns the function that converts a field of this kind to the format, or undefined if no conversion is needed. */
 function converterOf(format: RecordFormat, kind: FieldKind): Convert | undefined {
   switch (kind.name) {
     case 'enumeration': {

@@ -1,13 +1,7 @@
 /**
- * The description language for what is stored: its types.
- *
- * An object is described once, by a function from the words of the language (`Words`) to an object literal:
- *
- *     object((field) => ({ bpmnProcessId: field.identifier(''), version: field.int(-1), scopeKey: field.key() }))
- *
- * Everything else follows from the described fields (`field.ts`): the TypeScript types (here), the defaults
- * (`object-creator.ts`), the binary form (`object-writer.ts`, `object-reader.ts`), the JSON form (`object-json.ts`, from the
- * binary one `stored-json.ts`) and the size (`object-size.ts`).
+ * The types of the schema language for stored objects. A schema is a function from the field builders (`Words`) to an object
+ * literal, such as `object((field) => ({ version: field.int(-1), scopeKey: field.key() }))`. The TypeScript type, the defaults,
+ * the binary form, the JSON form and the size of a value are all derived from its schema.
  */
 import type { BatchReader } from '../codec/batch-reader.js';
 import type { BatchWriter } from '../codec/batch-writer.js';
@@ -21,18 +15,18 @@ export type FieldKind =
   | { readonly name: 'string' }
   /** A string that repeats inside a batch (id, type, name): written once, then referred to. */
   | { readonly name: 'identifier' }
-  /** Safe integer. `int` and `long` differ only in what they say to the reader. */
+  /** A safe integer. `int` and `long` are stored alike, and only document the intended range. */
   | { readonly name: 'int' }
   | { readonly name: 'long' }
   | { readonly name: 'key' }
-  /** A key or a small number; no number below 2^45 is a key, so JSON can tell which. */
+  /** A key or a small number. No number below 2^45 is a key, so the JSON writer can distinguish the two. */
   | { readonly name: 'keyOrCount' }
   | { readonly name: 'boolean' }
-  /** Base64 in JSON. */
+  /** Binary data, which JSON shows as Base64. */
   | { readonly name: 'bytes' }
-  /** Canonical JSON text of an object; an object in JSON. */
+  /** The canonical JSON text of an object, which a record's JSON embeds as an object. */
   | { readonly name: 'document' }
-  /** Canonical JSON text of any value; a string in JSON. */
+  /** The canonical JSON text of any value, which a record's JSON embeds as a string. */
   | { readonly name: 'jsonText' }
   | { readonly name: 'enumeration'; readonly names: readonly string[] }
   | { readonly name: 'list'; readonly element: FieldKind }
@@ -49,14 +43,14 @@ export type AnyObjectSchema = ObjectSchema<FieldMap>;
 /** Names and descriptions of an object's fields, in the order of the binary and the JSON form. */
 export type FieldMap = Readonly<Record<string, AnyField>>;
 
-/** Whether whoever creates a value must give a field. */
+/** Whether a field must be given when a value is created, or has a default. */
 export type Presence = 'required' | 'defaulted';
 
 /** Description of a field that holds a `T`. */
 export interface Field<T, P extends Presence> {
   readonly kind: FieldKind;
   readonly presence: P;
-  /** Undefined exactly if the field is required. */
+  /** The default value. It is undefined if and only if the field is required. */
   readonly defaultValue: T | undefined;
   readonly since: Since;
 }
@@ -67,20 +61,20 @@ export type AnyField = Field<unknown, Presence>;
 /** A field and its name. */
 export type NamedField = readonly [name: string, field: AnyField];
 
-/** A word that describes a field: required without arguments, else with this default. */
+/** A field builder. Called without arguments, it describes a required field; otherwise a field with the given default. */
 export interface FieldWord<T> {
   (): Field<T, 'required'>;
   (defaultValue: T, since?: Since): Field<T, 'defaulted'>;
 }
 
-/** The words of the language: one for each kind of field. */
+/** The field builders of the schema language, one for each kind of field. */
 export interface Words {
   readonly string: FieldWord<string>;
   /** A string that repeats inside a batch: an id, a type, a name. */
   readonly identifier: FieldWord<string>;
   /** A 32-bit integer. */
   readonly int: FieldWord<number>;
-  /** A 64-bit integer, as far as numbers are exact. */
+  /** A 64-bit integer, limited to JavaScript's safe integers. */
   readonly long: FieldWord<number>;
   readonly key: FieldWord<Key>;
   /** A key or a small number. */
@@ -91,14 +85,14 @@ export interface Words {
   readonly document: FieldWord<JsonDocument>;
   /** Canonical JSON text of any value. */
   readonly jsonText: FieldWord<JsonText>;
-  /** One of these names. */
+  /** Describes a field whose value is one of the given names. */
   enumeration<const N extends readonly string[]>(names: N): Field<N[number], 'required'>;
   enumeration<const N extends readonly string[]>(
     names: N,
     defaultValue: N[number],
     since?: Since,
   ): Field<N[number], 'defaulted'>;
-  /** Lists are empty by default. */
+  /** Describes a list of objects. Every list is empty by default. */
   listOf<F extends FieldMap>(
     schema: ObjectSchema<F>,
     since?: Since,
@@ -107,19 +101,21 @@ export interface Words {
   keyLists(since?: Since): Field<readonly (readonly Key[])[], 'defaulted'>;
   ints(since?: Since): Field<readonly number[], 'defaulted'>;
   identifiers(since?: Since): Field<readonly string[], 'defaulted'>;
-  /** An object inside the object. */
+  /** Describes a required nested object. */
   object<F extends FieldMap>(schema: ObjectSchema<F>): Field<ValueOfFields<F>, 'required'>;
-  /** With a default, which is compared by identity: give that very object where the field is not set. */
+  /**
+   * Describes a nested object with a default. The default is compared by identity, so use that same object for an unset field.
+   */
   object<F extends FieldMap>(
     schema: ObjectSchema<F>,
     defaultValue: ValueOfFields<F>,
     since?: Since,
   ): Field<ValueOfFields<F>, 'defaulted'>;
-  /** One of several objects, or null (the default). JSON shows the object alone. */
+  /** Describes a field that holds one of several object types, or null (the default). JSON shows the object without its type. */
   variant<V extends Variants>(variants: V, since?: Since): Field<VariantOf<V> | null, 'defaulted'>;
 }
 
-/** A description: from the words of the language to an object literal. It must not do anything else. */
+/** A pure function that describes an object by calling a field builder for each of its fields. */
 export type Describe<F extends FieldMap> = (field: Words) => F;
 
 /** A value of a variant: its type, and the object. */
@@ -140,16 +136,19 @@ type NamesWith<F extends FieldMap, P extends Presence> = {
 export type InputOfFields<F extends FieldMap> = Pick<ValueOfFields<F>, NamesWith<F, 'required'>> &
   Partial<Pick<ValueOfFields<F>, NamesWith<F, 'defaulted'>>>;
 
-/** Description of an object, and what follows from it. */
+/** The description of an object's fields, with the functions that create, encode and measure its values. */
 export interface ObjectSchema<F extends FieldMap> {
   /** The description itself. To extend it: `object((field) => ({ ...schema.describe(field), more: field.key() }))`. */
   readonly describe: Describe<F>;
   readonly fields: readonly NamedField[];
-  /** Fields that exist in JSON only, with their JSON text. A field of the same name replaces one where it is shown. */
+  /**
+   * The constant fields that exist only in JSON, as JSON text by name. A real field of the same name takes precedence in the
+   * formats that show it.
+   */
   readonly jsonConstants: Readonly<Record<string, string>>;
   /** A value with every field: the given ones, and defaults for the rest. */
   create(input: InputOfFields<F>): ValueOfFields<F>;
-  /** A copy with other values in some fields. Where it counts, it is several times cheaper than a spread. */
+  /** Returns a copy with some fields changed. On hot paths this is several times faster than an object spread. */
   with(original: ValueOfFields<F>, changes: Partial<ValueOfFields<F>>): ValueOfFields<F>;
   /** Writes the binary form. */
   encode(writer: BatchWriter, value: ValueOfFields<F>): void;
@@ -158,20 +157,23 @@ export interface ObjectSchema<F extends FieldMap> {
    * @throws DecodeError if the bytes are no such value.
    */
   decode(reader: BatchReader): ValueOfFields<F>;
-  /** The JSON object of the record stream: the fields of a format, by default 8.3, and 64-bit integers as plain literals. */
+  /**
+   * Returns the exported JSON of a value, with the fields of the format (8.3 by default). 64-bit integers are plain number
+   * literals.
+   */
   toJson(value: ValueOfFields<F>, format?: RecordFormat): string;
-  /** Writes the JSON of the next value in its binary form, byte for byte that of `toJson`. */
+  /** Converts the next binary value directly to JSON. The output is byte for byte the same as that of `toJson`. */
   readonly copyJson: Readonly<Record<RecordFormat, (source: BatchReader, target: JsonBytes) => void>>;
-  /** Passes over the next value in its binary form. */
+  /** Skips the next binary value. */
   skip(source: BatchReader): void;
-  /** A bound of `measureSize` that costs next to nothing. */
+  /** Returns a cheap upper bound of `measureSize`. */
   estimateSize(value: ValueOfFields<F>): number;
-  /** Bytes that the reference's MessagePack form takes: what limits count. */
+  /** Returns the size of the value in Zeebe's MessagePack form, which is the size that limits apply to. */
   measureSize(value: ValueOfFields<F>): number;
 }
 
 /** Type of the values that a schema describes. */
 export type Infer<S> = S extends ObjectSchema<infer F> ? ValueOfFields<F> : never;
 
-/** What `create` of a schema takes. */
+/** The type of the argument of a schema's `create`. */
 export type InferInput<S> = S extends ObjectSchema<infer F> ? InputOfFields<F> : never;

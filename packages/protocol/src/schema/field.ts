@@ -1,4 +1,4 @@
-/** The words that describe: each yields what its field is. */
+/** The field builders of the schema language. Each builder returns the description of one field. */
 import type {
   AnyField,
   AnyObjectSchema,
@@ -53,12 +53,12 @@ function describeList(element: FieldKind, since?: Since): Field<unknown, Presenc
 /** The default of every list. */
 export const EMPTY_LIST: readonly never[] = Object.freeze([]);
 
-/** The fields of a description. */
+/** Runs a schema's describing function, and returns the fields with their names. */
 export function describedFields(describe: (words: Words) => object): readonly NamedField[] {
   return Object.entries(describe(DESCRIBING_WORDS)) as readonly NamedField[];
 }
 
-/** Whether the default is the empty list or no bytes: those are compared by length. */
+/** Whether the field's default is an empty list or empty bytes. Such defaults are recognized by length, not by identity. */
 export function hasEmptyDefault({ defaultValue }: AnyField): boolean {
   return Array.isArray(defaultValue) || defaultValue instanceof Uint8Array;
 }
@@ -67,7 +67,7 @@ export function isDefault(field: AnyField, value: unknown): boolean {
   return hasEmptyDefault(field) ? (value as ArrayLike<unknown>).length === 0 : value === field.defaultValue;
 }
 
-/** Code that tells whether a field differs from its default, for generated functions. */
+/** Returns the source code of an expression that tests whether a field differs from its default, for generated functions. */
 export function differsFromDefault(field: AnyField, valueCode: string, defaultCode: string): string {
   return hasEmptyDefault(field) ? `${valueCode}.length > 0` : `${valueCode} !== ${defaultCode}`;
 }

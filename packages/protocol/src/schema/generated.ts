@@ -1,11 +1,10 @@
 /**
- * Functions that are written for one description (ADR 3). Each reads its fields by name, at places that see one shape of
- * object only: V8 compiles that far better than one loop over the fields of all descriptions.
- *
- * Invariant: source text is made of descriptions alone, never of anything that a user has sent.
+ * Generates a specialized function for each schema (ADR 3). Each property access then sees only one object shape, which V8
+ * optimizes far better than a generic loop over the fields.
+ * Invariant: the source code is built only from schemas, never from user input.
  */
 
-/** The function that `source` is, which sees the members of `scope` by their names. */
+/** Compiles the source code of a function. The code can refer to the members of `scope` by name. */
 export function generated<F>(source: string, scope: Readonly<Record<string, unknown>>): F {
   // oxlint-disable-next-line typescript/no-implied-eval -- the one place, under the invariant above
   const make = new Function(...Object.keys(scope), `'use strict'; return ${source};`);

@@ -1,6 +1,4 @@
-/**
- * `@grevy/protocol/schema`: the description language of record values, for whoever stores entities of its own.
- */
+/** `@grevy/protocol/schema`: the schema language of record values, for packages that store their own entities. */
 export type * from './description.js';
 export { describedFields, EMPTY_LIST, isDefault } from './field.js';
 export { generated } from './generated.js';

@@ -1,7 +1,7 @@
 /** The description language for intents: what a record says happens, or shall happen, to an entity. */
 import { SINCE_8_3, type Since } from './since.js';
 
-/** A request to the engine. `bans`: an unexpected failure while processing it bans the process instance. */
+/** The intent of a command. If `bans` is true, an unexpected failure while the command is processed bans the process instance. */
 export interface CommandIntent {
   readonly kind: 'command';
   readonly number: number;
@@ -9,7 +9,7 @@ export interface CommandIntent {
   readonly since: Since;
 }
 
-/** Something that happened. */
+/** The intent of an event, which records something that has happened. */
 export interface EventIntent {
   readonly kind: 'event';
   readonly number: number;

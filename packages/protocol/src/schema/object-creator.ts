@@ -1,8 +1,14 @@
-/** Makes values of a description. They all have one shape, which a spread would not keep, and what reads them stays fast. */
+/**
+ * Generates the functions that create and copy the values of a schema. Unlike a spread, they give all values the same V8 object
+ * shape, which keeps property access fast.
+ */
 import type { NamedField } from './description.js';
 import { fieldOfValue, generated } from './generated.js';
 
-/** Takes each field from an input, or else its default. @throws TypeError if a required one is missing, which the types forbid */
+/**
+ * Returns a function that creates a value from the given fields and the defaults. That function throws a TypeError if a required
+ * field is missing.
+ */
 export function objectCreator(fields: readonly NamedField[]): (input: object) => object {
   const scope: Record<string, unknown> = { missing };
   const literal = literalOf(fields, ([name, { defaultValue }], index) => {
@@ -12,7 +18,7 @@ export function objectCreator(fields: readonly NamedField[]): (input: object) =>
   return generated(`function create(value) { let given; return ${literal}; }`, scope);
 }
 
-/** Takes each field from the changes, or else from the original. */
+/** Returns a function that copies a value with some fields changed. */
 export function objectChanger(fields: readonly NamedField[]): (original: object, changes: object) => object {
   const literal = literalOf(fields, ([name]) => `original[${JSON.stringify(name)}]`);
   return generated(`function change(original, value) { let given; return ${literal}; }`, {});

@@ -11,14 +11,14 @@ import { isShownIn, type RecordFormat } from './since.js';
 
 type ToJson = (value: unknown) => string;
 
-/** Only values that TypeScript has checked get here. */
+/** Erases the parameter type of a writer. This is safe because only type-checked values reach the writer. */
 function toJson<T>(write: (value: T) => string): ToJson {
   return (value) => write(value as T);
 }
 
 const keyToJson = toJson<number>((value) => (isKey(value) ? keyToText(value) : String(value)));
 
-/** Writes values of a kind. */
+/** Returns a function that serializes a field of this kind to JSON. */
 export function jsonWriterOf(kind: FieldKind, format: RecordFormat): ToJson {
   switch (kind.name) {
     case 'string':
@@ -54,10 +54,7 @@ export function jsonWriterOf(kind: FieldKind, format: RecordFormat): ToJson {
   }
 }
 
-/**
- * Writes objects with these fields. The constants are what the reference shows but never stores: they are the same in
- * every value, and come last.
- */
+/** Returns a function that serializes objects with these fields. The constants, which Zeebe shows but never stores, come last. */
 export function objectToJson(
   fields: readonly NamedField[],
   constants: Readonly<Record<string, string>>,
@@ -65,7 +62,7 @@ export function objectToJson(
 ): (value: object) => string {
   const jsonFields = fields.filter(([, field]) => isShownIn(format, field.since));
   const names = jsonFields.map(([name]) => name);
-  // A value in an older format lacks the newer fields.
+  // The defaults fill in for the newer fields that a value in an older format lacks.
   const defaults = jsonFields.map(([, field]) => field.defaultValue);
   const labels = names.map((name, index) => `${index === 0 ? '' : ','}${jsonString(name)}:`);
   const writers = jsonFields.map(([, field]) => jsonWriterOf(field.kind, format));
@@ -82,7 +79,7 @@ export function objectToJson(
   };
 }
 
-/** The constants as members of a JSON object, except those for which the format has a field. */
+/** Serializes the constant fields as JSON members, except those that a real field replaces in this format. */
 export function constantMembers(
   fields: readonly NamedField[],
   constants: Readonly<Record<string, string>>,

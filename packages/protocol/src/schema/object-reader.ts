@@ -7,9 +7,9 @@ import { generated } from './generated.js';
 type ReadValue = (reader: BatchReader) => unknown;
 
 /**
- * The mask of the fields that are written.
- * @param fieldCount the fields of this mask and of all later ones
- * @throws DecodeError if it names more fields than there are
+ * Reads the bit mask that says which fields are stored.
+ * @param fieldCount the number of fields that this mask and all later masks cover
+ * @throws DecodeError if the mask has bits for unknown fields
  */
 export function readMask(reader: BatchReader, fieldCount: number): number {
   const mask = reader.readUnsigned();
@@ -21,12 +21,12 @@ export function readMask(reader: BatchReader, fieldCount: number): number {
   return mask;
 }
 
-/** The mask that follows the fields of `mask`; 0 if no later field is written. @throws as `readMask` */
+/** Reads the next mask if `mask` has the continuation bit, and otherwise returns 0. It throws like `readMask`. */
 export function readNextMask(reader: BatchReader, mask: number, fieldCount: number): number {
   return (mask & MASK_CONTINUES) === 0 ? 0 : readMask(reader, fieldCount);
 }
 
-/** Reads objects with these fields. The function throws a DecodeError if the bytes are no such object. */
+/** Returns a function that decodes objects with these fields. That function throws a DecodeError if the bytes are invalid. */
 export function objectReader(fields: readonly NamedField[]): (reader: BatchReader) => object {
   const scope: Record<string, unknown> = { readMask, readNextMask, missing };
   const members = fields.map(([name, { kind, defaultValue }], index) => {

@@ -1,7 +1,6 @@
 /**
- * Size of a value in the reference's MessagePack form, which decides whether a batch fits the limit (spec 10 §1.2.2): once
- * exactly, and once as a bound that needs no look at any text, because nearly every batch is far below the limit.
- *
+ * Computes the size of a value in Zeebe's MessagePack form, which decides whether a batch fits the limit (spec 10 §1.2.2). Nearly
+ * every batch is far below the limit, so there is also a cheap estimate that scans no strings.
  * Invariant: the estimate is never below the exact size.
  */
 import { FEATURE_LEVELS } from '../feature-level.js';
@@ -22,12 +21,14 @@ type Size = (value: unknown) => number;
 /** Largest header of a string, binary, array or map. */
 const HEADER_BYTES = 5;
 const INTEGER_BYTES = 9;
-/** No UTF-16 unit takes more in UTF-8, and no JSON text more per unit: `0.5` is 9 bytes. */
+/**
+ * An upper bound of the bytes per UTF-16 code unit. It holds for UTF-8 strings and for JSON, where `0.5` becomes a 9-byte float.
+ */
 const BYTES_PER_UNIT = 3;
 
-/** How texts and numbers are counted; lists, objects and names are counted alike. */
+/** The size functions in which the estimate and the exact measurement differ. */
 interface Measure {
-  /** The same for all values, or a function of the value. */
+  /** The size of an integer, as a constant or as a function of the value. */
   readonly integer: number | Size;
   readonly string: Size;
   readonly json: Size;
@@ -97,12 +98,12 @@ function listSize(element: number | Size, { listHeader }: Measure): Size {
   };
 }
 
-/** A bound of the size of objects with these stored fields: cheap, whatever their texts hold. */
+/** Returns a function that computes a cheap upper bound of an object's size, without scanning its strings. */
 export function estimatedSize(fields: readonly NamedField[]): (value: object) => number {
   return objectSize(fields, ESTIMATE);
 }
 
-/** The size of objects with these stored fields; reads all their texts. */
+/** Returns a function that computes the exact size of an object by scanning all of its strings. */
 export function exactSize(fields: readonly NamedField[]): (value: object) => number {
   return objectSize(fields, EXACT);
 }
@@ -128,7 +129,9 @@ function objectSize(fields: readonly NamedField[], measure: Measure): (value: ob
   return generated(`function size(value) { return ${[fixed, ...terms].join(' + ')}; }`, scope);
 }
 
-/** Later fields count only where they are set, so that whatever fitted into a batch of 8.3 still does. */
+/**
+ * Whether a field counts even when it is not set. Fields added after 8.3 do not, so that a batch that fitted in 8.3 still fits.
+ */
 function isAlwaysCounted({ since }: AnyField): boolean {
   return since.featureLevel === FEATURE_LEVELS.INITIAL;
 }

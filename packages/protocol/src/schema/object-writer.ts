@@ -1,9 +1,6 @@
 /**
- * The binary form of an object: a mask of the fields that differ from their defaults, then those fields in order.
- *
- * The mask is an unsigned integer of 7 bits a byte, so a description that has grown still reads what was written
- * before. A mask bit without a field means that a newer version wrote the object; that is an error, never a guess.
- *
+ * The binary form of an object: a bit mask (a varint) of the fields that differ from their defaults, then those fields in order.
+ * A schema can therefore gain fields and still read old data, while a bit for an unknown field is an error.
  * A mask covers 30 fields. If a later field differs from its default, the 31st bit is set, and the later fields follow in the
  * same form.
  */
@@ -15,7 +12,7 @@ import type { AnyObjectSchema, FieldKind, NamedField, Variants } from './descrip
 import { differsFromDefault } from './field.js';
 import { fieldOfValue, generated } from './generated.js';
 
-/** Writes a value of one kind. Only values that TypeScript has checked get here. */
+/** Writes a value of one field kind. The value is not validated, because TypeScript has already checked its type. */
 type WriteValue = (writer: BatchWriter, value: unknown) => void;
 
 function writerOf(kind: FieldKind): WriteValue {
@@ -67,7 +64,9 @@ function listWriter(writeElement: WriteValue): WriteValue {
   };
 }
 
-/** Variants are numbered in their order. Null is the default, so it is never written. */
+/**
+ * Returns a writer that stores the index of a variant's type and then its object. Null is the default, so it is never written.
+ */
 function variantWriter(variants: Variants): WriteValue {
   const types = Object.keys(variants);
   return (writer, value) => {
@@ -80,7 +79,7 @@ function variantWriter(variants: Variants): WriteValue {
   };
 }
 
-/** Writes objects with these fields. */
+/** Returns a function that encodes objects with these fields. */
 export function objectWriter(fields: readonly NamedField[]): (writer: BatchWriter, value: object) => void {
   const scope: Record<string, unknown> = { writeMask };
   const differs = fields.map(([name, description], index) => {
@@ -99,7 +98,7 @@ export function objectWriter(fields: readonly NamedField[]): (writer: BatchWrite
       `if (${anyDiffersFrom(FIELDS_PER_MASK)}) { writeRest(writer, value); mask |= ${MASK_CONTINUES}; }`,
     );
   }
-  // A field that was added after 1.0.0 widens the mask only where it is set, so all other values keep their bytes.
+  // A field that was added after 1.0.0 widens the mask only if it is set, so the encoding of all other values stays the same.
   const usualBytes = maskBytesOf(
     covered.filter(([, { since }]) => since.featureLevel < FEATURE_LEVELS.GREVY_1_1),
   );

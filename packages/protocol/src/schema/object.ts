@@ -1,4 +1,4 @@
-/** Object schemas: a description, and everything that follows from it. */
+/** Builds an object schema: the description of the fields, and the functions that are derived from it. */
 import type { Describe, FieldMap, ObjectSchema } from './description.js';
 import { describedFields } from './field.js';
 import { objectChanger, objectCreator } from './object-creator.js';
@@ -10,10 +10,9 @@ import { DEFAULT_RECORD_FORMAT, forEachFormat } from './since.js';
 import { objectCopier, objectSkipper } from './stored-json.js';
 
 /**
- * Describes an object. Fields may be appended later, but never removed, reordered or changed in kind or default: what
- * was written before must stay readable.
- *
- * @param jsonConstants fields that exist in JSON only: the reference shows them, but never stores them.
+ * Defines the schema of an object. Fields may be appended later, but must never be removed, reordered or changed in kind or
+ * default, because stored data must stay readable.
+ * @param jsonConstants fields that exist only in JSON, because Zeebe shows them but never stores them
  */
 export function object<F extends FieldMap>(
   describe: Describe<F>,
@@ -21,7 +20,7 @@ export function object<F extends FieldMap>(
 ): ObjectSchema<F> {
   const fields = describedFields(describe);
   const jsonWriters = forEachFormat((format) => objectToJson(fields, jsonConstants, format));
-  // Most threads use few descriptions, so what is generated takes its place with the first call.
+  // Most threads use few schemas, so each function is generated on its first call and then replaces its stub.
   const schema: { -readonly [Member in keyof ObjectSchema<F>]: ObjectSchema<F>[Member] } = {
     describe,
     fields,

@@ -1,10 +1,12 @@
 /**
- * When a value type, an intent or a field was added. That decides two things: whether a cluster may write it yet, and
- * whether an exporter sees it.
+ * Markers that say when a value type, an intent or a field was added. A marker decides whether a cluster may write the addition
+ * yet, and whether an exporter sees it.
  */
 import { FEATURE_LEVELS } from '../feature-level.js';
 
-/** The record formats that exporters can get, oldest first. Each is that of a version of Zeebe (spec 03 §13). */
+/**
+ * The record formats that exporters can get, oldest first. Each is named after the Zeebe version that it matches (spec 03 §13).
+ */
 export const RECORD_FORMATS = ['8.3', '8.9', '8.10'] as const;
 export type RecordFormat = (typeof RECORD_FORMATS)[number];
 
@@ -17,12 +19,12 @@ export function parseRecordFormat(setting: unknown): RecordFormat | undefined {
   return typeof setting === 'string' ? RECORD_FORMATS.find((format) => format === setting.trim()) : undefined;
 }
 
-/** One of something for each record format. */
+/** Returns an object with one lazily created value for each record format. */
 export function forEachFormat<T>(make: (format: RecordFormat) => T): Readonly<Record<RecordFormat, T>> {
   let of8_3: T | undefined;
   let of8_9: T | undefined;
   let of8_10: T | undefined;
-  // Most threads need no format at all, so each is made when it is first read.
+  // Most threads need no format at all, so each value is created when it is first read.
   return {
     get '8.3'() {
       return (of8_3 ??= make('8.3'));
@@ -36,13 +38,15 @@ export function forEachFormat<T>(make: (format: RecordFormat) => T): Readonly<Re
   };
 }
 
-/** Pass one of the constants below: a description runs for every value that is read. */
+/** Says when a value type, intent or field was added. Use the shared constants of this file instead of creating new objects. */
 export interface Since {
-  /** The lowest feature level at which it may be on a log (ADR 107). */
+  /** The lowest feature level at which the addition may be written to a log (ADR 107). */
   readonly featureLevel: number;
-  /** The oldest record format that shows it; undefined if none does. */
+  /** The oldest record format that shows the addition; undefined if no format does. */
   readonly recordFormat: RecordFormat | undefined;
-  /** Marks a field of bounded size that ordinary records have gained. Counting its size would split batches that have fitted so far. */
+  /**
+   * Excludes a small field that was added to common records from the record size, so that batches that fitted before still fit.
+   */
   readonly isUncounted?: true;
 }
 
@@ -104,15 +108,15 @@ export function isShownIn(format: RecordFormat, { recordFormat }: Since): boolea
   return recordFormat !== undefined && RECORD_FORMATS.indexOf(recordFormat) <= RECORD_FORMATS.indexOf(format);
 }
 
-/** The feature level of the last release whose newest record format was this one. */
+/** For each record format, the feature level of the last release in which it was the newest format. */
 const LAST_FEATURE_LEVELS: Readonly<Record<RecordFormat, number>> = {
   '8.3': FEATURE_LEVELS.INITIAL,
   '8.9': FEATURE_LEVELS.HARDENING,
-  // The read model gets its records in the newest format, and needs the fields that later levels only store.
+  // The newest format has no upper level, because the read model uses it and needs even the fields that are only stored.
   '8.10': Number.POSITIVE_INFINITY,
 };
 
-/** Whether the releases whose newest record format was `format` neither stored nor showed what has this mark. */
+/** Whether a field or intent with this marker is unknown to the releases in which `format` was the newest record format. */
 export function isNewerThan(format: RecordFormat, since: Since): boolean {
   return since.featureLevel > LAST_FEATURE_LEVELS[format] && !isShownIn(format, since);
 }
