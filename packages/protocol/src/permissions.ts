@@ -113,12 +113,12 @@ export type Permissions =
       /** The ids and the names of the caller's groups, since a model may name a candidate group by either. */
       readonly groups: readonly string[];
       /**
-       * Restricts the grants that the caller has only through the built-in roles `requester` or `clerk`. It is absent if there
+       * Restricts the grants that the caller has only through the ready roles `requester` or `clerk`. It is absent if there
        * are none.
        */
       readonly taskList?: TaskListLimit;
       /**
-       * The IDs of the processes (or `*`) for which the caller has the built-in role `support`. Commands do not carry this field.
+       * The IDs of the processes (or `*`) for which the caller has the ready role `support`. Commands do not carry this field.
        */
       readonly repairedProcessIds?: readonly string[];
       /**

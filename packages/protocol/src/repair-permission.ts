@@ -1,5 +1,5 @@
 /**
- * The repairs that the built-in role `support` may make (ADR 205). `UPDATE_PROCESS_INSTANCE` would be too broad for the role,
+ * The repairs that the ready role `support` may make (ADR 205). `UPDATE_PROCESS_INSTANCE` would be too broad for the role,
  * because it also allows migrating instances, completing jobs and reading their secrets. The role therefore gets that permission
  * only while a repair command is checked.
  */

@@ -1,4 +1,4 @@
-/** How a secret is named in variables, in the API and in the header of a job (spec 36 §7). */
+/** The syntax that refers to a secret in variables, in the API and in the header of a job (spec 36 §7). */
 
 export const SECRET_REFERENCE_PREFIX = 'camunda.secrets.';
 
@@ -6,18 +6,24 @@ export function secretReferenceOf(name: string): string {
   return SECRET_REFERENCE_PREFIX + name;
 }
 
-/** The name in a reference of the API, which has only letters, digits, `_` and `-`; undefined for any other text. */
+/**
+ * Returns the name in a reference such as `camunda.secrets.NAME`, or undefined for any other text. A name has only letters,
+ * digits, `_` and `-`.
+ */
 export function nameInSecretReference(reference: string): string | undefined {
   return /^camunda\.secrets\.([\w-]+)$/.exec(reference)?.[1];
 }
 
 const REFERENCES = /\bcamunda\.secrets\.([\w-]+)/g;
 
-/** Replaces each reference in the canonical JSON of a cluster variable of the kind SECRET_REFERENCE. Keys are never references. */
+/**
+ * Replaces each secret reference in the canonical JSON of a SECRET_REFERENCE cluster variable. The keys of objects are not
+ * searched.
+ */
 export function replaceSecretReferences(value: string, textOf: (name: string) => string): string {
   let result = '';
   let copied = 0;
-  // One pass over the text, so that a deeply nested value costs no more than a flat one.
+  // The text is scanned in a single pass, so that a deeply nested value costs no more than a flat one.
   for (let start = value.indexOf('"'); start >= 0;) {
     let end = start + 1;
     while (end < value.length && value[end] !== '"') end += value[end] === '\\' ? 2 : 1;
@@ -32,7 +38,7 @@ export function replaceSecretReferences(value: string, textOf: (name: string) =>
   return result + value.slice(copied);
 }
 
-/** The names that `replaceSecretReferences` finds, each once. */
+/** Returns the distinct names of the secrets that a JSON value refers to. */
 export function secretNamesIn(value: string): readonly string[] {
   const names = new Set<string>();
   replaceSecretReferences(value, (name) => {
@@ -42,20 +48,26 @@ export function secretNamesIn(value: string): readonly string[] {
   return [...names];
 }
 
-/** The custom header of a job that has been given secrets: a JSON list of `InjectedSecret`, with which a worker can mask them. */
+/**
+ * The custom job header that lists where secrets were injected, so that a worker can mask them. Its value is a JSON list of
+ * `InjectedSecret`.
+ */
 export const INJECTED_SECRETS_HEADER = 'io.grevy:secrets';
 
-/** Where the value of a secret stands in the variables of a job. */
+/** The location of a secret's value in the variables of a job. */
 export interface InjectedSecret {
   readonly name: string;
   /** The name of the variable, and then the keys and list indexes that lead to the string. */
   readonly path: readonly string[];
-  /** These two in UTF-16 units. */
+  /** The offset of the secret within the string. Like `length`, it counts UTF-16 code units. */
   readonly offset: number;
   readonly length: number;
 }
 
-/** The record formats before 8.10 give it the type IO_MAPPING_ERROR, which no other incident of a job has. */
+/**
+ * Whether an incident is about a secret that could not be resolved. Record formats before 8.10 show such an incident as
+ * IO_MAPPING_ERROR, a type that no other job incident has.
+ */
 export function isSecretIncident(errorType: string, isOfJob: boolean): boolean {
   return isOfJob && (errorType === 'SECRET_RESOLUTION_ERROR' || errorType === 'IO_MAPPING_ERROR');
 }

@@ -1,4 +1,7 @@
-/** One text for all JSON documents that differ only in the order of their properties. Time is linear apart from the sorting. */
+/**
+ * Sorts the properties of a JSON document, so that documents that differ only in their order get the same text. Apart from the
+ * sorting, the running time is linear.
+ */
 import { endOfString } from './json-scanner.js';
 import type { JsonDocument } from './json-text.js';
 
@@ -10,7 +13,10 @@ interface OpenObject {
   openArrays: number;
 }
 
-/** Texts are concatenated and never joined, because joining would copy a deep document once for each level. */
+/**
+ * Returns the document with the properties of all objects sorted by name. It builds strings with `+`, because `Array.join` would
+ * copy a deep document once for each level.
+ */
 export function withSortedProperties(json: JsonDocument): string {
   const open: OpenObject[] = [];
   let text = '';

@@ -1,9 +1,7 @@
 /**
- * The records of a batch as the log has them, each read only as far as somebody asks: most exporters want the JSON of
- * some records and nothing of the others.
- *
- * Invariant: the JSON of a record is what `recordToJsonIn` gives for it, byte for byte. It takes a fraction of the time,
- * because neither objects nor texts are made for it.
+ * Lazily decodes the records of a stored batch, because most exporters need only the JSON of some records and skip the rest.
+ * Invariant: a record's JSON is byte for byte what `recordToJsonIn` returns, but it is produced much faster, without creating
+ * objects or strings.
  */
 import { BatchReader } from './codec/batch-reader.js';
 import { integerLength, JsonBytes, keyLength } from './codec/json-bytes.js';
@@ -19,8 +17,8 @@ import { DEFAULT_RECORD_FORMAT, type RecordFormat } from './schema/since.js';
 import type { ValueType } from './value-types.js';
 
 /**
- * Of which value types JSON was asked for. Who has asked for one asks for the next, too, so that is made while its batch is
- * read. The same goes for whole records.
+ * Remembers for which value types exporters have requested JSON, and whether they have requested decoded records. Later batches
+ * prepare the same forms while they are first read.
  */
 export class JsonDemand {
   readonly #valueTypes = new Set<ValueType>();
@@ -32,12 +30,15 @@ export class JsonDemand {
     this.#valueTypes.add(valueType);
   }
 
-  /** Somebody has read records of the batch. */
+  /** Notes that an exporter has requested decoded records. */
   addRecords(): void {
     this.#areRecordsRead = true;
   }
 
-  /** Whether only records were asked for, and no JSON, since the last time that a batch wanted to know. */
+  /**
+   * Whether decoded records were requested since the last call, while JSON was never requested. The call resets the first
+   * condition.
+   */
   takeRecordsOnly(): boolean {
     const areRecordsRead = this.#areRecordsRead;
     this.#areRecordsRead = false;
@@ -50,7 +51,7 @@ export class JsonDemand {
 }
 
 export class StoredRecords {
-  /** Of each record, as all that is indexed here. */
+  /** The position of each record. Like the other arrays, it is indexed by the record's index in the batch. */
   readonly positions: readonly number[];
   readonly timestamps: readonly number[];
   readonly kinds: readonly Pick<RecordEnvelope, 'recordType' | 'valueType' | 'intent'>[];
@@ -61,13 +62,14 @@ export class StoredRecords {
   #records: readonly AnyRecord[] | undefined;
 
   /**
-   * @param payload the batch; must not change
-   * @throws {DecodeError} when the bytes are no records, or records of a newer version
+   * Reads a batch in the forms that `demand` asks for.
+   * @param payload the bytes of the batch, which must not change afterwards
+   * @throws {DecodeError} if the bytes are damaged, or a newer version wrote them
    */
   constructor(payload: Uint8Array, demand: JsonDemand) {
     this.#payload = payload;
     this.#demand = demand;
-    // Once instead of twice: first what is around the values, and then all of it.
+    // If only decoded records are in demand, decoding them right away saves a separate pass over the envelopes.
     if (demand.takeRecordsOnly()) this.#records = readRecords(payload);
     this.#json =
       this.#records === undefined ? readBatch(payload, demand) : withoutJson(this.#records, demand.format);
@@ -80,18 +82,18 @@ export class StoredRecords {
     return this.positions.length;
   }
 
-  /** Of its JSON. */
+  /** The record format in which the JSON is written. */
   get format(): RecordFormat {
     return this.#demand.format;
   }
 
-  /** Whether the format may leave out the record or a part of it. Most records need not be decoded to rule that out. */
+  /** Whether the format may omit the record or a part of it. For most records this can be ruled out without decoding them. */
   mayBeLeftOut(index: number): boolean {
     const { doubtful } = this.#json;
     return doubtful !== undefined && doubtful.has(index);
   }
 
-  /** What most exporters want to know of every record. */
+  /** Returns the fields by which most exporters filter records, without decoding the record. */
   about(index: number): Pick<RecordEnvelope, 'position' | 'timestamp' | 'valueType' | 'recordType'> {
     const record = this.#records?.[index];
     if (record !== undefined) return record;
@@ -109,11 +111,11 @@ export class StoredRecords {
   record(index: number): AnyRecord {
     this.#demand.addRecords();
     this.#records ??= readRecords(this.#payload);
-    // `#one` sees arrays of many kinds, which makes it slow.
+    // `#one` is only called to throw the error. It is slow, because V8 sees it called with many kinds of arrays.
     return this.#records[index] ?? this.#one(this.#records, index);
   }
 
-  /** The JSON of a record as UTF-8, in bytes of its own. */
+  /** Returns the JSON of a record as UTF-8, in a new array. */
   json(index: number): Uint8Array {
     if (this.jsonLength(index) > 0) {
       json.reset();
@@ -125,12 +127,12 @@ export class StoredRecords {
     return utf8Bytes(recordToJsonIn(this.format, record));
   }
 
-  /** Bytes of the JSON if its value is there already, else 0. */
+  /** Returns the length of a record's JSON in bytes, or 0 if its JSON was not prepared when the batch was read. */
   jsonLength(index: number): number {
     return this.#json.records[index]?.length ?? 0;
   }
 
-  /** Appends JSON whose value is there already to `target`: for one record that costs less than `json`. */
+  /** Appends a record's JSON to `target` if it was prepared when the batch was read. This is cheaper than `json`. */
   copyJson(index: number, target: JsonBytes): void {
     const record = this.#json.records[index];
     if (record === undefined) return;
@@ -150,16 +152,16 @@ export class StoredRecords {
   }
 }
 
-/** A record whose value is there as JSON. */
+/** A record whose value has already been converted to JSON. */
 interface JsonRecord {
-  /** All before the value; its integers are those of the record that was written last. */
+  /** The template for the JSON before the value. Records share it, so its integers have to be set before each use. */
   readonly head: JsonPattern;
   readonly sourceRecordPosition: number;
   readonly key: Key;
-  /** Where value and last bracket are; records that share a value share them, too. */
+  /** `start` and `end` delimit the value's JSON and the record's closing brace. Records that share a value share this range. */
   readonly start: number;
   readonly end: number;
-  /** Bytes of the whole JSON. */
+  /** The length of the record's whole JSON in bytes. */
   readonly length: number;
 }
 
@@ -167,11 +169,11 @@ interface BatchJson {
   readonly positions: readonly number[];
   readonly timestamps: readonly number[];
   readonly kinds: StoredRecords['kinds'];
-  /** Undefined for those of which no JSON was asked for. */
+  /** The prepared JSON of each record; undefined for records whose value type is not in demand. */
   readonly records: readonly (JsonRecord | undefined)[];
   /** The JSON of all values. */
   readonly bytes: Uint8Array;
-  /** Indexes of the records that may be left out, if there are any. */
+  /** The indexes of the records that the format may omit; undefined if there are none. */
   readonly doubtful: ReadonlySet<number> | undefined;
 }
 
@@ -216,13 +218,16 @@ function readEnvelopes(payload: Uint8Array): readonly RecordEnvelope[] {
 
 const json = new JsonBytes();
 
-/** An id is one byte. */
+/** The ID of a value type is stored in one byte. */
 const MAX_VALUE_TYPE_ID = 255;
 
-/** Where the JSON of the last value of each value type is, by its id, for the records that share it. */
+/**
+ * The byte range of the JSON of the last value of each value type, indexed by its ID. Records that repeat that value reuse the
+ * range.
+ */
 const valueStarts = new Uint32Array(MAX_VALUE_TYPE_ID + 1);
 const valueEnds = new Uint32Array(MAX_VALUE_TYPE_ID + 1);
-/** 1 where that value decides what the format shows of its records. */
+/** For each value type ID, 1 if the last value has to be inspected to decide what the format omits. */
 const valueDecides = new Uint8Array(MAX_VALUE_TYPE_ID + 1);
 
 const END = utf8Bytes('}');
@@ -236,7 +241,7 @@ function readBatch(payload: Uint8Array, demand: JsonDemand): BatchJson {
   const timestamps: number[] = [];
   const kinds: RecordKind[] = [];
   const records: (JsonRecord | undefined)[] = [];
-  // Of the integers that are the same for all records of a command.
+  // Caches the printed length of the source position and the timestamp, which all records of one command share.
   const shared = { sourceRecordPosition: 0, timestamp: 0, length: 2 };
   json.reset();
   valueEnds.fill(0);
@@ -284,7 +289,10 @@ function readBatch(payload: Uint8Array, demand: JsonDemand): BatchJson {
   return { positions, timestamps, kinds, records, bytes: json.bytes().slice(), doubtful };
 }
 
-/** What the last record of each kind had before its value. Without details, that is the same in all formats. */
+/**
+ * Caches for each record kind the template for the JSON before the value. For records without details, it is the same in all
+ * formats.
+ */
 const heads = new Map<RecordKind, { brokerVersion: string; partitionId: number; head: JsonPattern }>();
 
 function headOf(header: RecordHeader, reader: BatchReader, format: RecordFormat): JsonPattern {

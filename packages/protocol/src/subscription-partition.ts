@@ -1,9 +1,9 @@
-/** Where messages with a correlation key live, and the subscriptions that wait for them. */
+/** Selects the partition that stores the messages with a correlation key, and the subscriptions that wait for them. */
 import { encodeUtf8 } from './codec/text-encoding.js';
 
 /**
- * Partition of a correlation key (spec 01 §3.4): a 31-polynomial hash over the signed bytes of UTF-8, in 32-bit
- * arithmetic. Gateways and engines must agree on it.
+ * Returns the partition of a correlation key (spec 01 §3.4). The hash is a 32-bit polynomial hash with base 31 over the key's
+ * signed UTF-8 bytes. Gateways and engines must agree on it.
  */
 export function subscriptionPartition(correlationKey: string, partitionCount: number): number {
   const utf8 = new Uint8Array(correlationKey.length * 3);

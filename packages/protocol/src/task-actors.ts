@@ -1,10 +1,10 @@
-/** The people whom the job of a task listener names in its headers (spec 31 §11). */
+/** The headers of a task listener's job that name the people involved (spec 31 §11). */
 
-/** Usernames that the server has verified. Each is absent for a program, and if nobody has signed in. */
+/** Usernames that the server has authenticated. A field is absent if the caller was a program, or if nobody was signed in. */
 export interface TaskActors {
-  /** Who asks for the assignment, update or completion that the listener is called for. */
+  /** The user who requested the assignment, update or completion for which the listener runs. */
   readonly actor?: string;
-  /** Who has started the process instance, or the root instance that has called it. */
+  /** The user who started the process instance or, for a called process, its root instance. */
   readonly startedBy?: string;
 }
 
@@ -13,7 +13,7 @@ export const ACTOR_HEADERS = {
   startedBy: 'io.grevy:startedBy',
 } as const satisfies Readonly<Record<keyof TaskActors, string>>;
 
-/** @param headers a JSON object of strings */
+/** Reads the actors from a job's headers, which are given as a JSON object of strings. */
 export function actorsOfHeaders(headers: string): TaskActors {
   const all = JSON.parse(headers) as Readonly<Record<string, string | undefined>>;
   const { [ACTOR_HEADERS.actor]: actor, [ACTOR_HEADERS.startedBy]: startedBy } = all;

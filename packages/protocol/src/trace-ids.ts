@@ -1,11 +1,11 @@
 /**
- * The W3C trace and span ids of process instances (ADR 210). They follow from keys alone, so the exporter of traces and all
- * gateways arrive at the same ones without talking to each other, also after a restart.
+ * The W3C trace and span IDs of process instances (ADR 210). They are derived from keys alone, so the trace exporter and all
+ * gateways compute the same IDs without coordination, even after a restart.
  */
 import { type Key, keyToInt64, makeKey } from './key.js';
 
 export interface TracingSettings {
-  /** Tells this cluster from others, which have the same keys. */
+  /** A name that distinguishes this cluster from other clusters, which issue the same keys. */
   readonly namespace: string;
   /** The share of process instances that are traced, from 0 to 1. */
   readonly sampleRatio: number;
@@ -24,19 +24,23 @@ export class TraceIds {
     this.#sampleRatio = sampleRatio;
   }
 
-  /** No two instances of a cluster have the same one. Its second half is spread evenly, as samplers of collectors expect. */
+  /**
+   * Returns the trace ID of a process instance, which is unique within the cluster. Its second half is uniformly distributed, as
+   * the samplers of trace collectors expect.
+   */
   traceId(processInstanceKey: Key): string {
     return hex(this.#seed) + hex(this.#scrambled(processInstanceKey));
   }
 
-  /** The span of the process instance, element instance, job or incident with this key. */
+  /** Returns the span ID of the process instance, element instance, job or incident with this key. */
   spanId(key: Key): string {
     return hex(scramble(this.#scrambled(key)));
   }
 
-  /** The span of a single record, for what can happen several times to one key. */
+  /** Returns the span ID of a single record, for events that can happen several times to the same key. */
   spanIdOfRecord(partitionId: number, position: number): string {
-    // Positions repeat in other partitions. Keys are positive, so this is the id of no key.
+    // The partition is included, because positions repeat across partitions. `spanId` adds its key while this subtracts, which
+    // keeps the two kinds of IDs apart.
     return hex(scramble(scramble(this.#seed - keyToInt64(makeKey(partitionId, position)))));
   }
 
@@ -46,7 +50,7 @@ export class TraceIds {
     );
   }
 
-  /** The value of the header `traceparent` that makes the span of `key` the parent. */
+  /** Returns the value of the `traceparent` header that names the span of `key` as the parent. */
   traceparent(processInstanceKey: Key, key: Key): string {
     const flags = this.isSampled(processInstanceKey) ? '01' : '00';
     return `00-${this.traceId(processInstanceKey)}-${this.spanId(key)}-${flags}`;
@@ -57,7 +61,9 @@ export class TraceIds {
   }
 }
 
-/** A permutation of the 64-bit numbers, with the constants of SplitMix64. Traces in progress break if it changes. */
+/**
+ * A bijective hash of 64-bit numbers, with the constants of SplitMix64. Changing it would break the traces of running instances.
+ */
 function scramble(value: bigint): bigint {
   let bits = BigInt.asUintN(64, value);
   bits = BigInt.asUintN(64, (bits ^ (bits >> 30n)) * 0xbf58476d1ce4e5b9n);

@@ -1,4 +1,7 @@
-/** The progress of a transfer that moves a whole store of a partition. Plain data: brokers send it to each other. */
+/**
+ * The progress of transferring a partition's whole state, history or backup. It is plain data, because brokers send it to each
+ * other.
+ */
 
 export const TRANSFER_KINDS = ['STATE', 'HISTORY', 'BACKUP'] as const;
 
@@ -9,7 +12,7 @@ export interface TransferProgress {
   readonly totalBytes: number;
 }
 
-/** For example `120 of 300 MB (40 %)`. */
+/** Formats the progress for display, such as `120 of 300 MB (40 %)`. */
 export function formatProgress({
   doneBytes,
   totalBytes,

@@ -1,4 +1,4 @@
-/** Reads JSON whose shape the caller checks anyway, so that a syntax error needs no handling of its own. */
+/** Parses JSON without throwing, for callers that validate the result anyway. */
 
 /** Returns undefined for a text that is not JSON. */
 export function tryParseJson(text: string): unknown {

@@ -6,8 +6,8 @@ const TYPE_FIELD = '"camunda.document.type":';
 const STORED = `${TYPE_FIELD}"camunda"`;
 
 /**
- * Yields the text of each such object, at any depth. Canonical JSON spells a name in one way only, but an object may have it
- * twice, and `JSON.parse` would hide the first.
+ * Yields the JSON text of each reference to a document that is not in a store, at any depth. It scans the text, because
+ * `JSON.parse` would hide the first of two type fields in one object.
  */
 export function* unstoredDocumentsIn(json: JsonText): Generator<string> {
   if (!json.includes(TYPE_FIELD)) return;

@@ -1,4 +1,7 @@
-/** A user task in the reserved headers of a job: of a job-based task (spec 13 §10), or of a task listener (spec 31 §5). */
+/**
+ * Converts between a user task and the reserved job headers that describe it, for job-based user tasks (spec 13 §10) and task
+ * listeners (spec 31 §5).
+ */
 import { documentEntries, documentFromEntries, type DocumentEntry } from './documents.js';
 import { jsonString } from './json-string.js';
 import type { JsonDocument } from './json-text.js';
@@ -12,14 +15,14 @@ const ACTOR_NAMES: readonly string[] = Object.values(ACTOR_HEADERS);
 /** The type of the job of a job-based user task. `@grevy/bpmn` repeats it, because it does not depend on this package. */
 export const USER_TASK_JOB_TYPE = `${PREFIX}userTask`;
 
-/** What the headers say about the task. */
+/** The fields of a user task that a job's headers contain. */
 export type UserTaskOfJob = UserTaskAttributes &
   Pick<
     UserTaskValue,
     'userTaskKey' | 'action' | 'changedAttributes' | 'formKey' | 'externalFormReference' | 'customHeaders'
   >;
 
-/** The headers of the model, followed by the reserved ones that have a value. */
+/** Builds the headers of a task listener's job: the model's task headers, followed by the reserved headers that have a value. */
 export function listenerHeadersOf(
   task: UserTaskOfJob,
   { actor = '', startedBy = '' }: TaskActors = {},
@@ -41,12 +44,15 @@ export function listenerHeadersOf(
   const given = [...reserved, ...actors]
     .filter(([, text]) => text !== '')
     .map(([name, text]): DocumentEntry => [name, jsonString(text)]);
-  // A listener trusts the names of the actors, so a header of the model must not stand in for a missing one.
+  // Listeners trust the actor headers, so model headers with the same names are dropped, even if there is no actor.
   const ofModel = documentEntries(task.customHeaders).filter(([name]) => !ACTOR_NAMES.includes(name));
   return documentFromEntries([...ofModel, ...given]);
 }
 
-/** A form key that is no key, such as that of an embedded form, becomes the external reference. */
+/**
+ * Reads a user task from a job's headers. A form key that is not numeric, as for an embedded form, becomes the external form
+ * reference.
+ */
 export function userTaskOfHeaders(headers: JsonDocument): UserTaskOfJob {
   const all = JSON.parse(headers) as Readonly<Record<string, string | undefined>>;
   const text = (name: string) => all[PREFIX + name] ?? '';

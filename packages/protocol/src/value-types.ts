@@ -1,7 +1,6 @@
 /**
- * All value types: what a record is about (spec 03 §4 and 5).
- *
- * The id is stored and part of the protocol. Each value type has its own file in `values/`: fields and intents.
+ * The table of all value types (spec 03 §4 and 5). A value type says which kind of entity a record is about, and its ID is stored
+ * in the log. The fields and intents of each value type are in its own file in `values/`.
  */
 import type { CommandIntent, EventIntent, IntentMap } from './schema/intents.js';
 import type { AnyObjectSchema, Infer, InferInput } from './schema/description.js';
@@ -155,12 +154,9 @@ import { variable, variableIntents } from './values/variable.js';
 import { variableDocument, variableDocumentIntents } from './values/variable-document.js';
 
 /**
- * The parts that have code of their own for each value type that names them, and that do not compile without it:
- *  - `read model`: read-model/src/entities/<name>/projection.ts
- *  - `metrics`: broker/src/metrics/event-counters.ts
- *  - `protobuf`: exporters/redis/src/record-messages.ts
- *  - `story`, what a failed test tells about an instance: testing/src/process/story.ts
- *  - `coverage`: testing/src/coverage/passes.ts
+ * A component that must handle every value type that lists it, which the compiler enforces. See `read-model/src/entities`,
+ * `broker/src/metrics/event-counters.ts`, `exporters/redis/src/record-messages.ts` (`protobuf`), `testing/src/process/story.ts`
+ * (the trace that a failed test prints) and `testing/src/coverage/passes.ts`.
  */
 export type Consumer = 'read model' | 'metrics' | 'protobuf' | 'story' | 'coverage';
 
@@ -171,11 +167,11 @@ export interface ValueTypeDescription {
   readonly intents: IntentMap;
   readonly since: Since;
   /**
-   * `instance`: a record belongs to the process instance in its field `processInstanceKey`, and its commands are dropped once
-   * that is banned.
+   * With `instance`, a record belongs to the process instance in its `processInstanceKey`, and its commands are dropped once that
+   * instance is banned.
    */
   readonly owner: 'instance' | 'none';
-  /** The consumers that are not named here ignore the value type. */
+  /** The components that handle this value type. All other components ignore it. */
   readonly consumers: readonly Consumer[];
 }
 
@@ -913,10 +909,12 @@ export type CommandIntentOf<V extends ValueType> = IntentOfKind<V, CommandIntent
 /** Names of the intents of a value type that are events. */
 export type EventIntentOf<V extends ValueType> = IntentOfKind<V, EventIntent>;
 
-/** The same table for generic code, where the types of the fields do not matter. */
+/** `VALUE_TYPES` with a wider type, for generic code to which the types of the fields do not matter. */
 const DESCRIPTIONS: Readonly<Record<ValueType, ValueTypeDescription>> = VALUE_TYPES;
 
-/** The description of a value type for generic code. Where the value type is known, `VALUE_TYPES.JOB` is typed. */
+/**
+ * Returns the description of a value type for generic code. Code that knows the value type gets exact types from `VALUE_TYPES`.
+ */
 export function valueTypeDescription(valueType: ValueType): ValueTypeDescription {
   return DESCRIPTIONS[valueType];
 }

@@ -4,13 +4,13 @@ import { MAX_PATH_STEPS } from './limits.js';
 /** The name of a field, or the position of an item. The first item has the position 1. */
 export type PathStep = string | number;
 
-/** The name of the variable comes first. */
+/** A path into a variable. Its first step is the name of the variable. */
 export type VariablePath = readonly [string, ...PathStep[]];
 
 export type ParsedPath =
   { readonly ok: true; readonly path: VariablePath } | { readonly ok: false; readonly message: string };
 
-/** Inside backticks, two backticks stand for one. */
+/** Matches a plain name or a name in backticks, inside which two backticks stand for one. */
 const NAME = /`((?:[^`]|``)*)`|([^.[\]`'"=*\s]+)/y;
 const POSITION = /\[(-?\d{1,9})\]/y;
 const PLAIN_NAME = /^[\p{L}_][\p{L}\p{N}_]*$/u;
@@ -37,7 +37,7 @@ export function parseVariablePath(text: string): ParsedPath {
   return { ok: true, path };
 }
 
-/** `parseVariablePath` reads the result as the same path. */
+/** Formats a path so that `parseVariablePath` parses it back to the same path. */
 export function formatVariablePath(path: readonly PathStep[]): string {
   return path
     .map((step, index) => {

@@ -1,5 +1,5 @@
 /**
- * The description of an error that is too long for the trailers of gRPC (ADR 156). A client asks for it with this request
- * header. The gateway then sends it as a message of UTF-8 text before the status, and says so with a trailer of the same name.
+ * The request header with which a client asks for error descriptions that are too long for gRPC trailers (ADR 156). The gateway
+ * then sends the description as a UTF-8 message before the status, and announces it with a trailer of the same name.
  */
 export const WHOLE_DESCRIPTION_FIELD = 'grevy-whole-description';

@@ -1,7 +1,6 @@
 /**
- * The JSON form of an object straight from its binary form: no value is built, no text is made.
- *
- * Invariant: the result is that of `object-json.ts` for the decoded object, byte for byte.
+ * Converts the binary form of an object directly to JSON bytes, without creating objects or strings.
+ * Invariant: the result is byte for byte the same as what `object-json.ts` writes for the decoded object.
  */
 import { base64 } from '../base64.js';
 import type { BatchReader } from '../codec/batch-reader.js';
@@ -16,9 +15,9 @@ import { constantMembers, jsonWriterOf } from './object-json.js';
 import { readMask, readNextMask } from './object-reader.js';
 import { isNewerThan, isShownIn, type RecordFormat } from './since.js';
 
-/** Reads a value and writes its JSON. */
+/** Reads a binary value and writes its JSON. */
 type Copy = (source: BatchReader, target: JsonBytes) => void;
-/** Reads a value and forgets it. */
+/** Advances the reader past a value. */
 type Skip = (source: BatchReader) => void;
 
 const TRUE = utf8Bytes('true');
@@ -165,7 +164,7 @@ function oneOf<T>(choices: readonly T[], number: number, source: BatchReader): T
   return choice;
 }
 
-/** The bits of the fields that 8.3 lacks. */
+/** Returns the bit mask of the fields that Zeebe 8.3 lacks. */
 function maskOfNewer(fields: readonly NamedField[]): number {
   return fields.reduce(
     (mask, [, { since }], index) => (isNewerThan('8.3', since) ? mask | (1 << index) : mask),
@@ -173,7 +172,7 @@ function maskOfNewer(fields: readonly NamedField[]): number {
   );
 }
 
-/** Passes over objects with these fields. */
+/** Returns a function that skips an object with these fields. */
 export function objectSkipper(fields: readonly NamedField[]): Skip {
   const covered = fields.slice(0, FIELDS_PER_MASK);
   const skips = covered.map(([, field]) => skipperOf(field.kind));
@@ -189,15 +188,15 @@ export function objectSkipper(fields: readonly NamedField[]): Skip {
 }
 
 /**
- * What JSON shows of all objects that have the same fields written: constant text, which holds names and defaults, then
- * a written field, and so on.
+ * A JSON template for all objects that have the same field mask. Each step writes constant text (field names and default values)
+ * and then copies one stored field.
  */
 interface Form {
   readonly steps: readonly { readonly text: Uint8Array; readonly copy: Copy }[];
   readonly end: Uint8Array;
 }
 
-/** Writes the JSON of objects with these fields; the constants come last. */
+/** Returns a function that converts a binary object with these fields to JSON. The constant fields come last. */
 export function objectCopier(
   fields: readonly NamedField[],
   constants: Readonly<Record<string, string>>,
@@ -207,7 +206,7 @@ export function objectCopier(
   return (source, target) => copyFields(source, target, readMask(source, fields.length));
 }
 
-/** Writes the JSON of an object from the field at `start` on, whose mask the caller has read. */
+/** Returns a function that writes the JSON of the fields from index `start` on. Its caller has already read their mask. */
 function fieldsCopier(
   allFields: readonly NamedField[],
   start: number,

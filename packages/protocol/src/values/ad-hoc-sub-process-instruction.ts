@@ -1,6 +1,6 @@
 /**
- * AD_HOC_SUB_PROCESS_INSTRUCTION (spec 30 §4.7): a client or a job worker steers an ad-hoc sub-process. The key of the record
- * is that of the sub-process's instance.
+ * AD_HOC_SUB_PROCESS_INSTRUCTION (spec 30 §4.7): a client or a job worker activates elements of an ad-hoc sub-process, or
+ * completes it. The record's key is the element instance key of the sub-process.
  */
 import { DEFAULT_TENANT_ID } from '../enums.js';
 import { EMPTY_DOCUMENT } from '../json-text.js';
@@ -10,7 +10,7 @@ import { object } from '../schema/object.js';
 
 export const adHocActivation = object((field) => ({
   elementId: field.identifier(),
-  /** Local to the inner instance that the element runs in. */
+  /** The variables that are set locally on the inner instance in which the element runs. */
   variables: field.document(EMPTY_DOCUMENT),
 }));
 export type AdHocActivation = Infer<typeof adHocActivation>;
@@ -28,6 +28,6 @@ export const adHocSubProcessInstructionIntents = {
   ACTIVATE: command(0),
   ACTIVATED: event(1),
   COMPLETE: command(2),
-  /** It has been decided that the sub-process completes; its children may still have to end. */
+  /** The sub-process is going to complete, but its children may still have to end. */
   COMPLETED: event(3),
 } as const;

@@ -1,6 +1,6 @@
 /**
- * AUDIT_ENTRY (ADR 127): a gateway reports to the audit log what leaves no command of its own there, which is a refused change
- * or the change of a document. The sender of the command is the actor of the entry.
+ * AUDIT_ENTRY (ADR 127): a gateway adds an entry to the audit log for an action that writes no other command, such as a denied
+ * change or a change of a document. The sender of the command is the actor of the entry.
  */
 import { DEFAULT_TENANT_ID } from '../enums.js';
 import type { Infer } from '../schema/description.js';
@@ -18,7 +18,10 @@ export const AUDITED_IDENTITIES = [
   'USER',
 ] as const;
 
-/** The order is stored. Generated clients throw on other entity types than these, so see `AuditedKind` before adding one. */
+/**
+ * The entity types of audit entries. Their indexes are stored. Generated API clients throw on other types, so consider an
+ * `AuditedKind` instead of adding one.
+ */
 export const AUDITED_ENTITIES = [
   'BATCH',
   'DECISION',
@@ -32,7 +35,7 @@ export const AUDITED_ENTITIES = [
 ] as const;
 export type AuditedEntity = (typeof AUDITED_ENTITIES)[number];
 
-/** The order is stored: append only. */
+/** The operation types of audit entries. Their indexes are stored, so only append to this list. */
 export const AUDITED_OPERATIONS = [
   'ASSIGN',
   'CANCEL',
@@ -55,7 +58,9 @@ export function isAuditedIdentity(entityType: AuditedEntity): boolean {
   return AUDITED_IDENTITIES.some((each) => each === entityType);
 }
 
-/** The tenant of an entry whose entity belongs to none of its actor's tenants. Nobody could read an entry without a tenant. */
+/**
+ * Chooses the tenant for an audit entry whose entity is in none of the actor's tenants. An entry needs a tenant to be readable.
+ */
 export function tenantForAudit(tenantsOfActor: readonly string[]): string {
   const [first = DEFAULT_TENANT_ID] = tenantsOfActor;
   return tenantsOfActor.includes(DEFAULT_TENANT_ID) ? DEFAULT_TENANT_ID : first;
@@ -64,7 +69,7 @@ export function tenantForAudit(tenantsOfActor: readonly string[]): string {
 export const auditEntry = object((field) => ({
   entityType: field.enumeration(AUDITED_ENTITIES),
   operationType: field.enumeration(AUDITED_OPERATIONS),
-  /** The key or the id that the request has named; empty if it has named none. */
+  /** The key or ID of the entity, as given in the request; empty if the request gave none. */
   entityKey: field.string(''),
   /** The member, owner or assignee that the request has named. */
   relatedEntityKey: field.string(''),
@@ -72,7 +77,7 @@ export const auditEntry = object((field) => ({
   tenantId: field.identifier(DEFAULT_TENANT_ID),
   description: field.string(''),
   isRefused: field.boolean(false),
-  /** The MCP tool of a process whose call was refused; empty for other entries. */
+  /** The name of the MCP tool, if the entry is about a denied call of a process's MCP tool; otherwise empty. */
   toolName: field.identifier('', STORED_ONLY_SINCE_8_10),
 }));
 export type AuditEntryValue = Infer<typeof auditEntry>;

@@ -9,22 +9,27 @@ import { STORED_ONLY_SINCE_1_1 } from '../schema/since.js';
 export const ERASED_MESSAGE_TYPES = ['NONE', 'MESSAGE', 'REJECTED_MESSAGE'] as const;
 
 export const batchOperationItem = object((field) => ({
-  /** The process instance, incident, job, decision evaluation or message. The partition of this key executes the item. */
+  /**
+   * The key of the process instance, incident, job, decision evaluation or message. The partition of this key executes the item.
+   */
   itemKey: field.key(),
-  /** Which decision of an evaluation, from 1; 0 for the other kinds. */
+  /** The 1-based number of the decision within a decision evaluation; 0 for other kinds of items. */
   decisionNumber: field.int(0),
   processInstanceKey: field.key(NO_KEY),
   tenantId: field.identifier(DEFAULT_TENANT_ID),
-  /** Only an erasure has messages. A rejected message has no key, so its `itemKey` is made of the position of the rejection. */
+  /**
+   * The kind of message, if the item is a message that an erasure deletes. A rejected message has no key, so its `itemKey` is
+   * built from the log position of the rejection.
+   */
   messageType: field.enumeration(ERASED_MESSAGE_TYPES, 'NONE', STORED_ONLY_SINCE_1_1),
 }));
 export type BatchOperationItem = Infer<typeof batchOperationItem>;
 
 export const batchOperationChunk = object((field) => ({
   batchOperationKey: field.key(),
-  /** Ascending from 1, so that a chunk whose outcome is unknown can be sent again. */
+  /** Chunks are numbered from 1, so that a chunk can safely be sent again when its outcome is unknown. */
   chunkNumber: field.int(),
-  /** In CREATED, only those of the record's partition. */
+  /** The items of the chunk. CREATED has only the items that belong to the record's partition. */
   items: field.listOf(batchOperationItem),
 }));
 

@@ -1,4 +1,7 @@
-/** BATCH_OPERATION_CREATION (spec 20 §11, ADR 124): what a batch operation does to each of its items, and for whom. */
+/**
+ * BATCH_OPERATION_CREATION (spec 20 §11, ADR 124): the action that a batch operation applies to each item, and the caller who
+ * requested it.
+ */
 import { NO_KEY } from '../key.js';
 import type { Infer } from '../schema/description.js';
 import { command, event } from '../schema/intents.js';
@@ -12,7 +15,7 @@ import {
 } from '../schema/since.js';
 import { mappingInstruction } from './process-instance-migration.js';
 
-/** The order is stored: append only. */
+/** The types of batch operations. Their indexes are stored, so only append to this list. */
 const BATCH_OPERATION_TYPES = [
   'CANCEL_PROCESS_INSTANCE',
   'RESOLVE_INCIDENT',
@@ -26,7 +29,7 @@ const BATCH_OPERATION_TYPES = [
 ] as const;
 export type BatchOperationType = (typeof BATCH_OPERATION_TYPES)[number];
 
-/** The fields of JOB UPDATE. */
+/** The changes that an UPDATE_JOB operation applies, with the same fields as the command JOB UPDATE. */
 const jobChanges = object((field) => ({
   changedAttributes: field.identifiers(),
   retries: field.int(-1),
@@ -37,32 +40,40 @@ const jobChanges = object((field) => ({
 const NO_JOB_CHANGES = jobChanges.create({});
 
 export const batchOperationCreation = object((field) => ({
-  /** No key in a client's command. The partition of the key coordinates the operation. */
+  /**
+   * The key of the operation, which a client's command does not have yet. The partition of this key coordinates the operation.
+   */
   batchOperationKey: field.key(NO_KEY),
   batchOperationType: field.enumeration(BATCH_OPERATION_TYPES),
-  /** Of a migration. */
+  /** The target of a migration. */
   targetProcessDefinitionKey: field.key(NO_KEY),
   mappingInstructions: field.listOf(mappingInstruction),
-  /** Of a modification. */
+  /** The elements to move, if the operation is a modification. */
   moveInstructions: field.listOf(mappingInstruction),
-  /** This field and the next three come from the envelope of the client's command: the items' commands get them. */
+  /**
+   * This field and the next three are copied from the envelope of the client's command, and are passed on to the command of each
+   * item.
+   */
   tenantIds: field.identifiers(),
   senderKind: field.enumeration(['none', 'user', 'client'], 'none'),
   senderName: field.string(''),
-  /** A 64-bit integer as decimal text; empty if the client gave none. */
+  /** The client's operation reference, a 64-bit integer as decimal text; empty if the client gave none. */
   operationReference: field.string(''),
-  /** Of a migration. */
+  /** Whether a migration also maps the elements that have the same ID in both definitions. */
   mapsEqualIds: field.boolean(false),
   resubscribedIds: field.identifiers(STORED_ONLY_SINCE_HARDENING),
-  /** Of a job update. It always names an attribute, so the operation needs the feature level that knows its type. */
+  /**
+   * The changes of a job update. They are never empty, so this field makes the record require the feature level that introduced
+   * UPDATE_JOB.
+   */
   jobChanges: field.object(jobChanges, NO_JOB_CHANGES, STORED_ONLY_SINCE_8_10),
-  /** Of a suspension or a resumption. */
+  /** Whether a suspension or resumption also applies to called process instances. */
   includesCalledInstances: field.boolean(false, STORED_ONLY_SINCE_8_10),
-  /** Of a cancellation. */
+  /** Whether a cancellation skips the cancel listeners. */
   skipsListeners: field.boolean(false, STORED_ONLY_SINCE_1_1),
-  /** Of a deletion of process instances (ADR 125). */
+  /** Whether a deletion of process instances is an erasure, which also deletes their documents and messages (ADR 125). */
   isErasure: field.boolean(false, STORED_ONLY_SINCE_1_1),
-  /** Of a migration. */
+  /** This field and the next two are options of a migration, as in PROCESS_INSTANCE_MIGRATION. */
   recreatedJobIds: field.identifiers(STORED_ONLY_SINCE_1_1),
   replacedFormIds: field.identifiers(STORED_ONLY_SINCE_1_4),
   updatedTaskIds: field.identifiers(STORED_ONLY_SINCE_1_5),

@@ -5,17 +5,17 @@ import { object } from '../schema/object.js';
 
 export const batchOperationExecution = object((field) => ({
   batchOperationKey: field.key(),
-  /** Only in the events: the item, as in its chunk. */
+  /** The key of the executed item, as listed in its chunk. It is only set in events. */
   itemKey: field.key(NO_KEY),
   decisionNumber: field.int(0),
-  /** Only in FAILED. */
+  /** The reason why the item failed. It is only set in FAILED. */
   errorMessage: field.string(''),
 }));
 
 export const batchOperationExecutionIntents = {
   EXECUTE: command(0),
   EXECUTED: event(2),
-  /** There was nothing left to do to the item. */
+  /** The item was skipped, because there was nothing left to do. */
   SKIPPED: event(200),
   FAILED: event(201),
 } as const;

@@ -8,7 +8,9 @@ import { message } from './message.js';
 const START_VALUES = { MESSAGE: message } as const;
 
 export const businessIdClaim = object((field) => ({
-  /** Reserved for the instance that the message is to start. It identifies the claim on both partitions. */
+  /**
+   * The key that is reserved for the process instance that the message will start. It identifies the claim on both partitions.
+   */
   processInstanceKey: field.key(),
   tenantId: field.identifier(),
   bpmnProcessId: field.identifier(),
@@ -16,26 +18,29 @@ export const businessIdClaim = object((field) => ({
   ownerPartitionId: field.int(),
   messageKey: field.key(NO_KEY),
   publishedMs: field.long(0),
-  /** Epoch milliseconds until which the message may wait for the id. */
+  /** The time until which the message may wait for the business ID, in epoch milliseconds. */
   deadline: field.long(0),
-  /** Only in REQUESTED, because the message may have expired when the reply arrives. */
+  /**
+   * A copy of the start message, which is only set in REQUESTED. It is kept because the message may expire before the reply
+   * arrives.
+   */
   message: field.variant(START_VALUES),
-  /** An instance that has just ended, and passes its correlation key and its id to the new one. */
+  /** The key of a process instance that has just ended, and whose correlation key and business ID the new instance takes over. */
   predecessorKey: field.key(NO_KEY),
-  /** In RELEASE: the process to which the instance has been migrated, and in which it keeps the id. */
+  /** Only set in RELEASE: the process to which the instance has been migrated, and in which it keeps its business ID. */
   targetProcessId: field.identifier(''),
 }));
 export type BusinessIdClaimValue = Infer<typeof businessIdClaim>;
 
 export const businessIdClaimIntents = {
-  // On the partition of the message
+  // These intents are written on the partition of the message.
   REQUESTED: event(0),
   GRANT: command(1),
   GRANTED: event(2),
   DENY: command(3),
   DENIED: event(4),
   DROPPED: event(5),
-  // On the partition of the business id
+  // These intents are written on the partition that owns the business ID.
   ACQUIRE: command(6),
   ACQUIRED: event(7),
   ENQUEUED: event(8),

@@ -1,4 +1,7 @@
-/** CATCH_UP (ADR 106): a resumed call hierarchy takes the events that it has missed one by one, in the order of their times. */
+/**
+ * CATCH_UP (ADR 106): a resumed call hierarchy processes the events that it missed while suspended, one by one in chronological
+ * order.
+ */
 import type { Infer } from '../schema/description.js';
 import { command, event } from '../schema/intents.js';
 import { object } from '../schema/object.js';
@@ -6,23 +9,26 @@ import { object } from '../schema/object.js';
 export const catchUp = object((field) => ({
   /** The root instance of the hierarchy. */
   processInstanceKey: field.key(),
-  /** Identifies the one CONTINUE that is expected, so that a repeated command has no effect. */
+  /** The step number that the next CONTINUE command must have, so that a repeated command has no effect. */
   step: field.long(0),
-  /** In FLUSH_PLANNED. */
+  /** The partition that is to be flushed. It is only set in FLUSH_PLANNED. */
   partitionId: field.int(0),
 }));
 export type CatchUpValue = Infer<typeof catchUp>;
 
 export const catchUpIntents = {
-  /** Its key is that of the resumed instance, whose due timers and deferred commands become missed events. */
+  /**
+   * A resumed instance joins the catch-up: its due timers and deferred commands become missed events. The record has the
+   * instance's key.
+   */
   JOINED: event(0),
-  /** The key of these two is that of a timer or a deferred command. */
+  /** EVENT_MISSED and EVENT_RELEASED have the key of the timer or of the deferred command. */
   EVENT_MISSED: event(1),
   EVENT_RELEASED: event(2),
   CONTINUE: command(3),
   FLUSH_PLANNED: event(4),
   FLUSHING: event(5),
-  /** A partition replies with CONTINUE, which arrives behind its replies to all earlier commands. */
+  /** Asks another partition to reply with CONTINUE. That reply arrives after the partition's replies to all earlier commands. */
   FLUSH: command(6),
   FLUSHED: event(7),
   ENDED: event(8),

@@ -5,13 +5,13 @@ import { object } from '../schema/object.js';
 export const checkpoint = object((field) => ({
   /** Id of the backup. */
   checkpointId: field.long(-1),
-  /** Log position of the checkpoint command, in events. */
+  /** The log position of the checkpoint command. It is only set in events. */
   checkpointPosition: field.long(-1),
 }));
 
 export const checkpointIntents = {
   CREATE: command(0),
   CREATED: event(1),
-  /** The id is not above the current checkpoint, which the value shows. */
+  /** The requested ID was not higher than the ID of the current checkpoint. The event's value shows the current checkpoint. */
   IGNORED: event(2),
 } as const;

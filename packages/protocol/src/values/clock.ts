@@ -5,9 +5,12 @@ import { object } from '../schema/object.js';
 import { STORED_ONLY_SINCE_1_6, STORED_ONLY_SINCE_8_9 } from '../schema/since.js';
 
 export const clock = object((field) => ({
-  /** PIN, PINNED and QUERIED: epoch milliseconds. */
+  /** The clock's time in epoch milliseconds. It is set in PIN, PINNED and QUERIED. */
   time: field.long(0),
-  /** In milliseconds. ADD: by how much the clock moves. SET_OFFSET and OFFSET_SET: how far it is ahead of the system's. */
+  /**
+   * In ADD, the milliseconds by which the clock moves. In SET_OFFSET and OFFSET_SET, the milliseconds by which it is ahead of the
+   * system clock.
+   */
   offset: field.long(0, STORED_ONLY_SINCE_8_9),
 }));
 export type ClockValue = Infer<typeof clock>;
@@ -17,11 +20,14 @@ export const clockIntents = {
   RESET: command(1),
   PINNED: event(2),
   RESETTED: event(3),
-  /** Grevy's own, for `/actuator/clock/add` and `/v2/clock/add`. Other partitions get its result, as PIN or SET_OFFSET. */
+  /**
+   * Grevy's own command for `/actuator/clock/add` and `/v2/clock/add`. The other partitions receive the result as PIN or
+   * SET_OFFSET.
+   */
   ADD: command(100, STORED_ONLY_SINCE_8_9),
   SET_OFFSET: command(101, STORED_ONLY_SINCE_8_9),
   OFFSET_SET: event(102, STORED_ONLY_SINCE_8_9),
-  /** For `GET /v2/clock`. The leader responds with its time, and neither record is written to a log. */
+  /** Reads the leader's time for `GET /v2/clock`. Neither QUERY nor QUERIED is written to a log. */
   QUERY: command(103, STORED_ONLY_SINCE_1_6),
   QUERIED: event(104, STORED_ONLY_SINCE_1_6),
 } as const;

@@ -4,7 +4,7 @@ import { command, event } from '../schema/intents.js';
 import { object } from '../schema/object.js';
 import { SINCE_8_10, STORED_ONLY_SINCE_8_10, STORED_ONLY_SINCE_1_1 } from '../schema/since.js';
 
-/** The order is stored: append only. */
+/** The scopes of cluster variables. Their indexes are stored, so only append to this list. */
 export const CLUSTER_VARIABLE_SCOPES = ['GLOBAL', 'TENANT'] as const;
 export const CLUSTER_VARIABLE_KINDS = ['JSON', 'SECRET_REFERENCE'] as const;
 
@@ -15,13 +15,16 @@ export const clusterVariable = object((field) => ({
   scope: field.enumeration(CLUSTER_VARIABLE_SCOPES, 'GLOBAL'),
   /** Empty for a global variable. */
   tenantId: field.identifier(''),
-  /** Texts and numbers by name. Searches go by them, and expressions do not see them. */
+  /** Named strings and numbers that searches can filter by. Expressions do not see them. */
   metadata: field.document(EMPTY_DOCUMENT, SINCE_8_10),
-  /** In UPDATE: whether empty `metadata` removes the stored ones. Otherwise they stay. */
+  /** In UPDATE, whether empty `metadata` removes the stored metadata instead of keeping it. */
   clearsMetadata: field.boolean(false, STORED_ONLY_SINCE_8_10),
-  /** Whether `camunda.secrets.NAME` in the strings of the value refers to a secret. Only CREATE chooses it. */
+  /** The kind decides whether `camunda.secrets.NAME` in the value's strings refers to a secret. Only CREATE can set it. */
   kind: field.enumeration(CLUSTER_VARIABLE_KINDS, 'JSON', STORED_ONLY_SINCE_1_1),
-  /** In UPDATE: the value names a secret that the sender may not use. Only the partition knows whether the kind makes that matter. */
+  /**
+   * In UPDATE, whether the value names a secret that the sender may not use. That only matters for the kind SECRET_REFERENCE, and
+   * only the partition knows the variable's kind.
+   */
   namesForbiddenSecret: field.boolean(false, STORED_ONLY_SINCE_1_1),
 }));
 

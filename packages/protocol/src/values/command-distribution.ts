@@ -25,8 +25,8 @@ import { scale } from './scale.js';
 import { signal } from './signal.js';
 
 /**
- * The value types of commands that go to other partitions, whether they are distributed to all or sent to one. The fields
- * below and the engine's outbox follow from this list. The order is stored: append only.
+ * The value types of the commands that one partition can send to other partitions. The fields of COMMAND_DISTRIBUTION and the
+ * engine's outbox are derived from this table. Its order is stored, so only append to it.
  */
 export const EXCHANGED_VALUES = {
   DEPLOYMENT: deployment,
@@ -62,7 +62,7 @@ export const DISTRIBUTED_VALUE_TYPES = [
 const COMMAND_VALUES = { EMPTY: object(() => ({})), ...EXCHANGED_VALUES } as const;
 
 export const commandDistribution = object((field) => ({
-  /** STARTED and FINISHED: the distributing partition; else the receiving one. */
+  /** In STARTED and FINISHED, the partition that distributes the command; otherwise the partition that receives it. */
   partitionId: field.int(),
   valueType: field.enumeration(DISTRIBUTED_VALUE_TYPES, 'NULL_VAL'),
   /** Intent of the distributed command. */

@@ -3,9 +3,9 @@ import { command, event } from '../schema/intents.js';
 import { object } from '../schema/object.js';
 
 export const compactionPoint = object((field) => ({
-  /** Of MARKED: its own position. */
+  /** In MARKED, the log position of the event itself. */
   position: field.long(0),
-  /** Of MARK: random text that fills the current block of a replicated log. */
+  /** In MARK, random text that fills up the current block of a replicated log. */
   padding: field.string(''),
 }));
 

@@ -13,9 +13,9 @@ export const compensationSubscription = object((field) => ({
   compensableActivityInstanceKey: field.key(NO_KEY),
   /** The flow scope instance in which the activity completed. */
   compensableActivityScopeKey: field.key(NO_KEY),
-  /** Empty for a scope that only contains activities with a handler. */
+  /** The ID of the compensation handler. It is empty for a scope that has no handler itself, but contains activities that do. */
   compensationHandlerId: field.identifier(''),
-  /** These three are set from TRIGGERED on. */
+  /** This field and the next two are set from TRIGGERED on. */
   compensationHandlerInstanceKey: field.key(NO_KEY),
   throwEventId: field.identifier(''),
   throwEventInstanceKey: field.key(NO_KEY),
@@ -29,6 +29,6 @@ export const compensationSubscriptionIntents = {
   COMPLETED: event(2, SINCE_8_9),
   DELETED: event(3, SINCE_8_9),
   MIGRATED: event(4, SINCE_8_9),
-  /** Our own: starts the handlers that did not fit into the batch of the throw event. */
+  /** Grevy's own command, which starts the handlers that did not fit into the batch of the throw event. */
   CONTINUE: banningCommand(100, SINCE_8_9),
 } as const;

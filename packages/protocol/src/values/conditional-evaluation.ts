@@ -1,4 +1,7 @@
-/** CONDITIONAL_EVALUATION (spec 30 §3.3): a client has the conditional start events evaluated on its variables. */
+/**
+ * CONDITIONAL_EVALUATION (spec 30 §3.3): a client asks the engine to evaluate the conditional start events against given
+ * variables.
+ */
 import { DEFAULT_TENANT_ID } from '../enums.js';
 import { EMPTY_DOCUMENT } from '../json-text.js';
 import { NO_KEY } from '../key.js';
@@ -13,11 +16,11 @@ const startedProcessInstance = object((field) => ({
 }));
 
 export const conditionalEvaluation = object((field) => ({
-  /** None: the latest version of every process of the tenant. */
+  /** The process definition to evaluate. Without a key, the latest version of every process of the tenant is evaluated. */
   processDefinitionKey: field.key(NO_KEY),
   variables: field.document(EMPTY_DOCUMENT),
   tenantId: field.identifier(DEFAULT_TENANT_ID),
-  /** In EVALUATED. */
+  /** The process instances that were started. It is only set in EVALUATED. */
   startedProcessInstances: field.listOf(startedProcessInstance),
 }));
 export type ConditionalEvaluationValue = Infer<typeof conditionalEvaluation>;

@@ -14,15 +14,18 @@ export const conditionalSubscription = object((field) => ({
   bpmnProcessId: field.identifier(''),
   catchEventId: field.identifier(''),
   interrupting: field.boolean(true),
-  /** With its leading `=`. */
+  /** The FEEL expression of the condition, including its leading `=`. */
   condition: field.identifier(''),
   variableNames: field.identifiers(),
-  /** `create` and `update`; empty if there is no filter. */
+  /** The variable events (`create`, `update`) that cause an evaluation; empty if there is no filter. */
   variableEvents: field.identifiers(),
   tenantId: field.identifier(DEFAULT_TENANT_ID),
-  /** In commands: how many triggers the process instance will have had before this one, unless others are queued. */
+  /**
+   * In commands, the trigger count that the process instance will have when this command is processed, unless other triggers are
+   * queued before it.
+   */
   expectedTriggerCount: field.long(0, STORED_ONLY_SINCE_8_9),
-  /** In TRIGGER_BATCH. */
+  /** The subscriptions to trigger. It is only set in TRIGGER_BATCH. */
   subscriptionKeys: field.keys(STORED_ONLY_SINCE_8_9),
 }));
 
@@ -32,6 +35,6 @@ export const conditionalSubscriptionIntents = {
   TRIGGERED: event(2, SINCE_8_9),
   DELETED: event(3, SINCE_8_9),
   MIGRATED: event(4, SINCE_8_9),
-  /** Our own: stands for the TRIGGER commands of many subscriptions (ADR 129). */
+  /** Grevy's own command, which replaces the TRIGGER commands of many subscriptions (ADR 129). */
   TRIGGER_BATCH: banningCommand(100, SINCE_8_9),
 } as const;

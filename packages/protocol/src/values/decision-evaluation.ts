@@ -9,7 +9,7 @@ import { object } from '../schema/object.js';
 /** An input of a decision table. */
 export const evaluatedInput = object((field) => ({
   inputId: field.identifier(),
-  /** Label, else the expression cut to 30 characters. */
+  /** The input's label or, if it has none, the first 30 characters of its expression. */
   inputName: field.identifier(),
   inputValue: field.jsonText(),
 }));
@@ -17,7 +17,7 @@ export const evaluatedInput = object((field) => ({
 /** An output of a rule. */
 export const evaluatedOutput = object((field) => ({
   outputId: field.identifier(),
-  /** Label, else name. */
+  /** The output's label or, if it has none, its name. */
   outputName: field.identifier(),
   outputValue: field.jsonText(),
 }));
@@ -25,7 +25,7 @@ export const evaluatedOutput = object((field) => ({
 /** A rule that matched. */
 export const matchedRule = object((field) => ({
   ruleId: field.identifier(),
-  /** From 1. */
+  /** The 1-based position of the rule in the decision table. */
   ruleIndex: field.int(),
   evaluatedOutputs: field.listOf(evaluatedOutput),
 }));
@@ -52,17 +52,17 @@ export const decisionEvaluation = object((field) => ({
   decisionRequirementsId: field.identifier(''),
   decisionRequirementsKey: field.key(NO_KEY),
   decisionOutput: field.jsonText(JSON_NULL),
-  /** Only in the command. */
+  /** The input variables. They are only set in the command. */
   variables: field.document(EMPTY_DOCUMENT),
-  /** As the next four, context of a business rule task. */
+  /** This field and the next four identify the business rule task that evaluated the decision, if there is one. */
   bpmnProcessId: field.identifier(''),
   processDefinitionKey: field.key(NO_KEY),
   processInstanceKey: field.key(NO_KEY),
   elementId: field.identifier(''),
   elementInstanceKey: field.key(NO_KEY),
-  /** Required decisions first, the requested one last. */
+  /** The evaluated decisions, with the required decisions first and the requested decision last. */
   evaluatedDecisions: field.listOf(evaluatedDecision),
-  /** As the next, only in FAILED. */
+  /** This field and `failedDecisionId` are only set in FAILED. */
   evaluationFailureMessage: field.string(''),
   failedDecisionId: field.identifier(''),
   tenantId: field.identifier(DEFAULT_TENANT_ID),

@@ -21,7 +21,7 @@ export const decisionRequirements = object(
     /** DMN XML. */
     resource: field.bytes(NO_BYTES),
     tenantId: field.identifier(DEFAULT_TENANT_ID),
-    /** Whether the times in its results have seconds even if these are zero (ADR 119). */
+    /** Whether time values in the decisions' results are written with seconds even if the seconds are zero (ADR 119). */
     keepsZeroSeconds: field.boolean(false, STORED_ONLY_SINCE_1_2),
   }),
   { duplicate: 'false' },

@@ -13,12 +13,12 @@ export const decision = object((field) => ({
   decisionKey: field.key(NO_KEY),
   decisionRequirementsId: field.identifier(''),
   decisionRequirementsKey: field.key(NO_KEY),
-  /** Same as an already deployed decision; only in deployments. */
+  /** Whether the decision is identical to one that is already deployed. It is only set in deployment records. */
   duplicate: field.boolean(false),
   tenantId: field.identifier(DEFAULT_TENANT_ID),
-  /** Empty if it has none (spec 30 §6.1). */
+  /** The version tag; empty if the decision has none (spec 30 §6.1). */
   versionTag: field.identifier('', SINCE_8_9),
-  /** The deployment that created this version; none if an older release did. */
+  /** The deployment that created this version; `NO_KEY` if an older release deployed it. */
   deploymentKey: field.key(NO_KEY, SINCE_8_9),
 }));
 export type DecisionValue = Infer<typeof decision>;

@@ -1,4 +1,4 @@
-/** DEPLOYMENT_DISTRIBUTION (spec 03 §8.8): legacy, on logs written before 8.3. */
+/** DEPLOYMENT_DISTRIBUTION (spec 03 §8.8): a legacy value type that only occurs in logs written before Zeebe 8.3. */
 import { command, event } from '../schema/intents.js';
 import { object } from '../schema/object.js';
 

@@ -1,4 +1,4 @@
-/** DEPLOYMENT (spec 03 §8.1): uploaded resources, and what was made of them. */
+/** DEPLOYMENT (spec 03 §8.1): the uploaded files, and the metadata of the processes, decisions and forms that they contain. */
 import { DEFAULT_TENANT_ID } from '../enums.js';
 import { NO_KEY } from '../key.js';
 import type { Infer } from '../schema/description.js';
@@ -22,16 +22,20 @@ export const processMetadata = object((field) => ({
   resourceName: field.identifier(),
   /** MD5 of the resource. */
   checksum: field.bytes(),
-  /** Identical to the latest deployed version, so nothing new was created. */
+  /** Whether the process is identical to its latest deployed version, so that no new version was created. */
   duplicate: field.boolean(false),
   tenantId: field.identifier(DEFAULT_TENANT_ID),
-  /** What the XML means (ADR 119). */
+  /** The Camunda version whose semantics the model follows: 1 for 8.3, 2 for 8.9 and 3 for 8.10 (ADR 119). */
   semanticsLevel: field.int(1, STORED_ONLY_SINCE_8_9),
   versionTag: field.identifier('', SINCE_8_9),
   deploymentKey: field.key(NO_KEY, SINCE_8_9),
-  /** Whether its elements with `zeebe:userTask` run as jobs although its semantics level has native ones (spec 31 §9). */
+  /**
+   * Whether elements with `zeebe:userTask` run as jobs even though the semantics level supports native user tasks (spec 31 §9).
+   */
   runsUserTasksAsJobs: field.boolean(false, STORED_ONLY_SINCE_8_9),
-  /** Whether the times in its results have seconds even if these are zero (ADR 119). */
+  /**
+   * Whether time values that the process's expressions produce are written with seconds even if the seconds are zero (ADR 119).
+   */
   keepsZeroSeconds: field.boolean(false, STORED_ONLY_SINCE_1_2),
 }));
 export type ProcessMetadata = Infer<typeof processMetadata>;
@@ -49,7 +53,7 @@ export const decisionRequirementsMetadata = object((field) => ({
   checksum: field.bytes(NO_BYTES),
   duplicate: field.boolean(false),
   tenantId: field.identifier(DEFAULT_TENANT_ID),
-  /** Whether the times in its results have seconds even if these are zero (ADR 119). */
+  /** Whether time values in the decisions' results are written with seconds even if the seconds are zero (ADR 119). */
   keepsZeroSeconds: field.boolean(false, STORED_ONLY_SINCE_1_2),
 }));
 export type DecisionRequirementsMetadata = Infer<typeof decisionRequirementsMetadata>;
@@ -93,7 +97,7 @@ export const deployment = object((field) => ({
   formMetadata: field.listOf(formMetadata),
   tenantId: field.identifier(DEFAULT_TENANT_ID),
   resourceMetadata: field.listOf(resourceMetadata, SINCE_8_9),
-  /** The key of CREATED; none in a client's command. */
+  /** The key of the deployment's CREATED event; `NO_KEY` in a client's command. */
   deploymentKey: field.key(NO_KEY, SINCE_8_9),
 }));
 export type DeploymentValue = Infer<typeof deployment>;
@@ -101,7 +105,7 @@ export type DeploymentValue = Infer<typeof deployment>;
 export const deploymentIntents = {
   CREATE: command(0),
   CREATED: event(1),
-  /** Legacy, as the next two. */
+  /** This intent and the next two are legacy intents. */
   DISTRIBUTE: command(2),
   DISTRIBUTED: event(3),
   FULLY_DISTRIBUTED: event(4),

@@ -4,13 +4,16 @@ import { SINCE_HARDENING, type Since } from '../schema/since.js';
 
 const SINCE: Since = { ...SINCE_HARDENING, isUncounted: true };
 
-/** Each list begins with the root process instance. */
+/** Describes the three path fields. Each path begins at the root process instance. */
 export function elementPathFields(field: Words) {
   return {
-    /** For each process instance: its key, the keys of the enclosing scopes, and that of the call activity or the element. */
+    /**
+     * One list of keys for each process instance in the call hierarchy: the instance, the enclosing scopes, and finally the call
+     * activity or the element itself.
+     */
     elementInstancePath: field.keyLists(SINCE),
     processDefinitionPath: field.keys(SINCE),
-    /** For each call activity: the position of its id among the sorted ids of all call activities of its file. */
+    /** For each call activity on the path, the index of its ID in the sorted IDs of all call activities in its BPMN file. */
     callingElementPath: field.ints(SINCE),
   };
 }

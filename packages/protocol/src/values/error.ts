@@ -8,7 +8,7 @@ export const error = object((field) => ({
   stacktrace: field.string(''),
   /** Position of the command that failed; -1 for an externally requested ban. */
   errorEventPosition: field.long(),
-  /** Banned instance, if the failure belongs to one. */
+  /** The process instance that is banned; `NO_KEY` if the failure belongs to no instance. */
   processInstanceKey: field.key(NO_KEY),
 }));
 

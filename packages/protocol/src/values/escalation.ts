@@ -6,11 +6,11 @@ import { object } from '../schema/object.js';
 
 export const escalation = object(
   (field) => ({
-    /** Instance of the throwing element. */
+    /** The process instance that contains the throwing element. */
     processInstanceKey: field.key(NO_KEY),
     escalationCode: field.identifier(''),
     throwElementId: field.identifier(''),
-    /** Empty if no event catches it. */
+    /** The ID of the catch event; empty if no event catches the escalation. */
     catchElementId: field.identifier(''),
   }),
   { tenantId: DEFAULT_TENANT_JSON },

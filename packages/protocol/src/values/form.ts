@@ -18,9 +18,9 @@ export const form = object(
     /** Form JSON. */
     resource: field.bytes(NO_BYTES),
     tenantId: field.identifier(DEFAULT_TENANT_ID),
-    /** Empty if it has none (spec 30 §6.1). */
+    /** The version tag; empty if the form has none (spec 30 §6.1). */
     versionTag: field.identifier('', SINCE_8_9),
-    /** The deployment that created this version; none if an older release did. */
+    /** The deployment that created this version; `NO_KEY` if an older release deployed it. */
     deploymentKey: field.key(NO_KEY, SINCE_8_9),
   }),
   { duplicate: 'false' },
@@ -29,6 +29,6 @@ export type FormValue = Infer<typeof form>;
 
 export const formIntents = {
   CREATED: event(0),
-  /** Of a later version of the protocol (spec 03 §12): a client has deleted the form. */
+  /** A client has deleted the form. Zeebe added this intent after 8.3 (spec 03 §12). */
   DELETED: event(1),
 } as const;

@@ -10,14 +10,14 @@ export const globalListener = object((field) => ({
   id: field.identifier(),
   /** The job type. */
   type: field.identifier(''),
-  /** Some of `TASK_LISTENER_EVENTS`, or `all` alone. */
+  /** The events that the listener handles: some of `TASK_LISTENER_EVENTS`, or the single entry `all`. */
   eventTypes: field.identifiers(),
   retries: field.int(3),
-  /** Whether it runs after the listeners of the model. */
+  /** Whether the listener runs after the listeners that the model declares. */
   afterNonGlobal: field.boolean(false),
-  /** A higher one runs first. */
+  /** Listeners with a higher priority run first. */
   priority: field.int(50),
-  /** The order is stored: append only. */
+  /** Where the listener was defined. The indexes of these names are stored, so only append to the list. */
   source: field.enumeration(['API', 'CONFIGURATION'], 'API'),
 }));
 export type GlobalListenerValue = Infer<typeof globalListener>;
@@ -31,7 +31,7 @@ export const globalListenerIntents = {
   DELETED: event(5),
 } as const;
 
-/** All listeners of the configuration; they replace those that it had before. */
+/** The complete list of listeners from the configuration, which replaces the previously configured listeners. */
 export const globalListenerBatch = object((field) => ({ listeners: field.listOf(globalListener) }));
 
 export const globalListenerBatchIntents = {

@@ -12,38 +12,41 @@ const namedGroup = object((field) => ({
   /** The key of the identity event from which the entry comes. */
   key: field.key(NO_KEY),
   groupId: field.identifier(),
-  /** Empty for a group that is not stored, and that only a membership or an authorization names. */
+  /** The group's name. It is empty for a group that is not stored, but is only mentioned in a membership or an authorization. */
   name: field.string(''),
   isDeleted: field.boolean(false),
 }));
 export type NamedGroup = Infer<typeof namedGroup>;
 
-/** The order is stored: append only. */
+/** The reasons for which group names are distributed. Their indexes are stored, so only append to this list. */
 const ORIGINS = ['CHANGE', 'UPGRADE', 'END_OF_UPGRADE'] as const;
 
 export const groupNames = object((field) => ({
   groups: field.listOf(namedGroup, STORED_ONLY_SINCE_HARDENING),
-  /** The groups that an older version has stored come in pages. The last page has the origin `END_OF_UPGRADE`. */
+  /** Why the groups are sent. After an upgrade, the existing groups are sent in pages, and the last page has `END_OF_UPGRADE`. */
   origin: field.enumeration(ORIGINS, 'CHANGE'),
   /** PUBLISH and RESOLVE continue after this key. */
   lastKey: field.key(NO_KEY),
-  /** RESOLVE: tasks from this key on were resolved when they were created. */
+  /** In RESOLVE, the key at which to stop, because tasks from this key on had their groups resolved when they were created. */
   endKey: field.key(NO_KEY),
 }));
 export type GroupNamesValue = Infer<typeof groupNames>;
 
 export const groupNamesIntents = {
-  /** From partition 1 to the others. */
+  /** Partition 1 sends this command to the other partitions. */
   CHANGE: command(0),
   CHANGED: event(1),
-  /** A partition that is being added has got a copy of the entries. */
+  /** A newly added partition has received a copy of the group names. */
   CREATED: event(2),
   /** Partition 1 distributes a page of the groups that an older version has stored. */
   PUBLISH: command(3),
   PUBLISHED: event(4),
-  /** A partition resolves the names in a page of the tasks that an older version has created. */
+  /** A partition replaces group names with IDs in one page of the user tasks that an older version has created. */
   RESOLVE: command(5),
   RESOLVED: event(6),
-  /** The names are replaced in the task with the key of the event, and in the change of it that waits for listeners. */
+  /**
+   * Group names are replaced with IDs in the task with the event's key, and in a pending change of that task that waits for
+   * listeners.
+   */
   TASK_RESOLVED: event(7),
 } as const;

@@ -10,16 +10,21 @@ import { ERASED_MESSAGE_TYPES } from './batch-operation-chunk.js';
 export const historyDeletion = object((field) => ({
   /** Key of the process instance, the decision evaluation, the process definition or the decision requirements graph. */
   resourceKey: field.key(),
-  /** Only the intents for definitions have `DEFINITION`, which older brokers cannot read. */
+  /**
+   * The kind of entity to delete. `DEFINITION` only occurs with the intents for definitions, because older brokers cannot read
+   * it.
+   */
   resourceType: field.enumeration(['PROCESS_INSTANCE', 'DECISION_INSTANCE', 'DEFINITION']),
-  /** Which decision of an evaluation, from 1; 0 for all of them. */
+  /** The 1-based number of the decision within a decision evaluation; 0 for all of its decisions. */
   decisionNumber: field.int(0),
   tenantId: field.identifier(DEFAULT_TENANT_ID),
-  /** The batch operation that deletes it, if one does. */
+  /** The batch operation that the deletion belongs to, if any. */
   batchOperationKey: field.key(NO_KEY),
   /** Whether the deletion is part of an erasure, which also deletes documents (ADR 125). */
   isErasure: field.boolean(false, STORED_ONLY_SINCE_1_1),
-  /** Takes the place of `resourceType` in MESSAGE_DELETED, because the exported names of that field are frozen. */
+  /**
+   * The kind of message in MESSAGE_DELETED. It is a separate field, because the exported names of `resourceType` must not change.
+   */
   messageType: field.enumeration(ERASED_MESSAGE_TYPES, 'NONE', STORED_ONLY_SINCE_1_1),
 }));
 export type HistoryDeletionValue = Infer<typeof historyDeletion>;
@@ -30,6 +35,6 @@ export const historyDeletionIntents = {
   /** Every partition gets this command, because every read model has the definition (ADR 125). */
   DELETE_DEFINITION: command(2, STORED_ONLY_SINCE_HARDENING),
   DEFINITION_DELETED: event(3, STORED_ONLY_SINCE_HARDENING),
-  /** The outcome of a message among the items of an erasure. */
+  /** An erasure has deleted a message that was one of its items. */
   MESSAGE_DELETED: event(4, STORED_ONLY_SINCE_1_1),
 } as const;

@@ -1,6 +1,6 @@
 /**
- * HISTORY (spec 37 §8, ADR 213): the past of another installation, on its way into the read model. The engine keeps none of it.
- * Most entries describe something that has ended, and their `value` is that of the last event of the entity.
+ * HISTORY (spec 37 §8, ADR 213): the history of another installation, which is imported into the read model. The engine keeps
+ * none of it. Most entries describe an entity that has ended, and their `value` is the value of that entity's last event.
  */
 import { DEFAULT_TENANT_ID } from '../enums.js';
 import { NO_KEY, type Key } from '../key.js';
@@ -19,26 +19,29 @@ import { process } from './process.js';
 import { userTask } from './user-task.js';
 import { variable } from './variable.js';
 
-/** Times are epoch milliseconds. The order is stored: append only. */
+/** The types of history entries, with times in epoch milliseconds. Their order is stored, so only append to this table. */
 export const HISTORY_ENTRIES = {
-  /** These three count as deleted, unless the installation has them. Their file is empty if the source has lost it. */
+  /**
+   * This entry and the next two are definitions, which count as deleted unless the target installation has them. A definition's
+   * file is empty if the source has lost it.
+   */
   PROCESS: object((field) => ({ value: field.object(process) })),
   DECISION_REQUIREMENTS: object((field) => ({
     value: field.object(decisionRequirements),
     decisions: field.listOf(decision),
   })),
   FORM: object((field) => ({ value: field.object(form) })),
-  /** Also a process instance, which has to come before all that belongs to it. */
+  /** An element instance or a process instance. A process instance must come before all entries that belong to it. */
   ELEMENT_INSTANCE: object((field) => ({
     key: field.key(),
     value: field.object(processInstance),
-    /** 0 if the source does not know. */
+    /** The start time; 0 if the source does not know it. */
     startedMs: field.long(0),
     endedMs: field.long(),
     isTerminated: field.boolean(false),
   })),
   SEQUENCE_FLOW: object((field) => ({
-    /** That of the process instance. */
+    /** The key of the process instance that took the flow. */
     key: field.key(),
     processDefinitionKey: field.key(),
     elementId: field.identifier(),
@@ -55,7 +58,7 @@ export const HISTORY_ENTRIES = {
   INCIDENT: object((field) => ({
     key: field.key(),
     value: field.object(incident),
-    /** Each is 0 if the source does not know. */
+    /** `createdMs` and `resolvedMs` are 0 if the source does not know the time. */
     createdMs: field.long(),
     resolvedMs: field.long(0, STORED_ONLY_SINCE_1_1),
   })),
@@ -71,7 +74,7 @@ export const HISTORY_ENTRIES = {
     evaluatedMs: field.long(),
     isFailed: field.boolean(false),
   })),
-  /** When something began that was still open in the source: an element instance, a job, a user task or an incident. */
+  /** The start time of an element instance, job, user task or incident that was still open in the source. */
   START: object((field) => ({
     key: field.key(NO_KEY, STORED_ONLY_SINCE_1_1),
     processInstanceKey: field.key(NO_KEY, STORED_ONLY_SINCE_1_1),
@@ -82,14 +85,16 @@ export const HISTORY_ENTRIES = {
 export type HistoryEntry = VariantOf<typeof HISTORY_ENTRIES>;
 export type HistoryEntryOf<T extends HistoryEntry['type']> = Infer<(typeof HISTORY_ENTRIES)[T]>;
 
-/** A key of the source. Its partition gets the entry, unless that is a definition. */
+/**
+ * Returns the key that the entry has in the source. The partition of that key gets the entry, unless the entry is a definition.
+ */
 export function keyOfHistoryEntry({ type, value: entry }: HistoryEntry): Key {
   if (type === 'PROCESS') return entry.value.processDefinitionKey;
   if (type === 'DECISION_REQUIREMENTS') return entry.value.decisionRequirementsKey;
   return type === 'FORM' ? entry.value.formKey : entry.key;
 }
 
-/** Every partition gets a definition, because every read model has to show it. */
+/** Whether the entry is a definition. Every partition gets such an entry, because every read model has to show it. */
 export function isDefinitionEntry({ type }: HistoryEntry): boolean {
   return type === 'PROCESS' || type === 'DECISION_REQUIREMENTS' || type === 'FORM';
 }

@@ -1,11 +1,14 @@
-/** IDEMPOTENCY_KEY (ADR 120): a partition remembers a start for a limited time, so that a repetition starts nothing. */
+/**
+ * IDEMPOTENCY_KEY (ADR 120): a partition remembers a request that started a process instance for a limited time, so that
+ * repeating the request starts no second instance.
+ */
 import { NO_KEY } from '../key.js';
 import type { Infer } from '../schema/description.js';
 import { command, event } from '../schema/intents.js';
 import { object } from '../schema/object.js';
 
 export const idempotencyKey = object((field) => ({
-  /** Identifies the start within its tenant and process. The engine does not know from what the hash was derived. */
+  /** The hash that identifies the start request within its tenant and process. It is opaque to the engine. */
   idempotencyHash: field.string(''),
   /** A start with the same `idempotencyHash` is a repetition only if this hash is the same too. */
   requestHash: field.string(''),
@@ -14,7 +17,7 @@ export const idempotencyKey = object((field) => ({
   processDefinitionKey: field.key(NO_KEY),
   version: field.int(-1),
   processInstanceKey: field.key(NO_KEY),
-  /** Epoch milliseconds from which the key is free again. */
+  /** The time at which the idempotency key expires, in epoch milliseconds. */
   deadline: field.long(0),
   /** The only field of RELEASE and RELEASED: the record keys of TAKEN events whose deadlines have passed. */
   expiredKeys: field.keys(),

@@ -1,6 +1,7 @@
 /**
- * IDENTITY_SETUP and IDENTITY_QUERY: the identity data as a list of entries, which is how partition 1 stores it, how it gets the
- * initial data, and how gateways copy it (ADR 145). No record format shows these value types, because they hold password hashes.
+ * IDENTITY_SETUP and IDENTITY_QUERY: the identity data as a list of entries. Partition 1 stores the data and receives its initial
+ * data in this form, and gateways copy it in this form (ADR 145). No record format shows these value types, because they contain
+ * password hashes.
  */
 import { NO_KEY } from '../key.js';
 import type { Infer, VariantOf } from '../schema/description.js';
@@ -34,7 +35,7 @@ const membership = object((field) => ({
   memberId: field.identifier(),
 }));
 
-/** The order is stored: append only. */
+/** The types of identity entities. Their order is stored, so only append to this table. */
 export const IDENTITY_ENTITIES = {
   USER: user,
   CONTAINER: container,
@@ -51,7 +52,9 @@ export const identityEntry = object((field) => ({
 }));
 export type IdentityEntry = Infer<typeof identityEntry>;
 
-/** The id of a user, a client, a mapping rule, a group, a role or a tenant among all entities. */
+/**
+ * Prefixes the ID of a user, client, mapping rule, group, role or tenant with its type, which makes it unique among all entities.
+ */
 export function qualifiedId(type: string, id: string): string {
   return `${type}:${id}`;
 }
@@ -59,13 +62,13 @@ export function qualifiedId(type: string, id: string): string {
 /** The resource type of the entries that record who has a ready role (ADR 205). */
 export const ROLE_ASSIGNMENT_TYPE = 'READY_ROLE';
 
-/** Returns the subject of an authorization, which no two authorizations may share. */
+/** Returns a string made of an authorization's owner and resource. No two authorizations may have the same one. */
 export function subjectOfAuthorization(value: AuthorizationValue): string {
   const { ownerType, ownerId, resourceType, resourceId, resourcePropertyName } = value;
   return JSON.stringify([ownerType, ownerId, resourceType, resourceId, resourcePropertyName]);
 }
 
-/** Two entities with the same id are versions of one. */
+/** Returns the ID of an entity. Two entities with the same ID are versions of the same entity. */
 export function idOfEntity({ type, value }: IdentityEntity): string {
   switch (type) {
     case 'USER':
@@ -84,35 +87,56 @@ export function idOfEntity({ type, value }: IdentityEntity): string {
 }
 
 export const identitySetup = object((field) => ({
-  /** In a command, the initial data in the order of its creation. In ADDED and in the response, what was added, without hashes. */
+  /**
+   * In a command, the initial data in the order of its creation. In ADDED and in the response, the entries that were added,
+   * without password hashes.
+   */
   entries: field.listOf(identityEntry),
-  /** In the event: why entries could not be created. */
+  /** The reasons why entries could not be created. It is only set in the event. */
   problems: field.identifiers(),
-  /** APPLY: with a token that the partition has not seen before, it also creates the entries that were deleted. */
+  /**
+   * If APPLY has a token that the partition has not seen before, the partition also recreates the initial entries that were
+   * deleted.
+   */
   restoreToken: field.string('', STORED_ONLY_SINCE_HARDENING),
-  /** REMEMBERED: the IDs of the entries that are not to be created again. */
+  /** In REMEMBERED, the IDs of the initial entries that must not be created again. */
   rememberedIds: field.identifiers(STORED_ONLY_SINCE_HARDENING),
-  /** APPLY: keeps the command from a leader of 1.1, which would store the ready role `starter` without its permissions. */
+  /**
+   * Whether APPLY grants the ready role `starter`. The flag raises the required feature level, because a leader of 1.1 would
+   * store that role without its permissions.
+   */
   grantsStarter: field.boolean(false, STORED_ONLY_SINCE_1_2),
-  /** APPLY: the same for a leader of 1.5 and the ready role `support`. */
+  /**
+   * Whether APPLY grants the ready role `support`. The flag raises the required feature level, because a leader of 1.5 does not
+   * know that role.
+   */
   grantsSupport: field.boolean(false, STORED_ONLY_SINCE_1_6),
 }));
 export type IdentitySetupValue = Infer<typeof identitySetup>;
 
 export const identitySetupIntents = {
-  /** This command has only the entries that the gateway misses. */
+  /** This command has only the initial entries that are missing from the gateway's copy of the identity data. */
   INITIALIZE: command(0),
   INITIALIZED: event(1),
-  /** This command has all entries, so that the partition can remember them (ADR 145). A user who exists comes without a password hash. */
+  /**
+   * This command has all initial entries, so that the partition can remember them (ADR 145). Existing users are sent without a
+   * password hash.
+   */
   APPLY: command(2, STORED_ONLY_SINCE_HARDENING),
   REMEMBERED: event(3, STORED_ONLY_SINCE_HARDENING),
-  /** The settings have added one entry to existing identity data. The audit log shows it. */
+  /** An entry from the settings was added to existing identity data. The audit log shows this event. */
   ADDED: event(4, STORED_ONLY_SINCE_HARDENING),
 } as const;
 
-/** The query says how far a gateway's copy is; the result says how far it is with the result's entries. */
+/**
+ * Synchronizes a gateway's copy of the identity data. The query states the version of the copy, and the result has the newer
+ * entries and the version that they lead to.
+ */
 export const identityQuery = object((field) => ({
-  /** The generation changes with the leader and with every deletion. A result of another generation replaces the gateway's copy. */
+  /**
+   * Identifies the data's generation, which changes with each new leader and each deletion. A result of a different generation
+   * replaces the gateway's whole copy.
+   */
   generation: field.string(''),
   /** The key of the newest change in the copy. */
   lastKey: field.key(NO_KEY),
@@ -121,5 +145,5 @@ export const identityQuery = object((field) => ({
 }));
 export type IdentityQueryValue = Infer<typeof identityQuery>;
 
-/** Neither is ever written to a log. */
+/** The intents of IDENTITY_QUERY, which are never written to a log. */
 export const identityQueryIntents = { QUERY: command(0), QUERIED: event(1) } as const;

@@ -7,12 +7,12 @@ import { STORED_ONLY_SINCE_1_5, STORED_ONLY_SINCE_8_9 } from '../schema/since.js
 
 export type ContainerType = 'GROUP' | 'ROLE' | 'TENANT';
 
-/** What can be a member or own an authorization. A client is only an id, and is stored nowhere. */
+/** The types of entities that can be a member or own an authorization. A client is only an ID, and is not stored anywhere. */
 export type OwnerType = 'USER' | 'CLIENT' | 'MAPPING_RULE' | 'GROUP' | 'ROLE';
 
-/** The order is stored: append only. */
+/** The owner types in stored order. Only append to this list. */
 export const OWNER_TYPES = ['USER', 'CLIENT', 'MAPPING_RULE', 'GROUP', 'ROLE'] as const;
-/** The order is stored: append only. */
+/** The container types in stored order. Only append to this list. */
 export const CONTAINER_TYPES = ['GROUP', 'ROLE', 'TENANT'] as const;
 
 export const identityIntents = {
@@ -26,11 +26,14 @@ export const identityIntents = {
 
 export const user = object((field) => ({
   username: field.identifier(),
-  /** An update keeps those of these three that it leaves empty. */
+  /** An update that leaves `name`, `email` or `passwordHash` empty keeps the stored value of that field. */
   name: field.string(''),
   email: field.string(''),
   passwordHash: field.string('', STORED_ONLY_SINCE_8_9),
-  /** Only in CREATE: what the history has under this username, which the new user would get (ADR 205). */
+  /**
+   * Only set in CREATE: whether the read model already has tasks or requests under this username, which the new user would
+   * inherit (ADR 205).
+   */
   usernameUse: field.enumeration(['NONE', 'TASKS', 'REQUESTS'], 'NONE', STORED_ONLY_SINCE_1_5),
 }));
 export type UserValue = Infer<typeof user>;
@@ -48,7 +51,7 @@ const containerFields = (field: Words) => ({
   /** The member that is added or removed. */
   entityId: field.identifier(''),
   entityType: field.enumeration(['UNSPECIFIED', ...OWNER_TYPES], 'UNSPECIFIED'),
-  /** The member is not stored here, so it need not exist. */
+  /** Whether the member is managed outside Grevy, so that it need not exist in the identity data. */
   isExternal: field.boolean(false, STORED_ONLY_SINCE_8_9),
 });
 
@@ -92,17 +95,17 @@ export const mappingRule = object((field) => ({
 }));
 export type MappingRuleValue = Infer<typeof mappingRule>;
 
-/** Resource types and permissions are stored by name, so that their table may be reordered. */
+/** The value of an AUTHORIZATION record. Resource types and permissions are stored by name, so their table may be reordered. */
 export const authorization = object((field) => ({
   authorizationKey: field.key(NO_KEY),
   ownerType: field.enumeration(OWNER_TYPES, 'USER'),
   ownerId: field.identifier(''),
   resourceType: field.identifier(''),
-  /** One of these two is empty. */
+  /** An authorization has either a `resourceId` or a `resourcePropertyName`. The other field is empty. */
   resourceId: field.identifier(''),
   resourcePropertyName: field.identifier(''),
   permissionTypes: field.identifiers(),
-  /** The owner is not stored here, so it need not exist. */
+  /** Whether the owner is managed outside Grevy, so that it need not exist in the identity data. */
   isExternal: field.boolean(false, STORED_ONLY_SINCE_8_9),
 }));
 export type AuthorizationValue = Infer<typeof authorization>;

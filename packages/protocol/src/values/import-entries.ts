@@ -1,9 +1,7 @@
 /**
- * What an import moves: the state of an installation as a list of entries (spec 37 §4 and §5). A bundle has them as JSON, and
- * the log in their binary form.
- *
- * The `value` of an entry is that of the last event of its entity, so that a reader of records or of a state dump copies it.
- * An entry has only what cannot be derived from the model and from other entries.
+ * The entries in which an import transfers the state of an installation (spec 37 §4 and §5). A bundle stores them as JSON, and
+ * the log in binary form. An entry's `value` is the value of its entity's last event, so it can be copied from exported records
+ * or a state dump. An entry omits whatever can be derived from the model or from other entries.
  */
 import { VARIABLE_UPDATE_SEMANTICS } from '../enums.js';
 import { EMPTY_DOCUMENT } from '../json-text.js';
@@ -31,7 +29,10 @@ import { ACTOR_SOURCES, taskCompletion } from './user-task-actor.js';
 import { userTask, userTaskAttributes } from './user-task.js';
 import { variable } from './variable.js';
 
-/** For a counter that the source does not report. The engine computes every counter, and compares those that are reported. */
+/**
+ * The value of a counter that the source does not report. The engine computes every counter itself, and checks it against a
+ * reported value.
+ */
 export const NOT_REPORTED = -1;
 
 function entityFields(field: Words) {
@@ -51,33 +52,42 @@ const elementInstance = object((field) => ({
   ),
   /** The event sub-process that has interrupted this scope; empty if none has. */
   interruptingElementId: field.identifier(''),
-  /** Of an inner multi-instance activity: its number, from 1. Of the body: the number of the newest one. */
+  /**
+   * For an inner instance of a multi-instance activity, its 1-based number. For the body, the number of the newest inner
+   * instance.
+   */
   loopCounter: field.int(0),
-  /** These two of a multi-instance body: its inner instances that have ended. */
+  /** This field and the next count the inner instances of a multi-instance body that have ended. */
   completedChildren: field.int(0),
   terminatedChildren: field.int(0),
-  /** How many execution listeners of the present activation or completion have been given a job. */
+  /** The number of execution listeners of the current activation or completion for which a job has been created. */
   startedListeners: field.int(0),
-  /** Of an ad-hoc sub-process. */
+  /** Whether the completion condition of an ad-hoc sub-process is fulfilled. */
   completionConditionFulfilled: field.boolean(false),
-  /** Of a process instance: its runtime instructions terminate it after one of these elements. */
+  /** The elements after which runtime instructions terminate the process instance. */
   terminateAfterElementIds: field.identifiers(),
-  /** Who has completed the user tasks of this scope. Only Grevy knows. */
+  /** The users who completed the user tasks of this scope. Only a Grevy source has this information. */
   taskCompletions: field.listOf(taskCompletion),
   childCount: field.int(NOT_REPORTED),
   activeSequenceFlows: field.int(NOT_REPORTED),
-  /** Of a process instance: a runtime instruction has begun to terminate it. */
+  /** Whether a runtime instruction has begun to terminate the process instance. */
   isInterruptedByInstruction: field.boolean(false),
-  /** Of a process instance: how often its conditional events have been triggered. Only Grevy knows. */
+  /** How often the conditional events of the process instance have been triggered. Only a Grevy source has this information. */
   conditionalTriggers: field.long(0),
-  /** Needed only where a modification has ended an interruption: the event sub-processes of the scope stay closed. */
+  /**
+   * Whether the scope's event sub-processes can no longer be triggered. It is only needed if a modification has ended an
+   * interruption.
+   */
   acceptsOnlyBoundaryEvents: field.boolean(false),
-  /** Of a process instance: when it was suspended, in epoch milliseconds; 0 if it is not suspended. */
+  /** The time at which the process instance was suspended, in epoch milliseconds; 0 if it is not suspended. */
   suspendedMs: field.long(0),
-  /** These two of a suspended one: who has suspended it, and the conditional subscriptions whose variables have changed since. */
+  /**
+   * The caller who suspended the instance. `changedConditionKeys` lists the conditional subscriptions whose variables have
+   * changed since then.
+   */
   suspendedBy: field.identifier(''),
   changedConditionKeys: field.keys(),
-  /** What earlier migrations have left behind. Only Grevy knows. */
+  /** This field and the next hold state from earlier migrations of the instance. Only a Grevy source has this information. */
   formerProcesses: field.listOf(formerProcess, STORED_ONLY_SINCE_1_5),
   keptDeclarations: field.listOf(keptDeclaration, STORED_ONLY_SINCE_1_5),
 }));
@@ -96,18 +106,21 @@ const inputCollection = object((field) => ({
   scopeKey: field.key(),
   /** The JSON text of each item. */
   items: field.identifiers(),
-  /** Only Grevy has these two: instead of items that do not fit into a record, the variables that they are made of (ADR 271). */
+  /**
+   * Whether the items are too large for a record. `sourceVariables` then has the variables from which they are computed. Only a
+   * Grevy source sets these fields (ADR 271).
+   */
   isTooLarge: field.boolean(false),
   sourceVariables: field.listOf(sourceVariable),
 }));
 
 /**
- * An event that an element has received and not yet taken over, because an incident or a listener holds the element up: the
- * result of its job, its message, the variables of its called process, or an event that interrupts it.
+ * An event that an element has received but not yet processed, because an incident or a listener blocks the element. It is the
+ * result of a job, a message, the variables of a called process, or an interrupting event.
  */
 const eventTrigger = object((field) => ({
   key: field.key(),
-  /** The element instance that holds the event. For the event that starts a process instance, that instance. */
+  /** The element instance that holds the event. For the event that starts a process instance, this is the process instance. */
   scopeKey: field.key(),
   targetElementId: field.identifier(),
   variables: field.document(EMPTY_DOCUMENT),
@@ -120,9 +133,9 @@ const NO_ATTRIBUTES = userTaskAttributes.create({});
 const importedJob = object((field) => ({
   ...entityFields(field),
   value: field.object(job),
-  /** A failed job with retries left becomes activatable at `value.recurringTime`. */
+  /** The state of the job. A failed job with retries left becomes activatable at `value.recurringTime`. */
   state: field.enumeration(['ACTIVATABLE', 'ACTIVATED', 'FAILED', 'ERROR_THROWN'], 'ACTIVATABLE'),
-  /** Of a job-based user task that has been assigned or updated since its headers were written. */
+  /** Whether `taskAttributes` is set, because this job-based user task was assigned or updated after its headers were written. */
   hasTaskAttributes: field.boolean(false),
   taskAttributes: field.object(userTaskAttributes, NO_ATTRIBUTES),
 }));
@@ -131,26 +144,29 @@ const NO_CHANGED_TASK = userTask.create({});
 
 const importedUserTask = object((field) => ({
   ...entityFields(field),
-  /** Without a change that waits for a listener. */
+  /** The task as it is stored, without a pending change that waits for a listener. */
   value: field.object(userTask),
   state: field.enumeration(
     ['CREATING', 'CREATED', 'ASSIGNING', 'UPDATING', 'COMPLETING', 'CANCELING'],
     'CREATED',
   ),
-  /** These two unless the state is CREATED: the task as it would be after the change, and the listeners that have got a job. */
+  /**
+   * Unless the state is CREATED, the task as it will be after the pending change. `startedListeners` counts that change's
+   * listeners that have a job.
+   */
   changedValue: field.object(userTask, NO_CHANGED_TASK),
   startedListeners: field.int(0),
-  /** The global listeners of the change, in the order in which they run. */
+  /** The global listeners of the pending change, in the order in which they run. */
   globalListeners: field.listOf(globalListener),
-  /** These two if the change sets variables on the task. */
+  /** This field and the next are only set if the pending change sets variables on the task. */
   variableDocumentKey: field.key(NO_KEY),
   updateSemantics: field.enumeration(VARIABLE_UPDATE_SEMANTICS, 'PROPAGATE'),
-  /** These two say who has asked for the change. Only Grevy knows. */
+  /** The user who requested the pending change. Only a Grevy source sets this field and `actorSource`. */
   actor: field.identifier(''),
   actorSource: field.enumeration(ACTOR_SOURCES, 'NONE'),
 }));
 
-/** What a call hierarchy consists of. The order is stored: append only. */
+/** The types of entries that make up a call hierarchy. Their order is stored, so only append to this table. */
 export const INSTANCE_ENTRIES = {
   ELEMENT_INSTANCE: elementInstance,
   WAITING_TOKENS: waitingTokens,
@@ -160,11 +176,17 @@ export const INSTANCE_ENTRIES = {
   USER_TASK: importedUserTask,
   INCIDENT: object((field) => ({ ...entityFields(field), value: field.object(incident) })),
   TIMER: object((field) => ({ ...entityFields(field), value: field.object(timer) })),
-  /** The side of the process instance. The side of the message follows from it and from the target's routing. */
+  /**
+   * The subscription on the process instance's partition. Its counterpart on the message's partition is derived from it, with the
+   * target's routing.
+   */
   MESSAGE_SUBSCRIPTION: object((field) => ({
     ...entityFields(field),
     value: field.object(processMessageSubscription),
-    /** The key that the side of the message had, if the source knows it. Nothing refers to it, so the target issues a new one. */
+    /**
+     * The source's key of the counterpart on the message's partition, if known. Nothing refers to this key, so the target issues
+     * a new one.
+     */
     messageSideKey: field.key(NO_KEY),
   })),
   SIGNAL_SUBSCRIPTION: object((field) => ({
@@ -183,16 +205,16 @@ export const INSTANCE_ENTRIES = {
 };
 export type InstanceEntry = VariantOf<typeof INSTANCE_ENTRIES>;
 
-/** What has been deployed. The order is stored: append only. */
+/** The types of entries for deployed resources. Their order is stored, so only append to this table. */
 export const RESOURCE_ENTRIES = {
   PROCESS: object((field) => ({
     createdMs: field.long(0),
     value: field.object(process),
-    /** The timers of its start events that have not fired for the last time. */
+    /** The timers of the process's start events that will still fire. */
     startTimers: field.listOf(INSTANCE_ENTRIES.TIMER),
     /**
-     * Whether `semanticsLevel` and `runsUserTasksAsJobs` of the value are those of a Grevy. If not, the model behaves as a fresh
-     * deployment of the same file.
+     * Whether the value's `semanticsLevel` and `runsUserTasksAsJobs` come from a Grevy source and are kept. Otherwise the model
+     * behaves like a fresh deployment of the same file.
      */
     keepsSemantics: field.boolean(false),
   })),
@@ -203,7 +225,7 @@ export const RESOURCE_ENTRIES = {
   })),
   FORM: object((field) => ({ createdMs: field.long(0), value: field.object(form) })),
   RESOURCE: object((field) => ({ createdMs: field.long(0), value: field.object(resource) })),
-  /** The highest version that an id ever had, where that version has been deleted. */
+  /** The highest version that an ID ever had, if that version has been deleted. */
   DELETED_VERSION: object((field) => ({
     resourceType: field.enumeration(['PROCESS', 'FORM', 'RESOURCE']),
     id: field.identifier(),
@@ -213,7 +235,10 @@ export const RESOURCE_ENTRIES = {
 };
 export type ResourceEntry = VariantOf<typeof RESOURCE_ENTRIES>;
 
-/** What belongs to the partition of a correlation key. The order is stored: append only. */
+/**
+ * The types of entries that are stored on the partition of their correlation key. Their order is stored, so only append to this
+ * table.
+ */
 export const MESSAGE_ENTRIES = {
   BUFFERED_MESSAGE: object((field) => ({
     ...entityFields(field),
@@ -237,7 +262,7 @@ export type ImportEntry = InstanceEntry | ResourceEntry | MessageEntry;
 /** The content of the entries of one type. */
 export type EntryOf<T extends ImportEntry['type']> = Extract<ImportEntry, { readonly type: T }>['value'];
 
-/** The target's routing of this key decides the partition of the entry. */
+/** Returns the entry's correlation key, which decides on which partition of the target the entry is stored. */
 export function correlationKeyOfEntry({ type, value }: MessageEntry): string {
   return type === 'START_LOCK' ? value.correlationKey : value.value.correlationKey;
 }

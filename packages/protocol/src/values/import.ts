@@ -13,14 +13,17 @@ import { INSTANCE_ENTRIES, MESSAGE_ENTRIES, RESOURCE_ENTRIES } from './import-en
 import { messageSubscription } from './message-subscription.js';
 import { multiInstance } from './multi-instance.js';
 
-/** It takes the resources, and coordinates the beginning and the end of every hold. */
+/** The partition that imports the resources, and coordinates the beginning and the end of every hold. */
 export const IMPORT_PARTITION_ID = 1;
 
-/** RELEASING: the import takes nothing more, and cannot be aborted. The order is stored: append only. */
+/**
+ * The reasons for which a partition can be on hold. During RELEASING, an import accepts no more data and cannot be aborted. The
+ * indexes are stored, so only append to this list.
+ */
 export const HOLDS = ['NONE', 'IMPORT', 'RELEASING', 'EXPORT'] as const;
 export type HoldKind = (typeof HOLDS)[number];
 
-/** A list cannot have variants as its items, so each entry is the content of an object. */
+/** Returns the schema of an object that wraps one entry. The wrapper is needed because the items of a list cannot be variants. */
 export function itemOf<V extends Variants>(entries: V) {
   return object((field) => ({ content: field.variant(entries) }));
 }
@@ -48,31 +51,40 @@ const COLLECTIONS = { MULTI_INSTANCE: multiInstance };
 
 export const importValue = object((field) => ({
   bundleId: field.identifier(''),
-  /** BEGIN: the highest counter of the source's keys. */
+  /** In BEGIN, the highest key counter of the source. */
   highestCounter: field.long(0),
-  /** BEGUN: the number of partitions over which correlation keys are hashed. */
+  /** In BEGUN, the number of partitions over which correlation keys are hashed. */
   routingPartitionCount: field.int(0),
-  /** Between partitions: the key of the BEGUN that the command belongs to. */
+  /** In a command between partitions, the key of the BEGUN event of the import that the command belongs to. */
   importKey: field.key(NO_KEY),
-  /** These four of a hierarchy. RESOURCE_IMPORTED has the start timers of a process as its entries. */
+  /**
+   * This field and the next three describe one part of a call hierarchy. In RESOURCE_IMPORTED, `entries` has the start timers of
+   * a process.
+   */
   rootKey: field.key(NO_KEY),
   part: field.int(1),
   partCount: field.int(1),
   entries: field.listOf(instanceItem),
-  /** Each of these two has at most one item. */
+  /** `resources` and `messages` each have at most one item. */
   resources: field.listOf(resourceItem),
   messages: field.listOf(messageItem),
-  /** Of the content as the client has sent it. */
+  /** The hash of the content as the client sent it. */
   hash: field.string(''),
   findings: field.listOf(finding),
-  /** These two of COLLECTION_EVALUATED. There is no collection if the model reads it anew for each item. */
+  /**
+   * This field and the next are set in COLLECTION_EVALUATED. `collection` is null if the model evaluates the collection again for
+   * each item.
+   */
   cardinality: field.int(0),
   collection: field.variant(COLLECTIONS),
-  /** These three while a release is prepared: a page of subscriptions, its last key, and the key of the PREPARE to acknowledge. */
+  /**
+   * While a release is prepared, one page of message subscriptions. `lastKey` is the page's last key, and `prepareKey` identifies
+   * the PREPARE command to acknowledge.
+   */
   subscriptions: field.listOf(messageSubscription),
   lastKey: field.key(NO_KEY),
   prepareKey: field.key(NO_KEY),
-  /** The claims on unique business ids that belong to the same page. */
+  /** The claims on unique business IDs that belong to the same page as `subscriptions`. */
   claims: field.listOf(businessIdClaim, STORED_ONLY_SINCE_1_1),
 }));
 export type ImportValue = Infer<typeof importValue>;
@@ -81,19 +93,22 @@ export const importIntents = {
   BEGIN: command(0),
   BEGUN: event(1),
   RESOURCE: command(2),
-  /** It follows the usual CREATED events of the resource. */
+  /** This event follows the usual CREATED events of the resource. */
   RESOURCE_IMPORTED: event(3),
   INSTANCE: command(4),
   PART_STORED: event(5),
-  /** It has the entries of the last part, and makes those of all parts exist. */
+  /** This event has the entries of the hierarchy's last part, and applies the entries of all parts to the state. */
   INSTANCE_IMPORTED: event(6),
-  /** Its key is that of a multi-instance body whose number of items the source has not reported. */
+  /**
+   * The engine has evaluated the collection of a multi-instance body whose number of items the source did not report. The record
+   * has the body's key.
+   */
   COLLECTION_EVALUATED: event(7),
   MESSAGE: command(8),
   MESSAGE_IMPORTED: event(9),
   /** The same content had been imported before. */
   REPEATED: event(10),
-  /** The findings say why. The stored parts of the hierarchy are dropped. */
+  /** The import was rejected for the reasons in `findings`. The parts of the hierarchy that were already stored are dropped. */
   REJECTED: event(11),
   RELEASE: command(12),
   PREPARE: command(13),
@@ -106,14 +121,14 @@ export const importIntents = {
   RELEASED: event(20),
   ABORT: command(21),
   ABORTED: event(22),
-  /** The hold of an export. */
+  /** Puts the partition on hold for an export. */
   HOLD: command(23),
   HELD: event(24),
   LIFT: command(25),
   LIFTED: event(26),
 } as const;
 
-/** A hierarchy in the state, or as much of it as fits into a page. */
+/** A call hierarchy as read from the engine's state, or as much of it as fits into one page. */
 const storedHierarchy = object((field) => ({
   rootKey: field.key(),
   bpmnProcessId: field.identifier(),
@@ -124,7 +139,7 @@ const storedHierarchy = object((field) => ({
 }));
 export type StoredHierarchy = Infer<typeof storedHierarchy>;
 
-/** `api/src/grevy/import.ts` explains the fields. */
+/** The import status of one partition. `api/src/grevy/import.ts` explains the fields. */
 export const partitionImportStatus = object((field) => ({
   hold: field.enumeration(HOLDS, 'NONE'),
   sinceMs: field.long(0),
@@ -143,7 +158,7 @@ export const partitionImportStatus = object((field) => ({
   runsUserTasksAsJobs: field.boolean(false),
   allowsStraightThroughLoops: field.boolean(false),
   maxBatchBytes: field.long(0),
-  /** Only in the section STATUS: the tenants that have deployed anything. */
+  /** The tenants that have deployed anything. It is only set for the section STATUS. */
   tenantIds: field.identifiers(),
 }));
 export type PartitionImportStatus = Infer<typeof partitionImportStatus>;
@@ -151,10 +166,10 @@ export type PartitionImportStatus = Infer<typeof partitionImportStatus>;
 const NO_STATUS = partitionImportStatus.create({});
 
 export const importQuery = object((field) => ({
-  /** Every response has the status. Without a hold it has nothing else. */
+  /** The section to read. Every response includes the status, and contains nothing else unless the partition is on hold. */
   section: field.enumeration(['STATUS', 'HOLD', 'RESOURCES', 'INSTANCES', 'MESSAGES'], 'STATUS'),
   rootKeys: field.keys(),
-  /** These two say where the page begins, and in the response where the next one does. */
+  /** `cursorKey` and `cursorOffset` mark the start of the requested page or, in the response, of the next page. */
   cursorKey: field.key(NO_KEY),
   cursorOffset: field.long(0),
   hasMore: field.boolean(false),
@@ -165,5 +180,5 @@ export const importQuery = object((field) => ({
 }));
 export type ImportQueryValue = Infer<typeof importQuery>;
 
-/** The leader responds from its state, without a record. */
+/** The intents of IMPORT_QUERY. The leader responds from its state, and writes nothing to the log. */
 export const importQueryIntents = { QUERY: command(0), QUERIED: event(1) } as const;

@@ -8,14 +8,17 @@ const inboundVariant = object((field) => ({
   variables: field.document(),
 }));
 
-/** Elements are named by their fingerprints (`inbound-fingerprint.ts`). */
+/** The inbound elements that a message is meant for, identified by their fingerprints (`inbound-fingerprint.ts`). */
 export const inboundEvent = object((field) => ({
   /** The latest version of the process that the connector knows. */
   latestDefinitionKey: field.key(NO_KEY),
-  /** These get the variables of the message. Empty if the message is not from a connector, and so is for every element. */
+  /**
+   * The elements that get the message's own variables. The list is empty if the message is not from a connector, and is therefore
+   * for every element.
+   */
   fingerprints: field.identifiers(),
   variants: field.listOf(inboundVariant),
-  /** The connector has seen these, and the message is not for them. */
+  /** The elements that the connector knows, but for which the message is not meant. */
   excludedFingerprints: field.identifiers(),
 }));
 export type InboundEventValue = Infer<typeof inboundEvent>;

@@ -15,28 +15,37 @@ export const jobBatch = object((field) => ({
   worker: field.identifier(''),
   /** Lock time in milliseconds. */
   timeout: field.long(-1),
-  /** Requested amount; -1 in the ACTIVATED event of a job push. */
+  /** The number of jobs that the worker requested; -1 in the ACTIVATED event of a job push. */
   maxJobsToActivate: field.int(-1),
-  /** Activated jobs, in the order of `jobs`. */
+  /** The keys of the activated jobs, in the order of `jobs`. */
   jobKeys: field.keys(),
-  /** Activated jobs with deadline, worker and collected variables (pushed jobs: no variables). */
+  /** The activated jobs with their deadline, worker and variables. Pushed jobs have no variables in this record. */
   jobs: field.listOf(job),
-  /** More jobs exist but did not fit the message size. */
+  /** Whether more jobs were available but did not fit into the maximum message size. */
   truncated: field.boolean(false),
   tenantIds: field.identifiers(),
   /** Names of the variables to fetch; empty for all. */
   variables: field.identifiers(STORED_ONLY),
-  /** Whether to fill `businessIds` and `rootProcessInstanceKeys`. An older standalone gateway could not read a response that has them. */
+  /**
+   * Whether to fill `businessIds` and `rootProcessInstanceKeys`. They are optional because an older standalone gateway cannot
+   * read them.
+   */
   fetchesBusinessIds: field.boolean(false, STORED_ONLY_SINCE_HARDENING),
-  /** Of the jobs' process instances, in the order of `jobs`, with an empty text for none. The list is empty if none has one. */
+  /**
+   * The business ID of each job's process instance, in the order of `jobs`, or an empty string. The list is empty if no instance
+   * has one.
+   */
   businessIds: field.identifiers(STORED_ONLY_SINCE_HARDENING),
-  /** In the order of `jobs`. The list is empty if no job belongs to a called instance. */
+  /** The root process instance of each job, in the order of `jobs`. The list is empty if no job belongs to a called instance. */
   rootProcessInstanceKeys: field.keys(STORED_ONLY_SINCE_HARDENING),
   /** Whether each job gets a new lease token. */
   withLease: field.boolean(false, STORED_ONLY_SINCE_8_10),
-  /** How the poll takes jobs whose next timeout raises an incident (spec 38 §2). Only an older gateway has them `MIXED` with others. */
+  /**
+   * How to activate jobs on their last attempt, whose next timeout raises an incident (spec 38 §2): alone in a batch, or not at
+   * all. Only older gateways get them `MIXED` with other jobs.
+   */
   lastAttempts: field.enumeration(['MIXED', 'ALONE', 'SKIPPED'] as const, 'MIXED', STORED_ONLY_SINCE_1_2),
-  /** Whether the batch is one such job, which was activated `ALONE`. */
+  /** Whether the batch consists of a single job on its last attempt, whose next timeout raises an incident. */
   isLastAttempt: field.boolean(false, STORED_ONLY_SINCE_1_2),
 }));
 export type JobBatchValue = Infer<typeof jobBatch>;

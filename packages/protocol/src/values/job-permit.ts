@@ -21,7 +21,7 @@ const reportedActivations = object((field) => ({ reportedMs: field.long(), count
 
 /** What the coordinator knows of the permits of one policy. */
 export const permitLedger = object((field) => ({
-  /** In the order in which the partitions get their next permit. */
+  /** The balance of each partition, in the order in which the partitions get their next permit. */
   balances: field.listOf(permitBalance),
   /** Whether every partition has reported its active jobs. A partition that is added afterwards starts without jobs. */
   isComplete: field.boolean(false),
@@ -36,21 +36,21 @@ const EMPTY_BALANCE = permitBalance.create({});
 export const jobPermit = object((field) => ({
   limitKey: field.key(),
   balance: field.object(permitBalance, EMPTY_BALANCE),
-  /** A new leader asks for the other side's totals, in case that the end of a log was lost. */
+  /** Whether the receiver must reply with its totals. A new leader asks for them in case the end of a log was lost. */
   requestsReply: field.boolean(false),
-  /** Only in ALLOCATED. */
+  /** The coordinator's ledger. It is only set in ALLOCATED. */
   ledger: field.object(permitLedger, EMPTY_PERMIT_LEDGER),
-  /** In a report: the time of an activation that has reached no worker, and so does not count for the rate. */
+  /** In a report, the time of an activation that reached no worker, and therefore does not count towards the rate limit. */
   refundedActivationMs: field.long(-1, STORED_ONLY_SINCE_1_2),
 }));
 export type JobPermitValue = Infer<typeof jobPermit>;
 
 export const jobPermitIntents = {
-  // On every partition
+  // These intents are written on every partition.
   REPORTED: event(0),
   GRANT: command(1),
   GRANTED: event(2),
-  // On the coordinator
+  // These intents are only written on the coordinator.
   REPORT: command(3),
   ALLOCATED: event(4),
 } as const;

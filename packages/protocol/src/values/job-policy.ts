@@ -5,10 +5,13 @@ import type { Infer } from '../schema/description.js';
 import { command, event } from '../schema/intents.js';
 import { object } from '../schema/object.js';
 
-/** This partition makes all changes of policies and grants all permits, so the others get both in one order. */
+/**
+ * The partition that makes all policy changes and grants all permits, so that the other partitions receive both in the same
+ * order.
+ */
 export const JOB_POLICY_PARTITION_ID = 1;
 
-/** A number is 0 if the policy does not set it. */
+/** The value of a JOB_POLICY record. A numeric field is 0 if the policy does not set it. */
 export const jobPolicy = object((field) => ({
   tenantId: field.identifier(DEFAULT_TENANT_ID),
   jobType: field.identifier(),
@@ -17,7 +20,7 @@ export const jobPolicy = object((field) => ({
   /** Empty for all elements. */
   elementId: field.identifier(''),
   initialBackoffMs: field.long(0),
-  /** 200 doubles the backoff with each failure. */
+  /** The factor by which the backoff grows with each failure, in percent. 200 doubles it. */
   backoffFactorPercent: field.int(0),
   maxBackoffMs: field.long(0),
   maxTimeouts: field.int(0),
@@ -25,14 +28,14 @@ export const jobPolicy = object((field) => ({
   maxActive: field.int(0),
   rateActivations: field.int(0),
   ratePeriodMs: field.long(0),
-  /** In SET: the stored value of `paused` stays. */
+  /** In SET, whether the stored value of `paused` is kept. */
   keepsPause: field.boolean(false),
-  /** The key of the change since which the policy has had `maxActive` or a rate. It identifies the policy's permits. */
+  /** The key of the change that gave the policy a `maxActive` or rate limit. It identifies the policy's permits. */
   limitKey: field.key(NO_KEY),
 }));
 export type JobPolicyValue = Infer<typeof jobPolicy>;
 
-/** Every partition writes each event, with the whole policy and the key of the change. */
+/** The intents of JOB_POLICY. Every partition writes each event, with the whole policy and the key of the change. */
 export const jobPolicyIntents = {
   SET: command(0),
   PAUSE: command(1),
@@ -41,7 +44,10 @@ export const jobPolicyIntents = {
   CREATED: event(4),
   UPDATED: event(5),
   DELETED: event(6),
-  /** Only on the first partition: the policy as the settings have it. It has no fields if they no longer list it. */
+  /**
+   * Applies a policy from the settings, on the first partition only. A policy that the settings no longer list is sent with
+   * nothing set.
+   */
   CONFIGURE: command(7),
   CONFIGURED: event(8),
 } as const;

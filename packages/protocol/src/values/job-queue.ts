@@ -13,7 +13,9 @@ const queriedPoll = object((field) => ({
   isRestricted: field.boolean(false),
   processIds: field.identifiers(),
   withLease: field.boolean(false),
-  /** Keeps permits from going to last attempts. The result of the query includes such jobs all the same. */
+  /**
+   * Whether no permits are requested for jobs on their last attempt. The result of the query still takes such jobs into account.
+   */
   skipsLastAttempts: field.boolean(false),
 }));
 export type QueriedPoll = Infer<typeof queriedPoll>;
@@ -21,24 +23,33 @@ export type QueriedPoll = Infer<typeof queriedPoll>;
 export const jobQueue = object((field) => ({
   tenantId: field.identifier(),
   jobType: field.identifier(),
-  /** Only release 1.1 has used it. */
+  /** This field is unused. Only release 1.1 set it. */
   maxPushes: field.int(0),
-  /** In DISPATCH: the first one of a new leader. */
+  /** Whether this is the first DISPATCH that a new leader writes for the queue. */
   isFirstOfLeader: field.boolean(false),
-  /** In FILLED: jobs from before the policy that join the queue. In QUERY: any jobs, of which QUERIED has the activated ones. */
+  /**
+   * In FILLED, the jobs that were created before the policy and join the queue. In QUERY, the jobs to check, of which QUERIED
+   * returns those that are activated.
+   */
   jobKeys: field.keys(),
-  /** In FILLED: the last activated job that was examined, and whether all jobs have been. */
+  /**
+   * In FILLED, `lastDeadline` and `lastJobKey` identify the last activated job that was examined, and `isFilled` says whether
+   * that was the final one.
+   */
   lastDeadline: field.long(-1),
   lastJobKey: field.key(NO_KEY),
   isFilled: field.boolean(false),
-  /** In QUERY: the polls of a gateway. In QUERIED: the indexes of those for which an activation is worth sending. */
+  /**
+   * In QUERY, the waiting polls of a gateway. QUERIED lists in `pollsToSend` the indexes of the polls for which an activation is
+   * worth sending.
+   */
   polls: field.listOf(queriedPoll, STORED_ONLY_SINCE_1_3),
   pollsToSend: field.ints(STORED_ONLY_SINCE_1_3),
-  /** In QUERY: a job on which a worker reports to a gateway that does not know the job's secrets (ADR 225). */
+  /** In QUERY, a job whose secrets the gateway has to look up because a worker has sent a command for it (ADR 225). */
   reportedJobKey: field.key(NO_KEY, STORED_ONLY_SINCE_1_5),
   /**
-   * In QUERIED: whether that job is gone, whether a worker has ever had it, and its secrets, which are those of `tenantId`.
-   * The tenant stays empty if the partition does not know the job.
+   * In QUERIED, this field and the next two describe the job `reportedJobKey`: whether it has ended, whether it was ever
+   * activated, and its secrets. The secrets belong to `tenantId`, which is empty if the partition does not know the job.
    */
   hasJobEnded: field.boolean(false, STORED_ONLY_SINCE_1_5),
   wasJobActivated: field.boolean(false, STORED_ONLY_SINCE_1_5),

@@ -4,18 +4,21 @@ import type { Infer } from '../schema/description.js';
 import { command, event } from '../schema/intents.js';
 import { object } from '../schema/object.js';
 
-/** A recovery without a key reaches the other partitions only after this one, whose command is the audited one. */
+/**
+ * A recovery that names no key is sent to this partition first, and then to the other partitions. Only this partition's command
+ * is audited.
+ */
 export const FIRST_JOB_RECOVERY_PARTITION_ID = 1;
 
 export const jobRecovery = object((field) => ({
   jobKey: field.key(NO_KEY),
   /** Selects the jobs of this instance and of the instances that it has called. */
   processInstanceKey: field.key(NO_KEY),
-  /** Each of these three is empty for all. */
+  /** This field and the next two are filters. An empty filter matches all jobs. */
   jobType: field.identifier(''),
   bpmnProcessId: field.identifier(''),
   tenantId: field.identifier(''),
-  /** In a release. An empty name selects the workers that gave none. */
+  /** The worker whose jobs are released. An empty name selects the workers that gave no name. */
   worker: field.identifier(''),
 
   // The engine sets the remaining fields, because CONTINUE has neither the intent nor the sender of the first command.

@@ -14,14 +14,14 @@ const NO_CORRECTIONS = userTaskAttributes.create({});
 
 /** What the worker of an ad-hoc sub-process (spec 30 §4.5) or of a task listener (spec 31 §5) has decided. */
 const jobResult = object((field) => ({
-  /** The order is stored: append only. */
+  /** The kind of result. The indexes of these names are stored, so only append to the list. */
   type: field.enumeration(['USER_TASK', 'AD_HOC_SUB_PROCESS'], 'USER_TASK'),
   activateElements: field.listOf(adHocActivation),
   completionConditionFulfilled: field.boolean(false),
   cancelRemainingInstances: field.boolean(false),
   denied: field.boolean(false),
   deniedReason: field.string(''),
-  /** Which of the `corrections` are given. */
+  /** The names of the attributes in `corrections` that the worker has set. */
   correctedAttributes: field.identifiers(),
   corrections: field.object(userTaskAttributes, NO_CORRECTIONS),
 }));
@@ -29,7 +29,7 @@ export type JobResultValue = Infer<typeof jobResult>;
 
 export const NO_JOB_RESULT: JobResultValue = jobResult.create({});
 
-/** What the worker of a task listener says. */
+/** The result that the worker of a task listener sends. */
 export interface GivenListenerResult {
   readonly denied?: boolean | undefined;
   readonly deniedReason?: string | undefined;
@@ -54,13 +54,13 @@ export const job = object((field) => ({
   deadline: field.long(-1),
   /** Remaining retries. */
   retries: field.int(-1),
-  /** Milliseconds, given with FAIL. */
+  /** The delay in milliseconds before a failed job can be retried, as given with FAIL. */
   retryBackoff: field.long(0),
   /** Epoch milliseconds at which a failed job becomes activatable again. */
   recurringTime: field.long(-1),
   /** Milliseconds from now until the new deadline, given with UPDATE_TIMEOUT and UPDATE. */
   timeout: field.long(-1, SHOWN_SINCE_8_9),
-  /** Object of strings: task headers and reserved headers. */
+  /** The model's task headers and the reserved headers, as a JSON object of strings. */
   customHeaders: field.document(EMPTY_DOCUMENT),
   variables: field.document(EMPTY_DOCUMENT),
   errorMessage: field.string(''),
@@ -72,23 +72,32 @@ export const job = object((field) => ({
   elementId: field.identifier(''),
   elementInstanceKey: field.key(NO_KEY),
   tenantId: field.identifier(DEFAULT_TENANT_ID),
-  /** Those of the process instance. */
+  /** The tags of the process instance. */
   tags: field.identifiers(SINCE_8_9),
   jobKind: field.enumeration(JOB_KINDS, 'BPMN_ELEMENT', SINCE_8_9),
   jobListenerEventType: field.enumeration(JOB_LISTENER_EVENT_TYPES, 'UNSPECIFIED', SINCE_8_9),
-  /** In UPDATE and UPDATED: any of `retries`, `timeout` and `priority`. */
+  /** In UPDATE and UPDATED, the names of the changed attributes: any of `retries`, `timeout` and `priority`. */
   changedAttributes: field.identifiers(SINCE_8_9),
-  /** In COMPLETE and COMPLETED. */
+  /** The worker's result. It is only set in COMPLETE and COMPLETED. */
   result: field.object(jobResult, NO_JOB_RESULT, SINCE_8_9),
-  /** A poll gets higher priorities first (spec 36 §3). */
+  /** Polls get jobs with a higher priority first (spec 36 §3). */
   priority: field.int(0, SINCE_8_10),
-  /** That of the last activation, once the job has been leased (spec 36 §4). In a command: the token that the worker has sent. */
+  /**
+   * The lease token of the job's last activation, once the job has been leased (spec 36 §4). In a command, the token that the
+   * worker has sent.
+   */
   leaseToken: field.string('', STORED_ONLY_SINCE_8_10),
-  /** In COMPLETE, FAIL and THROW_ERROR: an operator reports in the worker's place, and needs no token. */
+  /** In COMPLETE, FAIL and THROW_ERROR, whether an operator acts in place of the worker and therefore needs no lease token. */
   ignoresLease: field.boolean(false, STORED_ONLY_SINCE_8_10),
-  /** Only beside the `variables` of an activation: where the gateway puts the values of secrets (spec 36 §7). */
+  /**
+   * The places in `variables` where the gateway has to insert the values of secrets. It is only set in an activated job (spec 36
+   * §7).
+   */
   secretPlaces: field.listOf(secretPlace, STORED_ONLY_SINCE_8_10),
-  /** In COMPLETE and COMPLETED: the id to assign to the process instance. In a pushed job: the job's own (ADR 106). */
+  /**
+   * In COMPLETE and COMPLETED, the business ID to assign to the process instance. In a pushed job, the job's business ID (ADR
+   * 106).
+   */
   businessId: field.identifier('', SINCE_8_10),
 }));
 export type JobValue = Infer<typeof job>;
@@ -112,13 +121,16 @@ export const jobIntents = {
   RECURRED_AFTER_BACKOFF: event(14),
   YIELD: banningCommand(15),
   YIELDED: event(16),
-  /** Of later versions (spec 03 §12). */
+  /** Zeebe added this intent and the following ones after 8.3 (spec 03 §12). */
   UPDATE_TIMEOUT: command(17),
   TIMEOUT_UPDATED: event(18),
   MIGRATED: event(19),
   UPDATE: command(20, SINCE_8_9),
   UPDATED: event(21, SINCE_8_9),
   PRIORITY_UPDATED: event(100, SINCE_8_10),
-  /** A gateway could not give an activated job its secrets. `deadline` names the activation, and `errorMessage` the cause. */
+  /**
+   * A gateway could not resolve the secrets of an activated job. `deadline` identifies the activation, and `errorMessage` has the
+   * cause.
+   */
   REPORT_SECRET_ERROR: command(101, STORED_ONLY_SINCE_8_10),
 } as const;

@@ -4,9 +4,9 @@ import { object } from '../schema/object.js';
 import { STORED_ONLY_SINCE_1_1 } from '../schema/since.js';
 
 export const lowestKey = object((field) => ({
-  /** The part of a key that does not name the partition. */
+  /** The key counter (the part of a key without the partition ID) above which new keys are issued. */
   counter: field.long(0),
-  /** Of SKIPPED: the counter of the last key before the skip. */
+  /** In SKIPPED, the counter of the last key that was issued before the skip. */
   previousCounter: field.long(0, STORED_ONLY_SINCE_1_1),
 }));
 

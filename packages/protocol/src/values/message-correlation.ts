@@ -10,19 +10,22 @@ import { inboundEvent, NO_INBOUND_EVENT } from './inbound-event.js';
 
 export const messageCorrelation = object((field) => ({
   name: field.identifier(),
-  /** May be empty. */
+  /** The correlation key, which may be empty. */
   correlationKey: field.identifier(),
-  /** Only in the command. The MESSAGE records repeat them. */
+  /** The message's variables. They are only set in the command, because the MESSAGE records repeat them. */
   variables: field.document(EMPTY_DOCUMENT),
   tenantId: field.identifier(DEFAULT_TENANT_ID),
-  /** Also the key of the events. */
+  /** The key of the message, which is also the record key of the events. */
   messageKey: field.key(NO_KEY),
-  /** In CORRELATED. */
+  /** The process instance that received the message. It is only set in CORRELATED. */
   processInstanceKey: field.key(NO_KEY),
-  /** In CORRELATING: the message subscriptions that are given the message. */
+  /** In CORRELATING, the message subscriptions to which the message is delivered. */
   subscriptionKeys: field.keys(STORED_ONLY_SINCE_8_9),
   businessId: field.identifier('', SINCE_8_10),
-  /** These two in the call of an MCP tool, whose message starts only this process definition (ADR 50). */
+  /**
+   * This field and `processDefinitionKey` are set for the call of an MCP tool, whose message may start only that definition (ADR
+   * 50).
+   */
   toolName: field.identifier('', STORED_ONLY_SINCE_8_10),
   processDefinitionKey: field.key(NO_KEY, STORED_ONLY_SINCE_8_10),
   inbound: field.object(inboundEvent, NO_INBOUND_EVENT, STORED_ONLY_SINCE_8_10),

@@ -16,11 +16,11 @@ export const messageQueue = object((field) => ({
   messageKey: field.key(),
   /** The partition of the queue. */
   partitionId: field.int(),
-  /** The message and the limits of its sender are only in ENQUEUED. */
+  /** The queued message. This field and `limits` are only set in ENQUEUED. */
   message: field.variant(QUEUED_VALUES),
   /** The permissions that the sender of a correlation has only on some processes. */
   limits: field.listOf(permissionLimit),
-  /** The subscription that the message waits for, and the earlier message that this subscription correlates. */
+  /** The subscription that blocks the message, because it is still correlating the earlier message `earlierMessageKey`. */
   subscriptionKey: field.key(NO_KEY),
   earlierMessageKey: field.key(NO_KEY),
 }));
@@ -31,10 +31,13 @@ export const messageQueueIntents = {
   /** Delivers the first message of a queue, or writes BLOCKED and sends FLUSH. */
   DELIVER: command(1),
   BLOCKED: event(2),
-  /** Another partition replies with DELIVER, which arrives behind its replies to all earlier commands. */
+  /** Asks another partition to reply with DELIVER. That reply arrives after the partition's replies to all earlier commands. */
   FLUSH: command(3),
   FLUSHED: event(4),
-  /** The subscription has not replied before the flush ended, as when its instance is being migrated in parts. */
+  /**
+   * The queue stops waiting for a subscription that did not reply before the flush ended, for example because its instance is
+   * being migrated in parts.
+   */
   SUBSCRIPTION_SKIPPED: event(5),
   DEQUEUED: event(6),
 } as const;

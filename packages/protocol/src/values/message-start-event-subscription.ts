@@ -11,13 +11,13 @@ export const messageStartEventSubscription = object((field) => ({
   bpmnProcessId: field.identifier(''),
   startEventId: field.identifier(''),
   messageName: field.identifier(''),
-  /** Created instance; as the next three, in CORRELATED only. */
+  /** The created process instance. This field and the next three are only set in CORRELATED. */
   processInstanceKey: field.key(NO_KEY),
   messageKey: field.key(NO_KEY),
   correlationKey: field.identifier(''),
   variables: field.document(EMPTY_DOCUMENT),
   tenantId: field.identifier(DEFAULT_TENANT_ID),
-  /** In CORRELATED: that of the message and of the created instance. */
+  /** In CORRELATED, the business ID of the message, which the created instance also gets. */
   businessId: field.identifier('', SINCE_8_10),
 }));
 

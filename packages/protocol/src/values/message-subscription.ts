@@ -17,22 +17,22 @@ export const messageSubscription = object((field) => ({
   processInstanceKey: field.key(),
   elementInstanceKey: field.key(),
   bpmnProcessId: field.identifier(''),
-  /** Message being or been correlated. */
+  /** The key of the message that is being correlated, or has been correlated. */
   messageKey: field.key(NO_KEY),
   messageName: field.identifier(''),
   correlationKey: field.identifier(''),
-  /** Closes on correlation. */
+  /** Whether the subscription is closed once a message is correlated. */
   interrupting: field.boolean(true),
   /** Message payload, in CORRELATING and CORRELATED. */
   variables: field.document(EMPTY_DOCUMENT),
   tenantId: field.identifier(DEFAULT_TENANT_ID),
-  /** That of the process instance when the subscription was opened. */
+  /** The business ID that the process instance had when the subscription was opened. */
   businessId: field.identifier('', SINCE_8_10),
-  /** Of an inbound element (ADR 160). Empty if the subscription is older than feature level 5. */
+  /** The fingerprint of an inbound connector element (ADR 160). It is empty if the subscription is older than feature level 5. */
   fingerprint: field.identifier('', STORED_ONLY_SINCE_8_10),
-  /** The fingerprint for which a connector has made `variables`. */
+  /** The fingerprint of the inbound element for which a connector has produced `variables`. */
   offeredTo: field.identifier('', STORED_ONLY_SINCE_8_10),
-  /** Those of the process instance when the subscription was opened. */
+  /** The processes that the instance had been migrated away from when the subscription was opened. */
   formerProcesses: field.listOf(formerProcess, STORED_ONLY_SINCE_1_5),
 }));
 export type MessageSubscriptionValue = Infer<typeof messageSubscription>;
@@ -47,13 +47,19 @@ export const messageSubscriptionIntents = {
   DELETE: banningCommand(6),
   DELETED: event(7),
   CORRELATING: event(8),
-  /** Of later versions (spec 03 §12). */
+  /** Zeebe added MIGRATE and MIGRATED after 8.3 (spec 03 §12). */
   MIGRATE: banningCommand(9),
   MIGRATED: event(10),
-  /** Our own: the buffered messages that the subscription's process has received count as received by this one (ADR 135). */
+  /**
+   * Grevy's own event: buffered messages that the old process has received also count as received by the migration's target
+   * process (ADR 135).
+   */
   RECEIPTS_MIGRATED: event(100, STORED_ONLY_SINCE_HARDENING),
-  /** Our own: the same for the messages that the former processes had received when the instance left them. */
+  /**
+   * Grevy's own event: buffered messages that the instance's former processes had received before it left them also count as
+   * received by its current process.
+   */
   RECEIPTS_INHERITED: event(101, STORED_ONLY_SINCE_1_5),
-  /** Our own: as REJECT, from a suspended instance, which will subscribe again (ADR 221). */
+  /** Grevy's own command. It works like REJECT, but comes from a suspended instance that will subscribe again (ADR 221). */
   DECLINE: banningCommand(110, STORED_ONLY_SINCE_8_10),
 } as const;

@@ -9,20 +9,23 @@ import { inboundEvent, NO_INBOUND_EVENT } from './inbound-event.js';
 
 export const message = object((field) => ({
   name: field.identifier(),
-  /** May be empty. */
+  /** The correlation key, which may be empty. */
   correlationKey: field.identifier(),
-  /** For uniqueness; empty if the publisher gave none. */
+  /** The ID by which duplicates of the message are detected; empty if the publisher gave none. */
   messageId: field.identifier(''),
-  /** Milliseconds. */
+  /** How long the message is buffered, in milliseconds. */
   timeToLive: field.long(),
-  /** Epoch milliseconds, set in PUBLISHED. */
+  /** The time at which the message expires, in epoch milliseconds. It is set in PUBLISHED. */
   deadline: field.long(-1),
   variables: field.document(EMPTY_DOCUMENT),
   tenantId: field.identifier(DEFAULT_TENANT_ID),
-  /** Empty for none. A waiting instance must have it, and a started instance gets it (spec 36 §6). */
+  /**
+   * The business ID, or empty. The message only correlates to a waiting instance with this ID, and an instance that it starts
+   * gets the ID (spec 36 §6).
+   */
   businessId: field.identifier('', SINCE_8_10),
   inbound: field.object(inboundEvent, NO_INBOUND_EVENT, STORED_ONLY_SINCE_8_10),
-  /** The person who has published a message with a time to live: the starter of an instance that it starts later. */
+  /** The user who published a buffered message. If the message starts an instance later, this user counts as its starter. */
   publishedBy: field.identifier('', STORED_ONLY_SINCE_1_1),
 }));
 export type MessageValue = Infer<typeof message>;

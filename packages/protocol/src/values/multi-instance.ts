@@ -1,4 +1,6 @@
-/** MULTI_INSTANCE (spec 30 §14): the input collection of a multi-instance body. The key of the record is that of the body. */
+/**
+ * MULTI_INSTANCE (spec 30 §14): the input collection of a multi-instance body. The record has the body's element instance key.
+ */
 import { DEFAULT_TENANT_ID } from '../enums.js';
 import { event } from '../schema/intents.js';
 import { object } from '../schema/object.js';
@@ -9,7 +11,7 @@ export const multiInstance = object((field) => ({
   inputCollection: field.identifiers(),
   processInstanceKey: field.key(),
   tenantId: field.identifier(DEFAULT_TENANT_ID),
-  /** The items do not fit into a record, so the variables that they are made of are kept instead (ADR 271). */
+  /** Whether the items are too large for a record. The variables from which they are computed are then kept instead (ADR 271). */
   isTooLarge: field.boolean(false, STORED_ONLY_SINCE_8_9),
   sourceVariables: field.identifiers(STORED_ONLY_SINCE_8_9),
 }));

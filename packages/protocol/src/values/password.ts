@@ -4,13 +4,15 @@ import { object } from '../schema/object.js';
 
 export const password = object((field) => ({
   username: field.identifier(''),
-  /** The hash with which the gateway has compared the current password. The event has neither hash. */
+  /**
+   * The stored hash against which the gateway has verified the current password. The event has neither this hash nor `newHash`.
+   */
   checkedHash: field.string(''),
   newHash: field.string(''),
 }));
 
 export const passwordIntents = {
   CHANGE: command(0),
-  /** It follows USER UPDATED, and changes nothing itself. */
+  /** This event follows USER UPDATED, and does not change the state itself. */
   CHANGED: event(1),
 } as const;

@@ -18,13 +18,16 @@ export const person = object((field) => ({
   email: field.string(''),
   /** The claim `email_verified`, which some providers never send. */
   emailStatus: field.enumeration(['UNKNOWN', 'VERIFIED', 'UNVERIFIED'], 'UNKNOWN'),
-  /** From the groups claim. */
+  /** The IDs from the token's groups claim. */
   groupIds: field.identifiers(),
-  /** Only in the mode `identity`, and of somebody who has left. Otherwise tenants follow from the stored memberships. */
+  /**
+   * The person's tenants. They are only stored in the authentication mode `identity`, and for a person who has left. Otherwise
+   * they follow from the stored memberships.
+   */
   tenantIds: field.identifiers(),
   /** The claims that have matched a mapping rule. */
   mappedClaims: field.listOf(claim),
-  /** When the person was marked as having left, or 0. Such an entry neither changes nor expires. */
+  /** The time at which the person was marked as having left, or 0. The entry of such a person neither changes nor expires. */
   leftAt: field.long(0, STORED_ONLY_SINCE_1_3),
 }));
 export type PersonValue = Infer<typeof person>;
@@ -34,7 +37,7 @@ export const personIntents = {
   REMEMBERED: event(1),
   DELETE: command(2),
   DELETED: event(3),
-  /** Deletes entries whose `signedInAt` is at most that of the command. */
+  /** Deletes the people whose last sign-in was no later than the command's `signedInAt`. */
   DELETE_EXPIRED: command(4),
   LEAVE: command(5, STORED_ONLY_SINCE_1_3),
   LEFT: event(6, STORED_ONLY_SINCE_1_3),
@@ -42,9 +45,15 @@ export const personIntents = {
   RETURNED: event(8, STORED_ONLY_SINCE_1_3),
 } as const;
 
-/** The query says how far a gateway's copy is; the result says how far the copy is with the result's entries. */
+/**
+ * Synchronizes a gateway's copy of the people. The query states the version of the copy, and the result has the newer entries and
+ * the version that they lead to.
+ */
 export const peopleQuery = object((field) => ({
-  /** The generation changes with the leader and with every deletion. A result of another generation replaces the copy. */
+  /**
+   * Identifies the data's generation, which changes with each new leader and each deletion. A result of a different generation
+   * replaces the gateway's whole copy.
+   */
   generation: field.string(''),
   /** The key of the newest change in the copy. */
   lastKey: field.key(NO_KEY),
@@ -53,5 +62,5 @@ export const peopleQuery = object((field) => ({
 }));
 export type PeopleQueryValue = Infer<typeof peopleQuery>;
 
-/** Neither is ever written to a log. */
+/** The intents of PEOPLE_QUERY, which are never written to a log. */
 export const peopleQueryIntents = { QUERY: command(0), QUERIED: event(1) } as const;

@@ -13,7 +13,7 @@ export const processDraining = object((field) => ({
   tenantId: field.identifier(DEFAULT_TENANT_ID),
   /** The partition that has the instances. */
   partitionId: field.int(),
-  /** Whether the history of each instance is deleted when it ends, and that of the definition after the last one. */
+  /** Whether each instance's history is deleted when the instance ends, and the definition's history after the last instance. */
   deletesHistory: field.boolean(false),
 }));
 

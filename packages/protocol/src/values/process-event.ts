@@ -9,14 +9,14 @@ import { STORED_ONLY_SINCE_1_4 } from '../schema/since.js';
 export const processEvent = object((field) => ({
   /** Element instance key, or process definition key for a start event. */
   scopeKey: field.key(),
-  /** Element that reacts. */
+  /** The ID of the element that the event triggers. */
   targetElementId: field.identifier(),
   /** Payload; empty in TRIGGERED. */
   variables: field.document(EMPTY_DOCUMENT),
   processDefinitionKey: field.key(NO_KEY),
   processInstanceKey: field.key(NO_KEY),
   tenantId: field.identifier(DEFAULT_TENANT_ID),
-  /** The value of `caught error()`, if the element that reacts calls that function; empty in TRIGGERED. */
+  /** The value of the FEEL function `caught error()`, if the triggered element calls that function. It is empty in TRIGGERED. */
   caughtError: field.document(EMPTY_DOCUMENT, STORED_ONLY_SINCE_1_4),
 }));
 

@@ -9,11 +9,14 @@ export const processInstanceBatch = object(
     processInstanceKey: field.key(),
     /** Container element instance, or multi-instance body, that the batch works on. */
     batchElementInstanceKey: field.key(),
-    /** TERMINATE: key of the child to continue from (-1: the first). ACTIVATE: inner instances still to activate. */
+    /**
+     * In TERMINATE, the key of the child to continue from, or -1 for the first. In ACTIVATE, the number of inner instances still
+     * to activate.
+     */
     index: field.keyOrCount(-1),
-    /** TERMINATE: a cancellation ends the rest of the process instance without `canceling` listeners. */
+    /** In TERMINATE, whether the cancellation ends the rest of the process instance without running `canceling` listeners. */
     isForced: field.boolean(false, STORED_ONLY_SINCE_HARDENING),
-    /** TERMINATE: a repeated cancellation skips the rest of the listeners that have an incident. */
+    /** In TERMINATE, whether a repeated cancellation skips the remaining listeners where a listener has an incident. */
     skipsStuckListeners: field.boolean(false, STORED_ONLY_SINCE_1_1),
   }),
   { tenantId: DEFAULT_TENANT_JSON },

@@ -6,7 +6,7 @@ import { object } from '../schema/object.js';
 
 export const processInstanceBusinessId = object((field) => ({
   businessId: field.identifier(),
-  /** As the next three, only in ASSIGNED. */
+  /** This field and the next three are only set in ASSIGNED. */
   processInstanceKey: field.key(NO_KEY),
   bpmnProcessId: field.identifier(''),
   processDefinitionKey: field.key(NO_KEY),
@@ -15,6 +15,6 @@ export const processInstanceBusinessId = object((field) => ({
 
 export const processInstanceBusinessIdIntents = {
   ASSIGN: command(0),
-  /** Its key is higher than those of all jobs, tasks, evaluations and subscriptions that do not have the id (ADR 106). */
+  /** Jobs, tasks, evaluations and subscriptions with a lower key than this event do not have the business ID (ADR 106). */
   ASSIGNED: event(1),
 } as const;

@@ -20,10 +20,10 @@ export const processInstanceCreationRuntimeInstruction = object((field) => ({
 }));
 
 export const processInstanceCreation = object((field) => ({
-  /** As the next two, filled in by CREATED. */
+  /** In CREATED, the engine fills in this field and the next two. */
   bpmnProcessId: field.identifier(''),
   processDefinitionKey: field.key(NO_KEY),
-  /** -1 for the latest. */
+  /** The version of the process to start, or -1 for the latest. */
   version: field.int(-1),
   /** Set only in CREATED. */
   processInstanceKey: field.key(NO_KEY),
@@ -33,17 +33,20 @@ export const processInstanceCreation = object((field) => ({
   tenantId: field.identifier(DEFAULT_TENANT_ID),
   /** Names of the variables that a result shall contain; empty for all. */
   fetchVariables: field.identifiers(STORED_ONLY),
-  /** Without repeats in CREATED. */
+  /** The tags of the new instance. CREATED has them without duplicates. */
   tags: field.identifiers(SINCE_8_9),
-  /** Empty for none. */
+  /** The business ID of the new instance; empty if it has none. */
   businessId: field.identifier('', SINCE_8_9),
   runtimeInstructions: field.listOf(processInstanceCreationRuntimeInstruction, SINCE_8_9),
   /** Selects the newest version that has this tag; empty for none. */
   versionTag: field.identifier('', STORED_ONLY_SINCE_8_10),
-  /** Only in commands, and empty unless the start can be repeated. IDEMPOTENCY_KEY describes both hashes. */
+  /**
+   * This field and `requestHash` are only set in the command of an idempotent start. The value type IDEMPOTENCY_KEY explains
+   * both.
+   */
   idempotencyHash: field.string('', STORED_ONLY_SINCE_1_6),
   requestHash: field.string('', STORED_ONLY_SINCE_1_6),
-  /** Only in commands. */
+  /** Describes the ended instance that the new instance restarts. It is only set in commands. */
   restart: field.object(restartInstruction, NO_RESTART, STORED_ONLY_SINCE_1_6),
 }));
 export type ProcessInstanceCreationValue = Infer<typeof processInstanceCreation>;

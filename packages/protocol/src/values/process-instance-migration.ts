@@ -14,7 +14,7 @@ import {
   STORED_ONLY_SINCE_HARDENING,
 } from '../schema/since.js';
 
-/** The element of the new definition that takes the place of one of the old definition. */
+/** Maps an element of the old definition to the element of the new definition that replaces it. */
 export const mappingInstruction = object((field) => ({
   sourceElementId: field.identifier(''),
   targetElementId: field.identifier(''),
@@ -29,17 +29,25 @@ export const CHANGED_EVENT_PROPERTIES = [
   'CONDITION',
 ] as const;
 
-/** A mapped catch event goes on waiting for something else than the new definition says (ADR 135). */
+/**
+ * Reports a mapped catch event that keeps waiting for its old trigger, although the new definition declares a different one (ADR
+ * 135).
+ */
 export const changedEvent = object((field) => ({
-  /** In the new definition. */
+  /** The ID of the catch event in the new definition. */
   elementId: field.identifier(''),
   property: field.enumeration(CHANGED_EVENT_PROPERTIES),
-  /** Both as a model has them, so never the value of a variable. */
+  /**
+   * `kept` and `target` are the old and the new declaration as written in the models, so they never contain a variable's value.
+   */
   kept: field.string(''),
   target: field.string(''),
 }));
 
-/** A job keeps another type than the new definition gives it. The fields are those of a changed event. */
+/**
+ * Reports a job that keeps its old type, although the new definition declares a different one. The fields work as in
+ * `changedEvent`.
+ */
 export const changedJob = object((field) => ({
   elementId: field.identifier(''),
   kept: field.string(''),
@@ -75,7 +83,10 @@ export const KEPT_PROPERTIES = [
 ] as const;
 export type KeptPropertyName = (typeof KEPT_PROPERTIES)[number];
 
-/** The first four are options of a migration. RESTART moves the token of an element to that element. Append only. */
+/**
+ * The ways to make an element adopt the new definition. The first four are options of a migration, and RESTART activates the
+ * element again. The indexes are stored, so only append to this list.
+ */
 export const MIGRATION_REMEDIES = [
   'RESUBSCRIBE',
   'RECREATE_JOB',
@@ -86,14 +97,19 @@ export const MIGRATION_REMEDIES = [
 ] as const;
 export type MigrationRemedy = (typeof MIGRATION_REMEDIES)[number];
 
-/** An active element or its event keeps something that the new definition declares otherwise (ADR 135). */
+/**
+ * Reports a property that an active element or its event keeps, although the new definition declares it differently (ADR 135).
+ */
 export const keptProperty = object((field) => ({
-  /** In the new definition. */
+  /** The ID of the element in the new definition. */
   elementId: field.identifier(''),
   property: field.enumeration(KEPT_PROPERTIES),
-  /** The name of the header, the input or another property of which an element has several. */
+  /** The name of the header, input or similar, for properties that an element can have several of. */
   name: field.string(''),
-  /** Both as a model has them, so never the value of a variable. Empty if the model lacks the property. */
+  /**
+   * `kept` and `target` are the old and the new declaration as written in the models, never a variable's value. Each is empty if
+   * its model lacks the property.
+   */
   kept: field.string(''),
   target: field.string(''),
   remedy: field.enumeration(MIGRATION_REMEDIES),
@@ -102,7 +118,10 @@ export const keptProperty = object((field) => ({
 }));
 export type KeptPropertyValue = Infer<typeof keptProperty>;
 
-/** How the tokens of an instance may fail to fit the new definition (spec 30 §8.9). The order is stored: append only. */
+/**
+ * The ways in which the tokens of an instance can conflict with the new definition (spec 30 §8.9). The indexes are stored, so
+ * only append to this list.
+ */
 export const TOKEN_CONFLICTS = [
   'STUCK_JOIN',
   'UNJOINED_TOKENS',
@@ -111,16 +130,22 @@ export const TOKEN_CONFLICTS = [
   'TOO_LARGE',
 ] as const;
 
-/** All ids are those of the new definition. */
+/** Reports a conflict between an instance's tokens and the new definition. All element IDs refer to the new definition. */
 export const tokenConflict = object((field) => ({
   kind: field.enumeration(TOKEN_CONFLICTS),
-  /** The join, one of the unjoined tokens, the step, or the process that is too large to be checked. */
+  /**
+   * Depending on the kind: the stuck join, the element of one unjoined token, the repeated or skipped step, or the process that
+   * is too large to check.
+   */
   elementId: field.identifier(''),
-  /** The end of the branch that gets no token, or the other unjoined token. */
+  /** For a stuck join, the end of the branch that gets no token. For unjoined tokens, the element of the other token. */
   otherElementId: field.identifier(''),
   /** The first steps that both of the unjoined tokens would run. */
   repeatedIds: field.identifiers(),
-  /** A modification after which the instance has no conflict left. Both are empty if none was found. */
+  /**
+   * `activateIds` and `terminateIds` describe a modification that resolves all conflicts of the instance. Both are empty if none
+   * was found.
+   */
   activateIds: field.identifiers(),
   terminateIds: field.identifiers(),
 }));
@@ -132,7 +157,10 @@ export const immediateEvent = object((field) => ({
   isTimer: field.boolean(false),
 }));
 
-/** A declaration of an earlier definition that an element instance keeps, or its job or subscription with the key `ownerKey`. */
+/**
+ * A declaration from an earlier definition that still applies after a migration. `ownerKey` is the element instance, job or
+ * subscription that keeps it.
+ */
 export const keptDeclaration = object((field) => ({
   ownerKey: field.key(),
   property: field.enumeration(KEPT_PROPERTIES),
@@ -141,53 +169,65 @@ export const keptDeclaration = object((field) => ({
 }));
 export type KeptDeclaration = Infer<typeof keptDeclaration>;
 
-/** A process that an instance has left for one with another id, and whose buffered messages it may have received. */
+/**
+ * A process from which an instance was migrated to a process with another ID. The instance may already have received buffered
+ * messages there.
+ */
 export const formerProcess = object((field) => ({
   processId: field.identifier(''),
   leftMs: field.long(0),
 }));
 
-/** The end of the rejection of a migration whose `fingerprint` is outdated. */
+/** The end of the rejection message for a migration whose `fingerprint` is outdated. */
 export const MOVED_SINCE_DRY_RUN = 'it has moved on since its dry run.';
 
 export const processInstanceMigration = object((field) => ({
   processInstanceKey: field.key(),
   targetProcessDefinitionKey: field.key(NO_KEY),
   mappingInstructions: field.listOf(mappingInstruction),
-  /** Our own: elements without an instruction are mapped to those with the same id; an empty target id excludes one. */
+  /**
+   * Grevy's own option: elements without an instruction are mapped to the element with the same ID. An instruction with an empty
+   * target excludes an element.
+   */
   mapsEqualIds: field.boolean(false, SINCE_8_9),
-  /** Our own: catch events of the new definition that are to wait for what that says, although they are mapped. */
+  /** Grevy's own option: the mapped catch events that are subscribed again, as the new definition declares them. */
   resubscribedIds: field.identifiers(STORED_ONLY_SINCE_HARDENING),
-  /** Our own: asks for `changedEvents`, which an older gateway could not read. */
+  /** Whether the sender asks for `changedEvents`. That list is optional, because an older gateway cannot read it. */
   reportsChangedEvents: field.boolean(false, STORED_ONLY_SINCE_HARDENING),
-  /** This field is set in MIGRATED and CHECKED. */
+  /** The catch events that keep their old trigger. It is set in MIGRATED and CHECKED. */
   changedEvents: field.listOf(changedEvent, STORED_ONLY_SINCE_HARDENING),
-  /** Our own: elements of the new definition whose jobs are created anew if anything about them differs. */
+  /** Grevy's own option: the elements of the new definition whose jobs are created again if their declaration has changed. */
   recreatedJobIds: field.identifiers(STORED_ONLY_SINCE_1_1),
   reportsChangedJobs: field.boolean(false, STORED_ONLY_SINCE_1_1),
   changedJobs: field.listOf(changedJob, STORED_ONLY_SINCE_1_1),
-  /** Our own: user tasks of the new definition whose open tasks get the form that a new task would get. */
+  /** Grevy's own option: the user tasks of the new definition whose open tasks get the form that a new task would get. */
   replacedFormIds: field.identifiers(STORED_ONLY_SINCE_1_4),
-  /** This field is set in PROCESS_LEFT. */
+  /** The processes that the instance has left through migrations. It is set in PROCESS_LEFT. */
   formerProcesses: field.listOf(formerProcess, STORED_ONLY_SINCE_1_5),
-  /** Our own: native user tasks of the new definition whose open tasks get the properties that it has changed. */
+  /** Grevy's own option: the native user tasks whose open tasks get the properties that the new definition has changed. */
   updatedTaskIds: field.identifiers(STORED_ONLY_SINCE_1_5),
   reportsKeptProperties: field.boolean(false, STORED_ONLY_SINCE_1_5),
-  /** This field is set in MIGRATED and CHECKED. It includes the changed events and jobs, which older gateways ask for. */
+  /**
+   * The properties that keep their old declaration, in MIGRATED and CHECKED. The list includes `changedEvents` and `changedJobs`,
+   * which exist for older gateways.
+   */
   keptProperties: field.listOf(keptProperty, STORED_ONLY_SINCE_1_5),
-  /** This field is set in DECLARATIONS_KEPT. */
+  /** The declarations that an element instance keeps from earlier definitions. It is set in DECLARATIONS_KEPT. */
   keptDeclarations: field.listOf(keptDeclaration, STORED_ONLY_SINCE_1_5),
-  /** This field is set in INPUTS_DROPPED. */
+  /** The inputs whose local variables are removed. It is set in INPUTS_DROPPED. */
   droppedInputs: field.identifiers(STORED_ONLY_SINCE_1_5),
-  /** Our own: asks for `tokenConflicts` and `fingerprint`. */
+  /** Whether the sender asks for `tokenConflicts` and `fingerprint`. */
   reportsTokenConflicts: field.boolean(false, STORED_ONLY_SINCE_1_6),
-  /** This field is set in MIGRATED and CHECKED. */
+  /** The conflicts between the instance's tokens and the new definition. It is set in MIGRATED and CHECKED. */
   tokenConflicts: field.listOf(tokenConflict, STORED_ONLY_SINCE_1_6),
-  /** MIGRATED and CHECKED have that of the instance before the migration. A command that has one is rejected unless the instance still has it. */
+  /**
+   * In MIGRATED and CHECKED, a fingerprint of the instance's state before the migration. A command with a fingerprint is rejected
+   * if the state no longer matches it.
+   */
   fingerprint: field.string('', STORED_ONLY_SINCE_1_6),
-  /** Our own: asks for `immediateEvents`. */
+  /** Whether the sender asks for `immediateEvents`. */
   reportsImmediateEvents: field.boolean(false, STORED_ONLY_SINCE_1_7),
-  /** This field is set in MIGRATED and CHECKED. */
+  /** The catch events that trigger right after the migration. It is set in MIGRATED and CHECKED. */
   immediateEvents: field.listOf(immediateEvent, STORED_ONLY_SINCE_1_7),
 }));
 export type ProcessInstanceMigrationValue = Infer<typeof processInstanceMigration>;
@@ -206,20 +246,26 @@ export type MigrationReport = Pick<
 export const processInstanceMigrationIntents = {
   MIGRATE: banningCommand(0),
   MIGRATED: event(1),
-  /** Our own: a dry run for the instance with the key of the command (ADR 135). */
+  /** Grevy's own command: a dry run of the migration for the process instance with the command's key (ADR 135). */
   CHECK: command(100, STORED_ONLY_SINCE_8_9),
   CHECKED: event(101, STORED_ONLY_SINCE_8_9),
-  /** Our own: the ids of other elements that the element instance with the key of the event holds have changed. */
+  /**
+   * Grevy's own event: updates the IDs of other elements that an element instance refers to. The record has that element
+   * instance's key.
+   */
   REFERENCES_MIGRATED: event(102, STORED_ONLY_SINCE_8_9),
-  /** Our own: the process instance holds the correlation key of its start message in the target process now (ADR 135). */
+  /** Grevy's own event: the instance's lock on the correlation key of its start message moves to the target process (ADR 135). */
   START_LOCK_MIGRATED: event(103, STORED_ONLY_SINCE_HARDENING),
-  /** Our own: the listener whose job was canceled no longer counts as started, because its job is created anew. */
+  /** Grevy's own event: a listener whose job was canceled no longer counts as started, because its job is created again. */
   EXECUTION_LISTENER_RESET: event(104, STORED_ONLY_SINCE_1_1),
   TASK_LISTENER_RESET: event(105, STORED_ONLY_SINCE_1_1),
-  /** Our own: the process instance has moved to a process with another id (ADR 135). */
+  /** Grevy's own event: the process instance has moved to a process with another ID (ADR 135). */
   PROCESS_LEFT: event(106, STORED_ONLY_SINCE_1_5),
-  /** Our own: all that the element instance keeps of earlier definitions, so that a later migration can still replace it. */
+  /**
+   * Grevy's own event: records the declarations that an element instance keeps from earlier definitions, so that a later
+   * migration can still replace them.
+   */
   DECLARATIONS_KEPT: event(107, STORED_ONLY_SINCE_1_5),
-  /** Our own: the element instance loses the local variables of input mappings that the new definition lacks. */
+  /** Grevy's own event: the element instance loses the local variables of input mappings that the new definition lacks. */
   INPUTS_DROPPED: event(108, STORED_ONLY_SINCE_1_5),
 } as const;

@@ -9,7 +9,7 @@ import { SINCE_8_9 } from '../schema/since.js';
 
 /** An element instance to terminate, or all active instances of an element (spec 30 §9). */
 export const terminateInstruction = object((field) => ({
-  /** `NO_KEY` if the element id is given. */
+  /** The element instance to terminate, or `NO_KEY` if `elementId` is given instead. */
   elementInstanceKey: field.key(),
   elementId: field.identifier('', SINCE_8_9),
 }));
@@ -18,7 +18,7 @@ export type TerminateInstruction = Infer<typeof terminateInstruction>;
 /** Variables for the activated element, or for one of its scopes. */
 export const variableInstruction = object((field) => ({
   variables: field.document(EMPTY_DOCUMENT),
-  /** Empty for the process instance. */
+  /** The element whose scope gets the variables; empty for the process instance. */
   elementId: field.identifier(''),
 }));
 
@@ -28,14 +28,14 @@ export const activateInstruction = object((field) => ({
   /** Requested ancestor scope, if one was chosen. */
   ancestorScopeKey: field.key(NO_KEY),
   variableInstructions: field.listOf(variableInstruction),
-  /** Only in MODIFIED: all flow scopes of the activated element. */
+  /** The keys of all flow scopes of the activated element. It is only set in MODIFIED. */
   ancestorScopeKeys: field.keys(),
 }));
 export type ActivateInstruction = Infer<typeof activateInstruction>;
 
 /**
- * Terminates each source instance and activates the target for it (spec 30 §9). It has one of the two sources, and at
- * most one of the last three fields, which choose the scope.
+ * Terminates each source instance and activates the target in its place (spec 30 §9). The source is either an element ID or an
+ * element instance key. At most one of the last three fields is set, and it selects the target's scope.
  */
 export const moveInstruction = object((field) => ({
   sourceElementId: field.identifier(''),
@@ -55,7 +55,9 @@ export const processInstanceModification = object(
     activateInstructions: field.listOf(activateInstruction),
     /** Deprecated: union of the ancestor scopes of all activate instructions. */
     ancestorScopeKeys: field.keys(),
-    /** MODIFIED repeats them, and has what they stood for among its terminate and activate instructions. */
+    /**
+     * The requested moves. MODIFIED repeats them, and also lists their expansion among its terminate and activate instructions.
+     */
     moveInstructions: field.listOf(moveInstruction, SINCE_8_9),
   }),
   { tenantId: DEFAULT_TENANT_JSON },

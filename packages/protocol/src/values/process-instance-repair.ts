@@ -7,7 +7,7 @@ import { processInstanceMigration } from './process-instance-migration.js';
 import { processInstanceModification } from './process-instance-modification.js';
 
 export const processInstanceRepair = object((field) => ({
-  /** Only UPDATED has the other fields. */
+  /** The instance that is repaired. The remaining fields are only set in UPDATED. */
   processInstanceKey: field.key(),
   request: field.variant({
     PROCESS_INSTANCE_MIGRATION: processInstanceMigration,
@@ -15,15 +15,18 @@ export const processInstanceRepair = object((field) => ({
   }),
   /** The process definition of the instance before the repair. */
   sourceDefinitionKey: field.key(NO_KEY),
-  /** An instance that a client had suspended is not resumed at the end. */
+  /** Whether a client had suspended the instance before the repair. If so, it is not resumed when the repair ends. */
   wasSuspended: field.boolean(false),
   partSize: field.int(0),
-  /** The element instance that was migrated last, behind its flow scopes, and the number of its variables that were migrated. */
+  /**
+   * The keys from the outermost flow scope down to the element instance that was migrated last. `migratedVariables` counts that
+   * instance's migrated variables.
+   */
   migratedPath: field.keys(),
   migratedVariables: field.int(0),
   /** Scopes in which a modification has activated an element without a token, such as an event sub-process. */
   keptScopeKeys: field.keys(),
-  /** A part has failed. The migration waits for a client to send it again. */
+  /** Whether a part has failed. The migration then waits for a client to send it again. */
   hasFailed: field.boolean(false),
 }));
 export type ProcessInstanceRepairValue = Infer<typeof processInstanceRepair>;

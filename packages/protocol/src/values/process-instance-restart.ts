@@ -10,10 +10,10 @@ import { object } from '../schema/object.js';
 import { STORED_ONLY_SINCE_1_7 } from '../schema/since.js';
 import { taskCompletion } from './user-task-actor.js';
 
-/** The order is stored: append only. */
+/** The points from which an instance can be restarted. Their indexes are stored, so only append to this list. */
 export const RESTART_POINTS = ['BEGINNING', 'CANCELLATION'] as const;
 
-/** Where an element stood in its life cycle. The order is stored: append only. */
+/** The life cycle phases in which an element can be restored. Their indexes are stored, so only append to this list. */
 export const RESTORED_PHASES = [
   'BEFORE_INPUTS',
   'START_LISTENERS',
@@ -25,7 +25,7 @@ export const RESTORED_PHASES = [
   'END_LISTENERS',
 ] as const;
 
-/** A subscription keeps the name and the key that were evaluated when it was opened. */
+/** A restored message subscription, with the name and correlation key that were evaluated when the original was opened. */
 const restoredSubscription = object((field) => ({
   elementId: field.identifier(),
   messageName: field.string(''),
@@ -34,13 +34,13 @@ const restoredSubscription = object((field) => ({
 
 export const restoredElement = object((field) => ({
   elementId: field.identifier(),
-  /** The place of its flow scope in the list of restored elements; -1 for the process. */
+  /** The index of the element's flow scope in the list of restored elements; -1 for the process. */
   scopeIndex: field.int(-1),
   phase: field.enumeration(RESTORED_PHASES),
-  /** How many of the start or end listeners of its phase do not run again. */
+  /** The number of start or end listeners of the element's phase that have completed, and so do not run again. */
   completedListeners: field.int(0),
   variables: field.document(EMPTY_DOCUMENT),
-  /** Only for the process: those of its first variables that the source no longer had. */
+  /** The initial variables that the source instance no longer had. It is only set for the process itself. */
   removedVariables: field.identifiers(),
   /** One entry for each token that waits at a join in this scope. */
   sequenceFlowIds: field.identifiers(),
@@ -49,7 +49,10 @@ export const restoredElement = object((field) => ({
   /** The events that the element no longer waits for. */
   endedEventIds: field.identifiers(),
   subscriptions: field.listOf(restoredSubscription),
-  /** The source has reacted to the present values, so only the next change triggers a conditional event. */
+  /**
+   * Whether the source instance has already evaluated its conditions with the current values, so that only the next change
+   * triggers a conditional event.
+   */
   hasEvaluatedConditions: field.boolean(false),
   /** The assignee of a native user task. If it is empty, the model decides. */
   assignee: field.identifier(''),
@@ -60,7 +63,7 @@ export type RestoredElement = Infer<typeof restoredElement>;
 /** An activity that the source has completed and can still compensate, or a completed scope around such an activity. */
 const completedActivity = object((field) => ({
   elementId: field.identifier(),
-  /** The place of its flow scope in a list of the restored elements that is followed by the completed activities. */
+  /** The index of the activity's flow scope in the concatenation of the restored elements and the completed activities. */
   scopeIndex: field.int(0),
 }));
 export type CompletedActivity = Infer<typeof completedActivity>;
@@ -73,32 +76,38 @@ const restoredActivity = object((field) => ({
 }));
 export type RestoredActivity = Infer<typeof restoredActivity>;
 
-/** How far a restored element had come in the source. The new instance has no jobs that would show this. */
+/**
+ * The progress that a restored element had made in the source instance. It is recorded because the new instance has no jobs that
+ * would show it.
+ */
 const restoredProgress = object((field) => ({
   key: field.key(),
   phase: field.enumeration(RESTORED_PHASES),
   completedListeners: field.int(0),
 }));
 
-/** Why another instance stands in the way of a restart. The order is stored: append only. */
+/** The reasons why another instance can prevent a restart. Their indexes are stored, so only append to this list. */
 const RESTART_CONFLICTS = ['NONE', 'BUSINESS_ID_TAKEN', 'ALREADY_RESTARTED'] as const;
 
 export const restartInstruction = object((field) => ({
   sourceKey: field.key(NO_KEY),
   startedBy: field.identifier(''),
-  /** The process comes first, and every scope before its content. Empty for a start from the beginning. */
+  /**
+   * The elements to restore, with the process first and every scope before its children. It is empty for a restart from the
+   * beginning.
+   */
   elements: field.listOf(restoredElement),
   /** The start event of a restart from the beginning, if that is not the none start event. */
   startEventId: field.identifier(''),
   startEventVariables: field.document(EMPTY_DOCUMENT),
-  /** The next two are passed on to RESTARTED. */
+  /** This field and the next are copied to the RESTARTED event. */
   hasFirstVariables: field.boolean(false),
   repeatedValues: field.string('[]'),
-  /** In the order of their completion. */
+  /** The completed activities that can still be compensated, in the order of their completion. */
   completedActivities: field.listOf(completedActivity, STORED_ONLY_SINCE_1_7),
-  /** The history shows these sentences at the start of the new instance. */
+  /** The text that the history shows at the start of the new instance. */
   notice: field.string('', STORED_ONLY_SINCE_1_7),
-  /** The sender asks for a response with `conflict` and the other instance's key, instead of the text of the rejection. */
+  /** Whether the sender wants a response with `conflict` and the other instance's key, instead of a rejection message. */
   reportsConflict: field.boolean(false, STORED_ONLY_SINCE_1_7),
   conflict: field.enumeration(RESTART_CONFLICTS, 'NONE', STORED_ONLY_SINCE_1_7),
 }));
@@ -112,22 +121,25 @@ export const processInstanceRestart = object((field) => ({
   from: field.enumeration(RESTART_POINTS, 'BEGINNING'),
   /** Whether the instance was created with the variables that its source had at its none start event. */
   hasFirstVariables: field.boolean(false),
-  /** Only the history reads this: the values of the source that the copies repeat, by which masks recognize those copies. */
+  /**
+   * A JSON list of the source instance's values by which masking recognizes copies of masked variables. Only the read model uses
+   * it.
+   */
   repeatedValues: field.string('[]'),
-  /** The next three are those of ELEMENT_RESTORED. */
+  /** This field and the next two are set in ELEMENT_RESTORED. */
   completedListeners: field.int(0),
   interruptingElementId: field.identifier(''),
   completions: field.listOf(taskCompletion),
-  /** Only the history reads these three. A restart of the new instance needs the two lists. */
+  /** Only the read model uses this field and the next two. The two lists are needed if the new instance is restarted in turn. */
   restoredProgress: field.listOf(restoredProgress, STORED_ONLY_SINCE_1_7),
   restoredActivities: field.listOf(restoredActivity, STORED_ONLY_SINCE_1_7),
   notice: field.string('', STORED_ONLY_SINCE_1_7),
 }));
 
 export const processInstanceRestartIntents = {
-  /** Follows the records of all copied variables. */
+  /** This event follows the records of all copied variables. */
   RESTARTED: event(0),
-  /** The key is that of an element instance. The event gives it the state that no other event has. */
+  /** Restores the state of an element instance that no other event carries. The record has the element instance's key. */
   ELEMENT_RESTORED: event(1),
   /** A dry run has succeeded. */
   CHECKED: event(2),

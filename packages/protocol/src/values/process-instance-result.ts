@@ -11,7 +11,7 @@ export const processInstanceResult = object((field) => ({
   processDefinitionKey: field.key(NO_KEY),
   version: field.int(-1),
   processInstanceKey: field.key(NO_KEY),
-  /** Root variables: all, or the requested ones. */
+  /** The variables of the root scope: the requested ones, or all if none were requested. */
   variables: field.document(EMPTY_DOCUMENT),
   tenantId: field.identifier(DEFAULT_TENANT_ID),
   tags: field.identifiers(SINCE_8_9),

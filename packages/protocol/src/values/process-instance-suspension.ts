@@ -1,4 +1,7 @@
-/** PROCESS_INSTANCE_SUSPENSION (spec 36 §2, ADR 221): a process instance is suspended or resumed, and what waits meanwhile. */
+/**
+ * PROCESS_INSTANCE_SUSPENSION (spec 36 §2, ADR 221): a process instance is suspended or resumed, and work is deferred while it is
+ * suspended.
+ */
 import { DEFAULT_TENANT_ID } from '../enums.js';
 import { NO_KEY } from '../key.js';
 import type { Infer } from '../schema/description.js';
@@ -13,7 +16,10 @@ import { processMessageSubscription } from './process-message-subscription.js';
 import { signal } from './signal.js';
 import { timer } from './timer.js';
 
-/** The values of the engine's own commands that wait for a resumption. The order is stored: append only. */
+/**
+ * The value types of the engine's own commands that are deferred until the instance resumes. Their order is stored, so only
+ * append to this table.
+ */
 const DEFERRED_VALUES = {
   PROCESS_INSTANCE: processInstance,
   PROCESS_INSTANCE_BATCH: processInstanceBatch,
@@ -21,7 +27,7 @@ const DEFERRED_VALUES = {
   CONDITIONAL_SUBSCRIPTION: conditionalSubscription,
   COMPENSATION_SUBSCRIPTION: compensationSubscription,
   PROCESS_MESSAGE_SUBSCRIPTION: processMessageSubscription,
-  /** Needs the feature level GREVY_1_1. */
+  /** Deferring a signal needs the feature level GREVY_1_1. */
   SIGNAL: signal,
 } as const;
 
@@ -37,15 +43,18 @@ export const processInstanceSuspension = object((field) => ({
   includesCalledInstances: field.boolean(false),
   /** The username or client id of the sender; empty without authentication. */
   actor: field.identifier(''),
-  /** These three in COMMAND_DEFERRED. In a continued RELEASE, the key is that of the last COMMAND_DEFERRED to release. */
+  /**
+   * This field and the next two describe the command in COMMAND_DEFERRED. In a continued RELEASE, this is the key of the last
+   * COMMAND_DEFERRED event to release.
+   */
   commandKey: field.key(NO_KEY, STORED_ONLY_SINCE_8_10),
   commandIntent: field.identifier('', STORED_ONLY_SINCE_8_10),
   commandValue: field.variant(DEFERRED_VALUES, STORED_ONLY_SINCE_8_10),
-  /** CONDITIONS_DEFERRED: the conditional subscriptions whose variables have changed. */
+  /** In CONDITIONS_DEFERRED, the conditional subscriptions whose variables have changed. */
   subscriptionKeys: field.keys(STORED_ONLY_SINCE_8_10),
-  /** RELEASE: the job with which it goes on. */
+  /** In RELEASE, the job with which the release continues. */
   nextJobKey: field.key(NO_KEY, STORED_ONLY_SINCE_8_10),
-  /** In COMMAND_DEFERRED. */
+  /** In COMMAND_DEFERRED, the time at which the command was deferred. */
   deferredMs: field.long(0, STORED_ONLY_SINCE_1_1),
 }));
 
@@ -56,15 +65,15 @@ export const processInstanceSuspensionIntents = {
   SUSPENDED: event(1),
   RESUME: command(2),
   RESUMED: event(3),
-  /** These two go on with the called instances that did not fit into the batch before. */
+  /** CONTINUE_SUSPENDING and CONTINUE_RESUMING handle the called instances that did not fit into the previous batch. */
   CONTINUE_SUSPENDING: command(4, STORED_ONLY_SINCE_8_10),
   CONTINUE_RESUMING: command(5, STORED_ONLY_SINCE_8_10),
   COMMAND_DEFERRED: event(6, STORED_ONLY_SINCE_8_10),
   CONDITIONS_DEFERRED: event(7, STORED_ONLY_SINCE_8_10),
   /** Releases the next part of the jobs and commands that have waited. */
   RELEASE: command(8, STORED_ONLY_SINCE_8_10),
-  /** Its key is that of the job. */
+  /** A job of the resumed instance is released. The record has the job's key. */
   JOB_RELEASED: event(9, STORED_ONLY_SINCE_8_10),
-  /** Its key is that of COMMAND_DEFERRED. */
+  /** A deferred command is released. The record has the key of its COMMAND_DEFERRED event. */
   COMMAND_RELEASED: event(10, STORED_ONLY_SINCE_8_10),
 } as const;

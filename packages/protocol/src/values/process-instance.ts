@@ -1,4 +1,7 @@
-/** PROCESS_INSTANCE (spec 03 §8.10): an element instance in its life cycle; the process itself is one, too. */
+/**
+ * PROCESS_INSTANCE (spec 03 §8.10): a life cycle step of an element instance. The process instance itself also counts as an
+ * element instance.
+ */
 import { BPMN_ELEMENT_TYPES, BPMN_EVENT_TYPES, DEFAULT_TENANT_ID } from '../enums.js';
 import { NO_KEY } from '../key.js';
 import type { Infer } from '../schema/description.js';
@@ -17,7 +20,7 @@ export const processInstance = object((field) => ({
   bpmnProcessId: field.identifier(''),
   version: field.int(-1),
   processDefinitionKey: field.key(NO_KEY),
-  /** Root key of this process instance; a called process has its own. */
+  /** The key of the process instance that contains the element. A called process is an instance with its own key. */
   processInstanceKey: field.key(NO_KEY),
   elementId: field.identifier(''),
   /** Element instance key of the enclosing scope; none for the process. */
@@ -29,19 +32,25 @@ export const processInstance = object((field) => ({
   /** Element instance key of the calling call activity. */
   parentElementInstanceKey: field.key(NO_KEY),
   tenantId: field.identifier(DEFAULT_TENANT_ID),
-  /** ELEMENT_ACTIVATED of a multi-instance body: how many inner instances it will activate. */
+  /** In ELEMENT_ACTIVATED of a multi-instance body, the number of inner instances that it will activate. */
   loopCardinality: field.int(0, STORED_ONLY),
-  /** As the next one, only in the records of the process itself (spec 30 §7.1). */
+  /** `tags` and `businessId` are only set in the records of the process element itself (spec 30 §7.1). */
   tags: field.identifiers(SINCE_8_9),
-  /** Empty if the instance has none. A called instance gets it from its call activity (spec 36 §6). */
+  /** The business ID; empty if the instance has none. A called instance gets it from its call activity (spec 36 §6). */
   businessId: field.identifier('', SINCE_8_9),
-  /** Only in ELEMENT_ACTIVATING and ELEMENT_MIGRATED. */
+  /** The path fields are only set in ELEMENT_ACTIVATING and ELEMENT_MIGRATED. */
   ...elementPathFields(field),
-  /** Only in the records of a root process itself: the username of the person who has started it, else empty (ADR 137). */
+  /**
+   * The username of the person who started the instance, or empty. It is only set in the records of a root process element (ADR
+   * 137).
+   */
   startedBy: field.identifier('', STORED_ONLY_SINCE_HARDENING),
-  /** If the business id was assigned later: the key of that event. Only what has a higher key has the id (ADR 106). */
+  /**
+   * The key of the event that assigned the business ID after the start, if any. Only entities with a higher key have the business
+   * ID (ADR 106).
+   */
   businessIdAssignmentKey: field.key(NO_KEY, STORED_ONLY_SINCE_8_10),
-  /** Only in CANCEL: the instance ends without its `canceling` and `cancel` listeners (ADR 221). */
+  /** In CANCEL, whether the instance ends without running its `canceling` and `cancel` listeners (ADR 221). */
   skipsListeners: field.boolean(false, STORED_ONLY_SINCE_1_1),
 }));
 export type ProcessInstanceValue = Infer<typeof processInstance>;
@@ -58,10 +67,10 @@ export const processInstanceIntents = {
   ACTIVATE_ELEMENT: banningCommand(8),
   COMPLETE_ELEMENT: banningCommand(9),
   TERMINATE_ELEMENT: banningCommand(10),
-  /** Of later versions (spec 03 §12). */
+  /** Zeebe added this intent and the following ones after 8.3 (spec 03 §12). */
   ELEMENT_MIGRATED: event(11),
   COMPLETE_EXECUTION_LISTENER: banningCommand(12, SINCE_8_9),
   CONTINUE_TERMINATING_ELEMENT: banningCommand(14, SINCE_8_9),
-  /** A migration takes a waiting token off its flow (spec 30 §8.2). */
+  /** A migration removes a token that waits on a sequence flow (spec 30 §8.2). */
   SEQUENCE_FLOW_DELETED: event(15, SINCE_8_9),
 } as const;

@@ -30,11 +30,14 @@ export const processMessageSubscription = object((field) => ({
   tenantId: field.identifier(DEFAULT_TENANT_ID),
   /** Partition that the correlation key selects. */
   subscriptionPartitionId: field.int(-1, STORED_ONLY),
-  /** That of the process instance when the subscription was opened. */
+  /** The business ID that the process instance had when the subscription was opened. */
   businessId: field.identifier('', SINCE_8_10),
-  /** Of an inbound element (ADR 160). In CORRELATE, the one for which a connector has made `variables`. */
+  /**
+   * The fingerprint of an inbound connector element (ADR 160). In CORRELATE, the fingerprint for which a connector has produced
+   * `variables`.
+   */
   fingerprint: field.identifier('', STORED_ONLY_SINCE_8_10),
-  /** In CORRELATE and REOPEN: when the message was published, if it is buffered (ADR 106). */
+  /** In CORRELATE and REOPEN, the time at which a buffered message was published (ADR 106). */
   publishedMs: field.long(0, UNCOUNTED_SINCE_1_1),
 }));
 
@@ -47,8 +50,8 @@ export const processMessageSubscriptionIntents = {
   DELETING: event(5),
   DELETE: banningCommand(6),
   DELETED: event(7),
-  /** Of later versions (spec 03 §12). */
+  /** Zeebe added this intent after 8.3 (spec 03 §12). */
   MIGRATED: event(8),
-  /** Our own: a resumed instance subscribes again after it has declined a message (ADR 221). */
+  /** Grevy's own command: a resumed instance subscribes again after it declined a message while it was suspended (ADR 221). */
   REOPEN: banningCommand(110, STORED_ONLY_SINCE_8_10),
 } as const;

@@ -13,20 +13,24 @@ export const process = object(
     version: field.int(),
     processDefinitionKey: field.key(),
     resourceName: field.identifier(),
-    /** MD5 of the resource; as `resource`, empty in DELETING and DELETED. */
+    /** The MD5 of the resource. Both `checksum` and `resource` are empty in DELETING and DELETED. */
     checksum: field.bytes(NO_BYTES),
     /** BPMN XML. */
     resource: field.bytes(NO_BYTES),
     tenantId: field.identifier(DEFAULT_TENANT_ID),
-    /** What the XML means (ADR 119). */
+    /** The Camunda version whose semantics the model follows: 1 for 8.3, 2 for 8.9 and 3 for 8.10 (ADR 119). */
     semanticsLevel: field.int(1, STORED_ONLY_SINCE_8_9),
-    /** Empty if it has none (spec 30 §6.1). */
+    /** The version tag; empty if the process has none (spec 30 §6.1). */
     versionTag: field.identifier('', SINCE_8_9),
-    /** The deployment that created this version; none if an older release did. */
+    /** The deployment that created this version; `NO_KEY` if an older release deployed it. */
     deploymentKey: field.key(NO_KEY, SINCE_8_9),
-    /** Whether its elements with `zeebe:userTask` run as jobs although its semantics level has native ones (spec 31 §9). */
+    /**
+     * Whether elements with `zeebe:userTask` run as jobs even though the semantics level supports native user tasks (spec 31 §9).
+     */
     runsUserTasksAsJobs: field.boolean(false, STORED_ONLY_SINCE_8_9),
-    /** Whether the times in its results have seconds even if these are zero (ADR 119). */
+    /**
+     * Whether time values that the process's expressions produce are written with seconds even if the seconds are zero (ADR 119).
+     */
     keepsZeroSeconds: field.boolean(false, STORED_ONLY_SINCE_1_2),
   }),
   { duplicate: 'false' },

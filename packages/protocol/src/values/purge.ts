@@ -4,15 +4,15 @@ import type { Infer } from '../schema/description.js';
 import { command, event } from '../schema/intents.js';
 import { object } from '../schema/object.js';
 
-/** It takes the request and coordinates the others. */
+/** The partition that receives the purge request and coordinates the other partitions. */
 export const PURGE_PARTITION_ID = 1;
 
 export const purge = object((field) => ({
-  /** Purges are numbered from 1. QUERIED: the one that is running, or 0. */
+  /** The number of the purge, counted from 1. In QUERIED, the number of the running purge, or 0. */
   changeId: field.long(0),
-  /** FLUSH: the key of the CLEAR that is acknowledged when all partitions have the FLUSH. */
+  /** In FLUSH, the key of the CLEAR command that is acknowledged once all partitions have received the FLUSH. */
   clearKey: field.key(NO_KEY),
-  /** CLEARED and PURGED: the position of the command that has caused the event. */
+  /** In CLEARED and PURGED, the position of the command that caused the event. */
   commandPosition: field.long(0),
 }));
 export type PurgeValue = Infer<typeof purge>;
@@ -23,14 +23,17 @@ export const purgeIntents = {
   /** The state is deleted, so the partition starts nothing more. */
   CLEARED: event(2),
   FLUSH: command(3),
-  /** Everything that the sender had sent before it was cleared has arrived. */
+  /** All commands that the sending partition had sent before it was cleared have arrived. */
   FLUSHED: event(4),
   FINISH: command(5),
-  /** The state is deleted for the last time, and the history with it. Its key is higher than that of anything deployed before. */
+  /**
+   * The state is deleted a final time, together with the history. The event's key is higher than the key of anything deployed
+   * before.
+   */
   PURGED: event(6),
   /** All partitions are purged. */
   COMPLETED: event(7),
-  /** The leader responds from its state, without a record. */
+  /** Asks for the running purge. The leader responds from its state, and writes nothing to the log. */
   QUERY: command(8),
   QUERIED: event(9),
 } as const;

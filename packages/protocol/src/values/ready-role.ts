@@ -5,7 +5,7 @@ import { object } from '../schema/object.js';
 import { STORED_ONLY_SINCE_8_10 } from '../schema/since.js';
 import { OWNER_TYPES } from './identity.js';
 
-/** The order is stored: append only. */
+/** The kinds of scopes for which a ready role can be granted. Their indexes are stored, so only append to this list. */
 export const ROLE_SCOPE_KINDS = ['all', 'process', 'decision', 'message'] as const;
 export type RoleScopeKind = (typeof ROLE_SCOPE_KINDS)[number];
 
@@ -15,16 +15,19 @@ export const readyRole = object((field) => ({
   ownerType: field.enumeration(OWNER_TYPES, 'USER'),
   ownerId: field.identifier(''),
   role: field.identifier(''),
-  /** REVOKE with the scope `all` takes the role away wherever the owner has it. In an event: the scopes that have changed. */
+  /**
+   * The scopes to grant or revoke; in an event, the scopes that have changed. REVOKE with the scope `all` removes the role from
+   * every scope.
+   */
   scopes: field.listOf(scope),
-  /** The owner is not stored here, so it need not exist. */
+  /** Whether the owner is managed outside Grevy, so that it need not exist in the identity data. */
   isExternal: field.boolean(false),
 }));
 export type ReadyRoleValue = Infer<typeof readyRole>;
 
 export const readyRoleIntents = {
   GRANT: command(0),
-  /** It ends the events of its command, and changes nothing itself. So does REVOKED. */
+  /** GRANTED and REVOKED are the last event of their command, and do not change the state themselves. */
   GRANTED: event(1),
   REVOKE: command(2),
   REVOKED: event(3),

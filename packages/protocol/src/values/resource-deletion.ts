@@ -9,11 +9,14 @@ export const resourceDeletion = object(
   (field) => ({
     /** Key of the process definition or of the decision requirements graph. */
     resourceKey: field.key(),
-    /** Whether a process definition with running instances drains. Otherwise its deletion is rejected (ADR 119). */
+    /**
+     * Whether a process definition may be deleted while its running instances finish (drain). Otherwise running instances cause a
+     * rejection (ADR 119).
+     */
     mayDrain: field.boolean(false, STORED_ONLY_SINCE_8_10),
-    /** Whether the history of the instances that drain is to be deleted. */
+    /** Whether the history of each draining instance is deleted when it ends. */
     deletesHistory: field.boolean(false, STORED_ONLY_SINCE_8_10),
-    /** In a distributed deletion: all partitions have acknowledged every distribution with a lower key than this one. */
+    /** In a distributed deletion, the key below which all partitions have acknowledged every distribution. */
     oldestPendingKey: field.key(NO_KEY, STORED_ONLY_SINCE_1_1),
   }),
   { tenantId: DEFAULT_TENANT_JSON },

@@ -12,11 +12,11 @@ export const resource = object(
     version: field.int(),
     resourceKey: field.key(),
     resourceName: field.identifier(),
-    /** MD5 of the resource; as `resource`, empty in DELETED. */
+    /** The MD5 of the resource. Both `checksum` and `resource` are empty in DELETED. */
     checksum: field.bytes(NO_BYTES),
     resource: field.bytes(NO_BYTES),
     tenantId: field.identifier(DEFAULT_TENANT_ID),
-    /** Empty if it has none. */
+    /** The version tag; empty if the resource has none. */
     versionTag: field.identifier(''),
     /** The deployment that created this version. */
     deploymentKey: field.key(NO_KEY),

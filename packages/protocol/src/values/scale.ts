@@ -17,10 +17,12 @@ import { process } from './process.js';
 import { resource } from './resource.js';
 import { signalSubscription } from './signal-subscription.js';
 
-/** Every change of the global state goes through it, so it is the one that copies that state. */
+/**
+ * The partition that copies the global state to new partitions. It is chosen because every change of that state goes through it.
+ */
 export const SCALE_PARTITION_ID = 1;
 
-/** The value types whose CREATED events make up the global state. The order is stored: append only. */
+/** The value types whose CREATED events make up the global state. Their order is stored, so only append to this table. */
 const COPIED_VALUES = {
   PROCESS: process,
   DECISION_REQUIREMENTS: decisionRequirements,
@@ -38,29 +40,29 @@ const COPIED_VALUES = {
 export type CopiedValue = VariantOf<typeof COPIED_VALUES>;
 
 const copiedEntity = object((field) => ({
-  /** The key of its event; none if the receiver takes one of its own. */
+  /** The key for the entity's CREATED event, or `NO_KEY` if the receiving partition generates a key. */
   key: field.key(NO_KEY),
   content: field.variant(COPIED_VALUES),
 }));
 export type CopiedEntity = Infer<typeof copiedEntity>;
 
 export const scale = object((field) => ({
-  /** Including those that are being added. */
+  /** The number of partitions, including those that are being added. */
   partitionCount: field.int(0),
   /** Partitions 1 to this count have the global state. */
   readyPartitionCount: field.int(0),
   entities: field.listOf(copiedEntity),
-  /** A page of the copy: the last key that it has covered, and the key before which its pass ends. */
+  /** The last key that this page of the copy covers. The current pass over the state ends before `endKey`. */
   lastKey: field.key(NO_KEY),
   endKey: field.key(NO_KEY),
-  /** ANNOUNCE: the change id and the key of the last purge, if there was one. */
+  /** In ANNOUNCE, the change ID and the key of the last purge, if there was one. */
   purgeId: field.long(0),
   purgeKey: field.key(NO_KEY),
-  /** ANNOUNCE: the setting of the clock. */
+  /** In ANNOUNCE, this field and the next two carry the setting of the clock. */
   clockKey: field.key(NO_KEY),
   isClockPinned: field.boolean(false),
   clockMs: field.long(0),
-  /** ANNOUNCE: the counter above which all partitions issue their keys. */
+  /** In ANNOUNCE, the counter above which all partitions issue their keys. */
   lowestKeyCounter: field.long(0, STORED_ONLY_SINCE_HARDENING),
 }));
 export type ScaleValue = Infer<typeof scale>;
@@ -68,7 +70,7 @@ export type ScaleValue = Infer<typeof scale>;
 export const scaleIntents = {
   SCALE_UP: command(0),
   ANNOUNCE: command(1),
-  /** From here on, what the partition distributes also goes to the new ones. */
+  /** From this event on, the partition also distributes commands to the new partitions. */
   ANNOUNCED: event(2),
   COPY_DEFINITIONS: command(3),
   DEFINITIONS_COPIED: event(4),
@@ -77,7 +79,7 @@ export const scaleIntents = {
   FINISH: command(7),
   /** The new partitions take new process instances. */
   SCALED_UP: event(8),
-  /** The leader responds from its state, without a record. */
+  /** Asks for the progress of the scale-up. The leader responds from its state, and writes nothing to the log. */
   QUERY: command(9),
   QUERIED: event(10),
 } as const;

@@ -21,7 +21,7 @@ const scheduleEntry = object((field) => ({
   timerKey: field.key(),
   paused: field.boolean(false),
   timeZone: field.identifier(),
-  /** Dates and times with the offset of `timeZone`. */
+  /** The next due dates, as date-times with the offset of `timeZone`. */
   nextRuns: field.identifiers(),
 }));
 export type ScheduleEntry = Infer<typeof scheduleEntry>;
@@ -29,16 +29,24 @@ export type ScheduleEntry = Infer<typeof scheduleEntry>;
 export const schedule = object((field) => ({
   tenantId: field.identifier(DEFAULT_TENANT_ID),
   bpmnProcessId: field.identifier(''),
-  /** Empty for all timer start events of the process, also those of later versions. */
+  /**
+   * The ID of the timer start event. An empty ID means all timer start events of the process, including those of later versions.
+   */
   elementId: field.identifier(''),
   /** In an event, every `elementId` that is paused from now on. */
   pausedElementIds: field.identifiers(),
   /** Limits a query to one definition. */
   processDefinitionKey: field.key(NO_KEY),
-  /** A query lists the definitions with higher keys. Its result has the cursor of the next page, or none at the end. */
+  /**
+   * A query lists the definitions with keys above this cursor. In the result, it is the cursor of the next page, or `NO_KEY`
+   * after the last page.
+   */
   cursorKey: field.key(NO_KEY),
   entries: field.listOf(scheduleEntry),
-  /** A query with a `bpmnProcessId` gets the following fields and `pausedElementIds` instead of entries. */
+  /**
+   * The result of a query for one `bpmnProcessId` has this field, the following fields and `pausedElementIds` instead of
+   * `entries`.
+   */
   timers: field.listOf(timer, STORED_ONLY_SINCE_1_4),
   /** The MD5 of the latest version's file in hexadecimal; empty if the process is not deployed. */
   checksum: field.identifier('', STORED_ONLY_SINCE_1_4),
@@ -52,7 +60,7 @@ export const scheduleIntents = {
   PAUSED: event(1),
   RESUME: command(2),
   RESUMED: event(3),
-  /** Neither is ever written to a log. */
+  /** QUERY and QUERIED are never written to a log. */
   QUERY: command(4),
   QUERIED: event(5),
 } as const;

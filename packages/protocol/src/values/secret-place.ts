@@ -1,4 +1,7 @@
-/** A string into which an input mapping has put references to secrets (spec 36 §7, ADR 225). It never has a secret's value. */
+/**
+ * The location of a string in which an input mapping has put references to secrets (spec 36 §7, ADR 225). It never contains a
+ * secret's value.
+ */
 import type { Infer } from '../schema/description.js';
 import { object } from '../schema/object.js';
 
@@ -11,9 +14,9 @@ const secretReference = object((field) => ({
 export const secretPlace = object((field) => ({
   /** The name of the variable, and then the keys and list indexes that lead to the string. */
   path: field.identifiers(),
-  /** The string as the mapping has made it. If the variable has another one there, the place has been overwritten. */
+  /** The string that the mapping produced. If the variable has a different string at this path, it has been overwritten since. */
   text: field.string(),
-  /** In ascending order of their offsets. */
+  /** The secret references in `text`, in ascending order of their offsets. */
   references: field.listOf(secretReference),
 }));
 export type SecretPlace = Infer<typeof secretPlace>;

@@ -4,9 +4,9 @@ import { command, event } from '../schema/intents.js';
 import { object } from '../schema/object.js';
 
 export const signOut = object((field) => ({
-  /** It is no secret: a cookie cannot be made from it. */
+  /** The ID of the session. It is not secret, because a cookie cannot be forged from it. */
   sessionId: field.string(''),
-  /** From when on every cookie of the session is refused anyway. QUERIED: 0 if the session has not signed out. */
+  /** The time at which all cookies of the session have expired anyway. In QUERIED, it is 0 if the session has not signed out. */
   expiresAt: field.long(0),
 }));
 export type SignOutValue = Infer<typeof signOut>;
@@ -15,7 +15,7 @@ export const signOutIntents = {
   CREATE: command(0),
   CREATED: event(1),
   EXPIRED: event(2),
-  /** The leader responds from its state, without a record. */
+  /** Asks whether a session has signed out. The leader responds from its state, and writes nothing to the log. */
   QUERY: command(3),
   QUERIED: event(4),
 } as const;

@@ -5,7 +5,7 @@ import { event } from '../schema/intents.js';
 import { object } from '../schema/object.js';
 import { SINCE_8_9, type Since } from '../schema/since.js';
 
-/** Records of 8.3 show a tenant too, but older brokers can store only the default one. */
+/** The marker for the tenant field. Format 8.3 already shows that field, but older brokers can store only the default tenant. */
 const SHOWN_SINCE_8_3: Since = { ...SINCE_8_9, recordFormat: '8.3' };
 
 export const signalSubscription = object((field) => ({

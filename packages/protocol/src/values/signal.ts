@@ -10,10 +10,13 @@ export const signal = object((field) => ({
   signalName: field.identifier(),
   variables: field.document(EMPTY_DOCUMENT),
   tenantId: field.identifier(DEFAULT_TENANT_ID),
-  /** Only between partitions: whether the sender may update no other processes than `permittedProcessIds` (ADR 149). */
+  /**
+   * Whether the sender may only update the processes in `permittedProcessIds`. It is only set in commands between partitions (ADR
+   * 149).
+   */
   isRestricted: field.boolean(false, STORED_ONLY_SINCE_8_9),
   permittedProcessIds: field.identifiers(STORED_ONLY_SINCE_8_9),
-  /** Only of TRIGGER_BATCH: the range of the subscriptions that it triggers. */
+  /** In TRIGGER_BATCH, this field and the next are the key range of the subscriptions to trigger. */
   firstSubscriptionKey: field.key(NO_KEY, STORED_ONLY_SINCE_8_9),
   lastSubscriptionKey: field.key(NO_KEY, STORED_ONLY_SINCE_8_9),
 }));
@@ -21,6 +24,8 @@ export const signal = object((field) => ({
 export const signalIntents = {
   BROADCAST: command(0),
   BROADCASTED: event(1),
-  /** Our own: triggers a part of the elements that wait, if one batch cannot hold them all (spec 12 §12.13.2). */
+  /**
+   * Grevy's own command, which triggers some of the waiting elements if they do not all fit into one batch (spec 12 §12.13.2).
+   */
   TRIGGER_BATCH: command(100, STORED_ONLY_SINCE_8_9),
 } as const;

@@ -8,13 +8,13 @@ import { SINCE_8_9 } from '../schema/since.js';
 export const timer = object((field) => ({
   /** Element instance the timer belongs to; none for process start timers. */
   elementInstanceKey: field.key(),
-  /** None for start timers, but the new instance in their TRIGGERED. */
+  /** The timer's process instance. A start timer has `NO_KEY`, except in TRIGGERED, which names the instance that it started. */
   processInstanceKey: field.key(),
-  /** Epoch milliseconds. */
+  /** The time at which the timer fires, in epoch milliseconds. */
   dueDate: field.long(),
   /** Element to trigger. */
   targetElementId: field.identifier(),
-  /** Remaining repetitions including this one; -1 for ever. */
+  /** The remaining repetitions, including the current one; -1 for an endless cycle. */
   repetitions: field.int(),
   processDefinitionKey: field.key(),
   tenantId: field.identifier(DEFAULT_TENANT_ID),
@@ -25,11 +25,14 @@ export const timerIntents = {
   CREATED: event(0),
   TRIGGER: banningCommand(1),
   TRIGGERED: event(2),
-  /** Legacy. */
+  /** A legacy intent. */
   CANCEL: banningCommand(3),
   CANCELED: event(4),
   MIGRATED: event(5, SINCE_8_9),
-  /** Our own, for operators (ADR 221). Without a key, `processInstanceKey` and `targetElementId` name the timer. */
+  /**
+   * FIRE and RESCHEDULE are Grevy's own commands for operators (ADR 221). If the command has no key, `processInstanceKey` and
+   * `targetElementId` identify the timer.
+   */
   FIRE: command(100, SINCE_8_9),
   RESCHEDULE: command(101, SINCE_8_9),
 } as const;

@@ -1,13 +1,16 @@
 /**
- * USER_TASK_ACTOR (ADR 137): who changes a user task, and who has completed it. The value type is Grevy's own. The key of a
- * record is that of an element instance.
+ * USER_TASK_ACTOR (ADR 137): records who changes a user task, and who has completed it. The value type is Grevy's own. A record
+ * has the key of an element instance.
  */
 import { NO_KEY } from '../key.js';
 import type { Infer } from '../schema/description.js';
 import { event } from '../schema/intents.js';
 import { object } from '../schema/object.js';
 
-/** Where a username comes from. The assignee stands in where nobody signs in. The order is stored: append only. */
+/**
+ * The sources of an actor's username. Without authentication, the assignee counts as the actor. The indexes are stored, so only
+ * append to this list.
+ */
 export const ACTOR_SOURCES = ['NONE', 'SENDER', 'ASSIGNEE'] as const;
 
 /** The last completion of a user task. */
@@ -20,18 +23,18 @@ export type TaskCompletion = Infer<typeof taskCompletion>;
 
 export const userTaskActor = object((field) => ({
   processInstanceKey: field.key(NO_KEY),
-  /** Empty for a program, and for a task without an assignee. */
+  /** The actor's username. It is empty for a program, and if the source is the assignee but the task has none. */
   username: field.identifier(''),
   source: field.enumeration(ACTOR_SOURCES, 'NONE'),
-  /** Of MIGRATED. */
+  /** In MIGRATED, the scope's completions with the element IDs of the new definition. */
   completions: field.listOf(taskCompletion),
 }));
 export type UserTaskActorValue = Infer<typeof userTaskActor>;
 
 export const userTaskActorIntents = {
-  /** The actor has asked for the change of the native task that has just begun. */
+  /** Records the actor who requested the change of a native user task that has just begun. */
   CHANGE_REQUESTED: event(0),
   COMPLETED: event(1),
-  /** The completions that a scope knows have the ids of another process definition now. */
+  /** The completions that are stored in a scope get the element IDs of the migration's target definition. */
   MIGRATED: event(2),
 } as const;

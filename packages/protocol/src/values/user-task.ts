@@ -1,4 +1,4 @@
-/** USER_TASK (spec 31 §2): a task for a person, which the engine keeps itself. The key of a record is that of the task. */
+/** USER_TASK (spec 31 §2): a native user task, which the engine manages itself. A record has the key of the task. */
 import { DEFAULT_TENANT_ID } from '../enums.js';
 import { EMPTY_DOCUMENT } from '../json-text.js';
 import { NO_KEY } from '../key.js';
@@ -18,7 +18,10 @@ export const MIGRATION_ACTION = 'grevy:migration';
 /** The action of the USER_TASK UPDATED with which an upgraded partition replaces the names of groups by their IDs (ADR 137). */
 export const RESOLVE_GROUP_NAMES_ACTION = 'resolveGroupNames';
 
-/** What people and listeners can change. Empty strings and lists stand for none. Records store them in the middle: never append. */
+/**
+ * The attributes that users and listeners can change. Empty strings and lists mean unset. Never add a field, because these fields
+ * are stored in the middle of the USER_TASK value.
+ */
 export const userTaskAttributes = object((field) => ({
   assignee: field.identifier(''),
   candidateGroupsList: field.identifiers(),
@@ -37,16 +40,19 @@ export const userTask = object((field) => ({
   ...userTaskAttributes.describe(field),
   formKey: field.key(NO_KEY),
   externalFormReference: field.identifier(''),
-  /** Object of strings: the task headers of the model. */
+  /** The task headers of the model, as a JSON object of strings. */
   customHeaders: field.document(EMPTY_DOCUMENT),
-  /** Those of a completion, or those that are being set on the task. */
+  /** The variables of a completion, or the variables that are being set on the task. */
   variables: field.document(EMPTY_DOCUMENT),
-  /** In commands the attributes that are given; in events those that differ from the stored task, and `variables`. */
+  /**
+   * In commands, the names of the given attributes. In events, the names of the attributes that differ from the stored task,
+   * which may include `variables`.
+   */
   changedAttributes: field.identifiers(),
-  /** Any word of the caller for what it does. */
+  /** The caller's free-form label for the action. */
   action: field.identifier(''),
   deniedReason: field.string(''),
-  /** Epoch milliseconds. */
+  /** The time at which the task was created, in epoch milliseconds. */
   creationTimestamp: field.long(-1),
   bpmnProcessId: field.identifier(''),
   processDefinitionVersion: field.int(-1),
@@ -56,9 +62,12 @@ export const userTask = object((field) => ({
   elementId: field.identifier(''),
   elementInstanceKey: field.key(NO_KEY),
   tenantId: field.identifier(DEFAULT_TENANT_ID),
-  /** Those of the process instance. */
+  /** The tags of the process instance. */
   tags: field.identifiers(),
-  /** In COMPLETE: the masked values that a form keeps, by JSON Pointers, and the names that are masked for the sender (ADR 139). */
+  /**
+   * In COMPLETE, the masked values that a form submits unchanged, by JSON Pointer. `maskedVariables` lists the names that are
+   * masked for the sender (ADR 139).
+   */
   keptValues: field.document(EMPTY_DOCUMENT, STORED_ONLY_SINCE_1_2),
   maskedVariables: field.identifiers(STORED_ONLY_SINCE_1_2),
 }));
@@ -89,7 +98,7 @@ export const userTaskIntents = {
   UPDATE_DENIED: event(21),
 } as const;
 
-/** Attributes as clients give them: one that is undefined stays, an empty string or list clears. */
+/** The attributes as clients send them. An undefined attribute stays unchanged, and an empty string or list clears it. */
 export interface GivenUserTaskAttributes {
   readonly assignee?: string | undefined;
   readonly candidateGroups?: readonly string[] | undefined;
@@ -99,7 +108,7 @@ export interface GivenUserTaskAttributes {
   readonly priority?: number | undefined;
 }
 
-/** The attributes as records have them, and the names of those that are given. */
+/** Converts a client's attributes to their record form, and lists the names of the attributes that were given. */
 export function givenAttributes(given: GivenUserTaskAttributes): {
   readonly attributes: UserTaskAttributes;
   readonly names: readonly string[];
@@ -116,7 +125,10 @@ export function givenAttributes(given: GivenUserTaskAttributes): {
   };
 }
 
-/** Null for a date that is not set. The name of a time zone may follow the offset, whose minutes may be missing. */
+/**
+ * Converts a task's date to epoch milliseconds, or to null if it is not set. The offset may lack minutes, and may be followed by
+ * a time zone name.
+ */
 export function epochMsOfTaskDate(date: string): number | null {
   const epochMs = Date.parse(
     date

@@ -19,15 +19,18 @@ const scopeVariables = object((field) => ({
   variables: field.document(EMPTY_DOCUMENT),
 }));
 
-/** Sets or removes the value at a path of `variable-path.ts`. */
+/** An edit that sets or removes the value at a path. `variable-path.ts` defines the syntax of paths. */
 const variableEdit = object((field) => ({
   path: field.string(),
-  /** `NO_JSON` removes the value. */
+  /** The new value, or `NO_JSON` to remove the value. */
   value: field.jsonText(NO_JSON),
-  /** `NO_JSON` if any value may be stored. */
+  /** The value that must currently be stored at the path, or `NO_JSON` to skip this check. */
   expected: field.jsonText(NO_JSON),
   scopeKey: field.key(NO_KEY),
-  /** Whether the edit only compares `expected`. Its `value` is the same text, which a leader of 1.6 would write. */
+  /**
+   * Whether the edit only checks `expected` and changes nothing. Its `value` equals `expected`, because a leader of 1.6 would
+   * write that value.
+   */
   comparesOnly: field.boolean(false, STORED_ONLY_SINCE_1_7),
 }));
 export type VariableEdit = Infer<typeof variableEdit>;
@@ -40,7 +43,7 @@ const variableChange = object((field) => ({
   name: field.identifier(),
   elementId: field.identifier(),
   bpmnProcessId: field.identifier(),
-  /** The key of the first of these instances. */
+  /** The process instance of the first changed element instance. */
   processInstanceKey: field.key(),
   count: field.int(1),
   lostFields: field.listOf(lostField),
@@ -54,32 +57,35 @@ export const variableDocument = object(
     scopeKey: field.key(),
     updateSemantics: field.enumeration(VARIABLE_UPDATE_SEMANTICS, 'PROPAGATE'),
     variables: field.document(EMPTY_DOCUMENT),
-    /** Only in CORRECT: values for the element with the incident, and for the scopes around it. */
+    /** In CORRECT, the local variables to set on the element with the incident and on its enclosing scopes. */
     localVariables: field.listOf(scopeVariables, STORED_ONLY_SINCE_1_3),
-    /** Only in CORRECT: further incidents of the same call hierarchy. */
+    /** In CORRECT, further incidents of the same call hierarchy that the correction applies to. */
     otherIncidentKeys: field.keys(STORED_ONLY_SINCE_1_4),
-    /** Only in CORRECT: the ID of the element or process whose `variables` are meant. */
+    /** In CORRECT, the ID of the element or process in whose scope `variables` are set. */
     scopeId: field.string('', STORED_ONLY_SINCE_1_4),
-    /** Only in CORRECT: the loop items and targets of input mappings to compute again. */
+    /** In CORRECT, the loop items and the targets of input mappings that are to be computed again. */
     refresh: field.identifiers(STORED_ONLY_SINCE_1_4),
-    /** Only in commands: whether the placeholder of a masked value stands for the stored value. */
+    /** In commands, whether the placeholder of a masked value means that the stored value is kept. */
     keepsMaskedValues: field.boolean(false, STORED_ONLY_SINCE_1_4),
-    /** Only in commands: whether the sender can read `changes` and typed reasons, which a gateway of 1.4 cannot. */
+    /** In commands, whether the sender can read `changes` and structured rejection reasons. A gateway of 1.4 cannot. */
     reportsOutcome: field.boolean(false, STORED_ONLY_SINCE_1_5),
-    /** Only in the response to such a command. */
+    /** The variables that were changed. It is only set in the response to a command with `reportsOutcome`. */
     changes: field.listOf(variableChange, STORED_ONLY_SINCE_1_5),
-    /** The masks of the sender. A gateway of 1.6 sends them only if a placeholder stands for a repetition. */
+    /**
+     * The names of the variables that are masked for the sender. A gateway of 1.6 sends them only if a placeholder hides a masked
+     * value that is repeated elsewhere.
+     */
     maskedVariables: field.identifiers(STORED_ONLY_SINCE_1_6),
-    /** Only in commands, as are the next four fields. In UPDATE, they all need `reportsResult`. */
+    /** The edits by path. This field and the next four are only set in commands, and in UPDATE they require `reportsResult`. */
     edits: field.listOf(variableEdit, STORED_ONLY_SINCE_1_6),
-    /** Whether to apply the plan although its result looks like a mistake. */
+    /** Whether to apply the change even though its result looks like a mistake. */
     isForced: field.boolean(false, STORED_ONLY_SINCE_1_6),
-    /** Only in UPDATE: whether to skip the variables and paths that have a value. */
+    /** In UPDATE, whether to skip the variables and paths that already have a value. */
     ifMissing: field.boolean(false, STORED_ONLY_SINCE_1_6),
-    /** Whether to refresh the copies of all running steps and called processes. */
+    /** Whether to recompute the copies of the variables that running steps and called processes hold. */
     refreshesCopies: field.boolean(false, STORED_ONLY_SINCE_1_6),
     reportsResult: field.boolean(false, STORED_ONLY_SINCE_1_6),
-    /** Only in the response to a command with `reportsResult`: a `CorrectionReport` as JSON. */
+    /** A `CorrectionReport` as JSON. It is only set in the response to a command with `reportsResult`. */
     report: field.string('', STORED_ONLY_SINCE_1_6),
   }),
   { tenantId: DEFAULT_TENANT_JSON },
@@ -89,11 +95,13 @@ export type VariableDocumentValue = Infer<typeof variableDocument>;
 export const variableDocumentIntents = {
   UPDATE: command(0),
   UPDATED: event(1),
-  /** These two only for the scope of a native user task, whose listeners may deny the update (spec 31 §5). */
+  /**
+   * UPDATING and UPDATE_DENIED only occur for the scope of a native user task, whose listeners may deny the update (spec 31 §5).
+   */
   UPDATING: event(2, SINCE_8_9),
   UPDATE_DENIED: event(3, SINCE_8_9),
-  /** The key of the command is that of an incident (spec 13 §9.7). */
+  /** Corrects the variables that caused an incident. The command has the incident's key (spec 13 §9.7). */
   CORRECT: command(100, STORED_ONLY_SINCE_1_3),
-  /** The dry run of CORRECT, or without a key of UPDATE. It is never written to a log. */
+  /** A dry run of CORRECT or, if the command has no key, of UPDATE. It is never written to a log. */
   QUERY: command(101, STORED_ONLY_SINCE_1_6),
 } as const;

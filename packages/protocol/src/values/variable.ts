@@ -18,9 +18,12 @@ export const variable = object((field) => ({
   tenantId: field.identifier(DEFAULT_TENANT_ID),
   /** In LIST_UPDATED and ITEM_UPDATED, this is the index of the item that was replaced or appended. */
   itemIndex: field.int(0, STORED_ONLY_SINCE_8_9),
-  /** In the same two events, this is the position of the variable's last LIST_UPDATED. */
+  /** In LIST_UPDATED and ITEM_UPDATED, this is the position of the variable's last LIST_UPDATED. */
   basePosition: field.long(0, STORED_ONLY_SINCE_8_9),
-  /** The places at which an input mapping has put secrets. A later update keeps them, so that an overwritten place is noticed. */
+  /**
+   * The places at which an input mapping has put references to secrets. Later updates keep this list, so that an overwritten
+   * place can be detected.
+   */
   secretPlaces: field.listOf(secretPlace, STORED_ONLY_SINCE_8_10),
 }));
 export type VariableValue = Infer<typeof variable>;
@@ -30,9 +33,15 @@ export const variableIntents = {
   UPDATED: event(1),
   /** The following intents are from later versions of Zeebe (spec 03 §12). */
   MIGRATED: event(2),
-  /** An item of a long output collection has changed. Exporters get both as UPDATED with the whole value (ADR 244). */
+  /**
+   * An item of a long output collection has changed. Exporters get LIST_UPDATED and ITEM_UPDATED as UPDATED with the whole value
+   * (ADR 244).
+   */
   LIST_UPDATED: event(100, STORED_ONLY_SINCE_8_9),
   ITEM_UPDATED: event(101, STORED_ONLY_SINCE_8_9),
-  /** An edit has removed the variable. Exporters get only the UPDATED before it, with null or the value of an outer variable. */
+  /**
+   * An edit has removed the variable. Exporters do not get this event, but only a preceding UPDATED with null or with the value
+   * of an outer variable.
+   */
   DELETED: event(102, STORED_ONLY_SINCE_1_6),
 } as const;

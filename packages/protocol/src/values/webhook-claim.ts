@@ -6,17 +6,17 @@ import { object } from '../schema/object.js';
 export const WEBHOOK_CLAIM_PARTITION_ID = 1;
 
 export const webhookClaim = object((field) => ({
-  /** A hash of the webhook's ID, which may be a secret. */
+  /** A hash of the webhook's ID. The ID itself is not stored, because it may be a secret. */
   webhook: field.string(''),
-  /** A hash that is the same for all replicas of a connector runtime. */
+  /** A hash that identifies the connector runtime. It is the same for all replicas of the runtime. */
   claimant: field.string(''),
-  /** The tenant. It is empty if an operator has to choose one. */
+  /** The tenant that owns the webhook. It is empty if an operator has to choose one. */
   owner: field.string(''),
 }));
 export type WebhookClaimValue = Infer<typeof webhookClaim>;
 
 export const webhookClaimIntents = {
-  /** Proposes an owner, which counts only if the claimant has none yet. */
+  /** Proposes an owner for the webhook. The proposal is ignored if an owner is already stored for this claimant. */
   CLAIM: command(0),
   MOVE: command(1),
   CLAIMED: event(2),
