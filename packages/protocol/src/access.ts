@@ -8,7 +8,7 @@ import type { Sender } from './record.js';
 export type TenantAccess =
   /** Multi-tenancy is disabled, or the server itself is the caller. */
   | { readonly kind: 'all' }
-  /** An empty list gives access to nothing. */
+  /** The caller may access only the listed tenants. An empty list gives access to nothing. */
   | { readonly kind: 'listed'; readonly tenantIds: readonly string[] };
 
 /**
@@ -19,13 +19,16 @@ export interface Access {
   readonly sender: Sender | undefined;
   readonly tenants: TenantAccess;
   readonly permissions: Permissions;
-  /** Names of the variables whose values the caller must not see, in any case; `*` stands for any characters. See also `masksWith`. */
+  /**
+   * The names of the variables whose values the caller must not see. Matching ignores case, and `*` is a wildcard. See also
+   * `masksWith`.
+   */
   readonly maskedVariables: readonly string[];
 }
 
 export const ALL_TENANTS: TenantAccess = { kind: 'all' };
 
-/** The access of the server's own work, whose results reach no caller unfiltered. */
+/** Unrestricted access for the server's internal work, whose results must be filtered before a caller sees them. */
 export const FULL_ACCESS: Access = {
   sender: undefined,
   tenants: ALL_TENANTS,
@@ -49,14 +52,14 @@ export function ownerOf({ tenants, sender }: Access): readonly [tenants: string,
   ];
 }
 
-/** The same access, narrowed to one tenant. It gives access to nothing if that tenant is not one of the caller's. */
+/** Returns the access narrowed to one tenant. The result gives access to nothing if the caller does not have that tenant. */
 export function narrowedToTenant(access: Access, tenantId: string): Access {
   return { ...access, tenants: listedTenants(hasAccessToTenant(access, tenantId) ? [tenantId] : []) };
 }
 
 /**
- * The prefix that marks an entry as hiding by name only. Its leading space prevents collisions, because the entries of settings
- * are trimmed.
+ * The prefix for a mask that hides a variable by its name, but not copies of its value elsewhere. The leading space prevents
+ * collisions, because the masks from the settings are trimmed.
  */
 const BY_NAME_ONLY = ' by name only: ';
 
@@ -88,7 +91,7 @@ function patternOfName(name: string): string {
     .join('[^]*');
 }
 
-/** The same tenants with every variable visible, for results that do not reach the caller. */
+/** Returns the access without its masks, for results that the caller never sees. */
 export function withoutMasks(access: Access): Access {
   return { ...access, maskedVariables: [] };
 }

@@ -1,6 +1,6 @@
 /**
- * The kinds that the audit log records although the published API has no entity type for them (ADR 127). Such an entry has the nearest
- * published type, and its description begins with its kind.
+ * The kinds of entities that the audit log records although the published API has no entity type for them (ADR 127). Such an
+ * entry uses the closest published type, and its description begins with the kind.
  */
 export const AUDITED_KINDS = [
   'Ad-hoc activation',
@@ -61,7 +61,7 @@ export function withNote(detail: string, note = ''): string {
 
 export const RUNTIME_INSTRUCTIONS_LABEL = 'Runtime instructions: terminate after';
 
-/** Begins the description of a creation that restarts another instance. */
+/** The prefix of the audit description for a process instance that restarts another instance. */
 export const RESTART_LABEL = 'Restart of';
 
 interface Instructions {

@@ -126,7 +126,7 @@ class CanonicalJsonReader {
     };
   }
 
-  /** Reads until everything that the root opened is closed. */
+  /** Reads the input until the root object or array is closed. */
   #rest(): void {
     let expectsValue = false;
     while (this.#open.length > 0) {

@@ -3,7 +3,7 @@ import { type Key, NO_KEY } from './key.js';
 import type { CommandIntentOf } from './value-types.js';
 import type { ClockValue } from './values/clock.js';
 
-/** All changes go through one partition, so that all partitions apply them in the same order. */
+/** The partition that all clock changes go through, so that all partitions apply them in the same order. */
 export const CLOCK_PARTITION = 1;
 
 export type ClockChangeIntent = Exclude<CommandIntentOf<'CLOCK'>, 'QUERY'>;

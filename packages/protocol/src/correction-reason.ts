@@ -7,13 +7,13 @@ export interface CorrectionScope {
 
 export interface OutdatedCopy extends CorrectionScope {
   readonly name: string;
-  /** Whether the sender can have the copy computed again. */
+  /** Whether the sender may request that the outdated copy of the variable is recomputed. */
   readonly isRefreshable: boolean;
   /** Whether the copy is a loop item whose row is no longer in its list. */
   readonly isMovedItem?: boolean;
 }
 
-/** The kinds of things that may keep an old value after variables were changed. */
+/** The kinds of elements and copies that may keep an old value after variables were changed. */
 export const KEPT_VALUE_KINDS = [
   'COPY',
   'CALLED_PROCESS',

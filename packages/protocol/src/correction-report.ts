@@ -24,7 +24,7 @@ export interface ReportedKeptValue extends Reach {
   readonly kind: KeptValueKind;
   readonly name: string;
   readonly elementId: string;
-  /** `scopeKey` is the first element instance that is reached, and `changedScopeKey` the first one in which the value differs. */
+  /** The first element instance that the request affects. `changedScopeKey` is the first one in which the value changes. */
   readonly scopeKey: Key;
   readonly changedScopeKey?: Key | undefined;
   readonly isRefreshable: boolean;
@@ -38,11 +38,11 @@ export interface ReportedVariable {
   readonly elementId: string;
   readonly bpmnProcessId: string;
   readonly processInstanceKey: Key;
-  /** Null if the variable does not exist. */
+  /** The value before the change; null if the variable does not exist. */
   readonly before: JsonText | null;
   /** The new value. It is absent if the value does not change. */
   readonly after?: JsonText | null;
-  /** The paths inside the variable that the request reaches, even if their values stay. */
+  /** The paths inside the variable that the request affects, even if their values do not change. */
   readonly reached: readonly (readonly PathStep[])[];
 }
 
@@ -56,7 +56,7 @@ export interface ReportedPart {
 export interface ReportedEdit {
   /** The index of the edit in the command's `edits`. It is absent if a whole variable is set. */
   readonly edit?: number | undefined;
-  /** Absent if the variable is too large for the report. */
+  /** The edited part of a variable. It is absent if the variable is too large for the report. */
   readonly part?: ReportedPart | undefined;
 }
 
@@ -85,7 +85,7 @@ export interface CorrectionReport {
   readonly hasMoreKept: boolean;
   readonly skipped: readonly string[];
   readonly variables: readonly ReportedVariable[];
-  /** An edit appears once for each variable that it refers to. */
+  /** The edits of the request. An edit appears once for each variable that it refers to. */
   readonly edits: readonly ReportedEdit[];
   readonly steps: readonly ReportedStep[];
   readonly hasMoreSteps: boolean;

@@ -17,7 +17,7 @@ export interface OptionSyntax {
   scope(elementId: string): string;
   /** The option, such as `--force`, that overrides the rejection of a correction that looks like a mistake. */
   readonly force?: string;
-  /** The commands that skip a failed job. */
+  /** The client's commands for skipping a failed job, which the advice quotes. */
   readonly skipJob?: string;
 }
 
@@ -37,7 +37,10 @@ const OVERRIDABLE_KINDS: ReadonlySet<CorrectionReason['kind']> = new Set([
   'OUTDATED_COPIES',
 ]);
 
-/** Whether `force` can override the rejection, which applies to the rejections of results that look like a mistake. */
+/**
+ * Whether `force` can override the rejection. That is the case if the correction was rejected because its result looks like a
+ * mistake.
+ */
 export function isOverridable({ kind }: CorrectionReason): boolean {
   return OVERRIDABLE_KINDS.has(kind);
 }
@@ -60,7 +63,10 @@ export function formatCorrectionReason(
   return `Nothing was changed. ${explain(reason, syntax, mayModify)}${override}`;
 }
 
-/** Terminating the item is no way to skip it, because a sequential loop would end with it. */
+/**
+ * Formats the advice on how to skip a loop item. It does not suggest terminating the item, because that would end a sequential
+ * loop.
+ */
 export function formatSkipAdvice(syntax: OptionSyntax | undefined): string {
   const commands = syntax?.skipJob === undefined ? '' : `: ${syntax.skipJob}`;
   return `To skip a failed job, complete it by hand while its job type is paused${commands}`;
@@ -225,7 +231,7 @@ function formatRows(rows: NamedRows): string {
     case 'MOVED':
       return `keep the ${rows.count === 1 ? 'result' : 'results'} of ${names} in the old order`;
     default:
-      // Only a newer server sends another problem.
+      // This fallback is for an unknown problem, which only a newer server can send.
       return `have a problem with ${names} (${String(rows.problem satisfies never)})`;
   }
 }
@@ -296,7 +302,7 @@ export function formatKeptValue(
     case 'RESULT':
       return `${element} may have computed '${name}' from the old value, and does not compute it again`;
     default:
-      // Only a newer server sends another kind.
+      // This fallback is for an unknown kind, which only a newer server can send.
       return `${element} may keep the old value of '${name}' (${String(kind satisfies never)})`;
   }
 }

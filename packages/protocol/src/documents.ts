@@ -84,7 +84,7 @@ export function documentFromEntries(entries: Iterable<DocumentEntry>): JsonDocum
 
 const DOUBLE_QUOTE = 0x22;
 
-/** The name whose JSON text lies between two offsets of a document. */
+/** Decodes the variable name whose JSON string lies between the offsets `start` and `end` of a document. */
 export function nameOfEntry(document: string, start: number, end: number): string {
   const name = document.slice(start + 1, end - 1);
   if (!name.includes('\\')) return name;

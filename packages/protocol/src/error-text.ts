@@ -42,7 +42,7 @@ function chainOf(thrown: unknown, textOf: (error: unknown) => string): readonly 
     }
     return [...errors].map(textOf);
   } catch {
-    // A getter or a proxy has thrown. The job must fail all the same.
+    // Reading the thrown value threw again, through a getter or a proxy. The job must still be failed.
     return ['A value was thrown that cannot be read'];
   }
 }
@@ -65,7 +65,7 @@ function causesOf(error: unknown): readonly unknown[] {
 function plainMessage(error: unknown): string {
   if (!isError(error)) return isObject(error) ? valueText(error, 0) : String(error);
   const { message, issues } = error;
-  // The message of a ZodError is its issues as indented JSON.
+  // The issues are formatted directly, because the message of a ZodError is only its issues as indented JSON.
   if (isIssueList(issues)) return issuesText(issues);
   // A connection that was tried at several addresses fails with all their errors and no message of its own.
   if (message === '' && Array.isArray(error.errors)) return listed(error.errors, '; ', plainMessage);
@@ -108,7 +108,10 @@ function isObject(value: unknown): value is Fields {
   return typeof value === 'object' && value !== null;
 }
 
-/** Under Jest, the errors of Node.js come from another realm and are no instances of `Error`. */
+/**
+ * Whether a value is an error. `instanceof Error` is not enough, because under Jest the errors of Node.js come from another
+ * realm.
+ */
 function isError(value: unknown): value is Fields & { readonly message: unknown } {
   return value instanceof Error || (isObject(value) && typeof value.stack === 'string' && 'message' in value);
 }

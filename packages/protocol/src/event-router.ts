@@ -4,8 +4,8 @@ import type { AnyRecord, RecordOf, Sender } from './record.js';
 
 export interface RoutingOptions {
   /**
-   * Is called for every event, and returns the form in which the event is delivered to its hierarchy, or undefined to drop it.
-   * The returned event has no bytes.
+   * Called for every event. Returns the form in which the event is delivered to its hierarchy, or undefined to drop it. The
+   * returned event has no binary content.
    */
   keep(event: AnyRecord): AnyRecord | undefined;
   /** Whether the hierarchy of a starting root instance is to be included. */

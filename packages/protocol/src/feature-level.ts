@@ -1,8 +1,7 @@
 /**
- * Feature levels: what a partition may write to its log (ADR 107).
- *
- * A follower stops for good at a record that it cannot read. So a leader uses a new feature only when every broker of the
- * cluster has announced that it can read it. The level of a partition is on its log and never goes down.
+ * Feature levels decide what a partition may write to its log (ADR 107). A follower stops permanently at a record that it cannot
+ * read, so a leader uses a new feature only after every broker has announced that it can read it. A partition's level is stored
+ * in its log and never decreases.
  */
 
 export const FEATURE_LEVELS = {

@@ -42,7 +42,7 @@ const OTHER_NAMES: Readonly<Partial<Record<string, string>>> = {
 };
 
 /**
- * @param members the members of the record's canonical JSON
+ * Reads a foreign record from the members of its canonical JSON.
  * @param partitionId the partition ID for a record from zdb, which prints no partition ID
  * @throws TypeError, SyntaxError or RangeError if a field's value does not have the field's type
  */
@@ -83,7 +83,7 @@ export function readForeignRecord(members: Members, partitionId = -1): ForeignRe
     operationReference: reference === '-1' ? undefined : BigInt(reference),
     sender: senderOf({ ...authorizations, authorized_tenants: tenants }),
   };
-  // The value was read by the schema of its value type.
+  // The cast is safe, because the value was read with the schema of its value type.
   return {
     record: record as AnyRecord,
     unknownNames: read.unknownNames.map((name) => `${valueType} ${name}`),
@@ -117,7 +117,7 @@ function givenJson(members: Members, name: string, { kind }: AnyField): string |
   const json = present(members, name);
   if (json !== undefined) return json;
   if (kind.name === 'boolean') return present(members, `is${name.charAt(0).toUpperCase()}${name.slice(1)}`);
-  // The text of an RPA script is exported as it is.
+  // Zeebe exports the text of an RPA script as plain text, in the field `resourceProp`.
   const script = name === 'resource' ? present(members, 'resourceProp') : undefined;
   if (script !== undefined) return `"${base64(utf8Bytes(unquoted(script)))}"`;
   return present(members, OTHER_NAMES[name] ?? name);

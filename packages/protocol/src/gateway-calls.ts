@@ -4,7 +4,7 @@
  * Messages have the form of `gateway-messages/server`. Neither side modifies a message that it has sent or received.
  */
 
-/** The facts that a gateway may have about a call that it serves. */
+/** The gateway's view of an in-process call: its headers and its cancellation. */
 export interface LocalCall {
   /** Value of a header, by its name in lower case. */
   header(name: string): string | undefined;
@@ -39,10 +39,10 @@ export type UserTaskCallName =
   | 'UpdateUserTask'
   | 'CompleteUserTask';
 
-/** The parts of the request to the REST API that such a call stands for. */
+/** The parts of the REST request that a user task call corresponds to. */
 export interface UserTaskCall {
   readonly userTaskKey?: string;
-  /** JSON text. */
+  /** The request body as JSON text. */
   readonly body?: string;
 }
 
@@ -65,7 +65,7 @@ export interface CancellationCall {
 export interface EditCall {
   /** The key of the incident, or of the process or element instance. */
   readonly key: string;
-  /** JSON text. */
+  /** The request body as JSON text. */
   readonly body: string;
   readonly isDryRun: boolean;
 }
@@ -80,7 +80,7 @@ export interface DocumentRequests {
   /** The response is the document's reference as the bytes of its JSON, so that numbers stay exact. */
   UploadDocument: {
     readonly content: Uint8Array;
-    /** JSON text. */
+    /** The document's metadata as JSON text. */
     readonly metadata: string;
     readonly documentId: string | undefined;
     readonly storeId: string | undefined;

@@ -1,15 +1,18 @@
 /**
- * The header `Idempotency-Key` of a start, over HTTP and gRPC (spec 30 §7.5). The IETF's draft gives the key as a string of RFC 8941, in
- * double quotes, and most programs send it bare. Both forms name the same key.
+ * The `Idempotency-Key` header of a request that starts a process instance, over HTTP and gRPC (spec 30 §7.5). The IETF draft
+ * puts the key in double quotes (RFC 8941), while most programs send it without quotes. Both forms name the same key.
  */
 import { MAX_IDEMPOTENCY_KEY_LENGTH } from './limits.js';
 
 export const IDEMPOTENCY_HEADER = 'idempotency-key';
 
-/** The gRPC trailer with which the response to `Topology` says that keys take effect. An older gateway ignores the header. */
+/**
+ * The gRPC trailer of the `Topology` response that says that the gateway supports idempotency keys. An older gateway ignores the
+ * keys.
+ */
 export const IDEMPOTENCY_TRAILER = 'grevy-idempotency-keys';
 
-/** The gRPC trailer with which the response to a start says that the key had started this instance before. */
+/** The gRPC trailer that marks the response to a repeated start, whose idempotency key had already started this instance. */
 export const REPETITION_TRAILER = 'grevy-repeated-start';
 
 const PRINTABLE = /^[ -~]+$/;

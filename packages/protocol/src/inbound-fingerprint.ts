@@ -1,6 +1,7 @@
 /**
- * Inbound elements with equal fingerprints take the same events and make the same variables of them (ADR 160). The engine and the
- * connectors both compute it from an element's `zeebe:properties`, so the computation must never change.
+ * Computes the fingerprint of an inbound connector element from its `zeebe:properties` (ADR 160). Elements with equal
+ * fingerprints accept the same events and derive the same variables from them. The engine and the connectors both compute it, so
+ * the computation must never change.
  */
 const RESULT_PROPERTIES: ReadonlySet<string> = new Set([
   'resultVariable',
@@ -26,7 +27,7 @@ const NEUTRAL_PROPERTIES: ReadonlySet<string> = new Set([
   'synchronousResponse',
 ]);
 
-/** Part of the reason with which the engine rejects the message of a connector that has not seen the latest version yet. */
+/** Part of the engine's rejection reason for a message from a connector that has not seen the latest process version yet. */
 export const OUTDATED_INBOUND_EVENT = 'a newer version of the process has been deployed';
 
 /**

@@ -49,7 +49,7 @@ interface Request {
 interface Waiting {
   readonly command: AnyCommand;
   readonly respond: Respond;
-  /** The command was sent in the packet with this number, or in a later packet. */
+  /** The number of the earliest packet that can contain the command. */
   leftWith: number;
   /** Whether the command has been sent and its response is expected as soon as the server has processed it. */
   isAtWork: boolean;

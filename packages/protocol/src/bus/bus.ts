@@ -11,7 +11,7 @@ export interface PartitionTopology {
   readonly leader: boolean;
   /** The epoch of the partition's leader. It is 0 or undefined where the leader never changes. */
   readonly epoch?: number;
-  /** DEAD after an error that only a restart may cure. */
+  /** The health of the replica. It is DEAD after an error that only a restart can fix. */
   readonly health: 'HEALTHY' | 'UNHEALTHY' | 'DEAD';
   /** The pending change of this replica. It is set only while a cluster change adds or removes the replica. */
   readonly change?: 'JOINING' | 'LEAVING';
@@ -56,7 +56,7 @@ export interface ClusterTopology {
    * address by default.
    */
   readonly singleBrokerId?: string | undefined;
-  /** Identifies the restore with which the installation began, if it did. */
+  /** The ID of the restore that created this installation; undefined if it was not restored from a backup. */
   readonly restoreId?: string | undefined;
   /**
    * Whether any broker runs as a restored copy. After the copy is released, this stays set until every broker has been restarted.
@@ -103,7 +103,7 @@ export type CommandFailureCode =
   | 'TIMEOUT'
   /** The command needs a higher feature level than the cluster has. No log holds it. */
   | 'UPGRADE_NOT_FINISHED'
-  /** No log holds the command, and none will: it may be sent again, to another partition too. */
+  /** The command is not in any log and never will be, so it may be sent again, even to another partition. */
   | 'NOT_SENT'
   /** The command may be on a log, and may still be processed: it must not be sent again. */
   | 'OUTCOME_UNKNOWN';
@@ -127,8 +127,8 @@ export type CommandOutcome =
       readonly code: CommandFailureCode;
       readonly message: string;
       /**
-       * Whether the failure goes to the client immediately. The gateway does not wait for capacity when a configured limit is
-       * reached.
+       * Whether the gateway returns the failure to the client immediately, instead of waiting for capacity. It is set when a
+       * configured limit is reached.
        */
       readonly isFinal?: true;
     };
@@ -177,7 +177,7 @@ export interface JobStreamHandle {
 }
 
 export interface Bus {
-  /** Whether `openJobStream` takes subscriptions. Without them, polls learn of jobs only from announcements. */
+  /** Whether `openJobStream` supports poll subscriptions. Without them, long polls learn of new jobs only from announcements. */
   readonly offersJobs?: boolean | undefined;
   /** Returns the cluster's topology, or undefined while it is not known yet. */
   topology(): ClusterTopology | undefined;

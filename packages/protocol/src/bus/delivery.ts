@@ -3,13 +3,16 @@ import { BatchReader } from '../codec/batch-reader.js';
 import { BatchWriter } from '../codec/batch-writer.js';
 import type { Key } from '../key.js';
 
-/** An instance of one process definition has started another definition, by a message or a signal. */
+/** Records that an instance of one process definition has started an instance of another, through a message or a signal. */
 export interface StartEdge {
   readonly from: Key;
   readonly to: Key;
 }
 
-/** The work that has led to a command, so that a cycle of starts across partitions has one budget (ADR 266). It is never written to a log. */
+/**
+ * The chain of process starts that led to a command. It lets a cycle of starts that spans partitions share one loop budget (ADR
+ * 266), and is never written to a log.
+ */
 export interface ChainTrace {
   readonly id: number;
   readonly finiteSteps: number;
@@ -18,7 +21,9 @@ export interface ChainTrace {
   readonly starts?: readonly StartEdge[];
 }
 
-/** The place of a command among those that one partition sends to another. Sequence numbers ascend, with gaps. */
+/**
+ * The sequence number of a command among the commands that one partition sends to another. The numbers ascend, but may have gaps.
+ */
 export interface CommandSequence {
   readonly kind: 'command';
   readonly fromPartitionId: number;

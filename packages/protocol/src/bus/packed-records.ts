@@ -17,6 +17,7 @@ export type AnyCommand = Omit<CommandRequest, 'intent' | 'value'> & {
 const DEFAULT_TENANTS: readonly string[] = [DEFAULT_TENANT_ID];
 
 /**
+ * Encodes a command as a record.
  * @param index the command's index in the packet. It serves as the record's position, so that consecutive records share an
  * envelope as they do in the log.
  */

@@ -16,7 +16,7 @@ const COUNT_OFFSET = 2;
 const HEADER_BYTES = 8;
 /** The initial size of the buffer, which is small because most packets have one command or response. */
 const USUAL_BYTES = 512;
-/** A larger buffer is not kept for the next packets. */
+/** The shared writer is discarded if its buffer grows beyond this size. */
 const KEPT_WRITER_BYTES = 64 * 1024;
 
 /** The kinds of packets. A kind's index is its number on the wire, so new kinds must be appended. */
@@ -101,7 +101,10 @@ export interface Packet {
   readonly reader: BatchReader;
 }
 
-/** @throws DecodeError when the bytes are damaged, or of a newer version */
+/**
+ * Reads the header of a packet.
+ * @throws DecodeError if the bytes are damaged, or a newer version wrote them
+ */
 export function readPacket(bytes: Uint8Array): Packet {
   const reader = new BatchReader(bytes);
   const format = reader.readByte();

@@ -8,7 +8,7 @@ import { nextId } from './ids.js';
 import { PassingValues } from './passing-values.js';
 
 export class PassedRequests {
-  /** The function that forgets each open request at its target, by local request id. */
+  /** For each open request, by local request ID, the function that tells its target to stop waiting for the response. */
   readonly #forgetting = new PassingValues<() => void>();
   #lastId = 0;
 

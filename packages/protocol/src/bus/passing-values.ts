@@ -23,7 +23,7 @@ export class PassingValues<Value> {
     return place === undefined ? undefined : this.#values[place];
   }
 
-  /** @param id an id that is not in use */
+  /** Adds a value under an ID, which must not be in use. */
   add(id: number, value: Value): void {
     const place = this.#free.pop() ?? this.#values.length;
     this.#places.set(id, place);

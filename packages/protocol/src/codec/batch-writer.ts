@@ -1,9 +1,7 @@
 /**
- * Writes the binary form of a batch: numbers, keys, strings, into one growing buffer.
- *
- * A batch is read from its start: identifiers and keys that were written once are referred to, and positions and
- * timestamps continue those of the record before. So every batch begins with `reset` (or a new writer), and is
- * read by one `BatchReader`.
+ * Writes the binary form of a batch into one growing buffer. Repeated identifiers and keys are written as references, and
+ * positions and timestamps continue from the previous record. Every batch must therefore begin with `reset` or a new writer, and
+ * be read from its start by one `BatchReader`.
  */
 import { type Key, NO_KEY } from '../key.js';
 import { MIN_SHARED_JSON_LENGTH } from '../limits.js';
@@ -45,12 +43,15 @@ export class BatchWriter {
     return this.#length;
   }
 
-  /** Undefined unless the batch shares texts. Used by the record codec. */
+  /**
+   * The index of the JSON texts that the batch already contains, for the record codec. It is undefined unless the batch shares
+   * texts.
+   */
   get sharedTexts(): SharedTexts | undefined {
     return this.#sharedTexts;
   }
 
-  /** Bytes that references to texts have replaced so far. */
+  /** The number of bytes that references to earlier texts have saved so far. */
   get sharedBytes(): number {
     return this.#sharedBytes;
   }
@@ -188,7 +189,10 @@ export class BatchWriter {
     this.#sharedBytes += range.length;
   }
 
-  /** A string that repeats inside the batch: written at its first use, then referred to by number. */
+  /**
+   * Writes a string that is likely to repeat. Its first use in the batch is written in full, and later uses refer to it by
+   * number.
+   */
   writeIdentifier(value: string): void {
     const known = this.#identifiers.get(value);
     if (known !== undefined) {
@@ -215,7 +219,7 @@ export class BatchWriter {
     return true;
   }
 
-  /** @returns the length of the text in bytes */
+  /** Writes a text as UTF-8, and returns its length in bytes. */
   #writeUtf8(value: string): number {
     const worstCase = value.length * 3;
     const lengthBytes = worstCase < 0x80 ? 1 : worstCase < 0x4000 ? 2 : 5;

@@ -153,7 +153,7 @@ export class JsonBytes {
     for (let i = 0; i < escape.length; i++) this.#buffer[this.#length++] = escape.charCodeAt(i);
   }
 
-  /** The buffer must have enough capacity. */
+  /** Writes the decimal digits of a number. The caller must have ensured that the buffer has enough capacity. */
   #writeDigits(value: number): void {
     if (value < CHUNK) {
       this.#writeChunk(value, digitsOf(value));
@@ -188,20 +188,20 @@ export class JsonBytes {
   }
 }
 
-/** Bytes that `writeInteger` takes. */
+/** Returns the number of bytes that `writeInteger` writes for the value. */
 export function integerLength(value: number): number {
   if (value < 0) return 1 + integerLength(-value);
   return value < CHUNK ? digitsOf(value) : CHUNK_DIGITS + integerLength(Math.floor(value / CHUNK));
 }
 
-/** Bytes that `writeKey` takes. */
+/** Returns the number of bytes that `writeKey` writes for the key. */
 export function keyLength(key: Key): number {
   if (key < 0) return 2;
   const { high, low } = keyToHalves(key);
   return high === 0 ? digitsOf(low) : CHUNK_DIGITS + integerLength(high);
 }
 
-/** Decimal digits of an integer below `CHUNK`. */
+/** Returns the number of decimal digits of an integer below `CHUNK`. */
 function digitsOf(value: number): number {
   if (value < 10_000) return value < 100 ? (value < 10 ? 1 : 2) : value < 1_000 ? 3 : 4;
   if (value < 1_000_000) return value < 100_000 ? 5 : 6;

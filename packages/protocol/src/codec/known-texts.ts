@@ -8,7 +8,7 @@ const PLACES = 1024;
 
 const texts = new Array<string>(PLACES).fill('');
 
-/** The text of bytes that are all ASCII; undefined if one is not. */
+/** Returns the cached string for a range of ASCII bytes, or undefined if any byte is not ASCII. */
 export function knownAscii(bytes: Uint8Array, start: number, end: number): string | undefined {
   let hash = 0;
   for (let at = start; at < end; at++) {

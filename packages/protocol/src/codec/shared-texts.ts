@@ -1,9 +1,8 @@
 /**
- * Finds a JSON text among the bytes that a batch has already (ADR 244). The results of a command repeat its document, whole or
- * variable by variable, so the search covers the command that is being processed and the last few texts.
- *
- * Invariants: what is found depends on the characters alone, never on the identity of a string. The searches of a batch take
- * time in proportion to its texts.
+ * Finds a JSON text among the bytes that a batch already contains (ADR 244). The events of a command repeat its variables, so the
+ * search covers the current command and the last few texts.
+ * Invariants: the result depends only on the characters, never on string identity. The total search time is linear in the length
+ * of a batch's texts.
  */
 import { utf8Size } from '../message-pack-size.js';
 
@@ -27,7 +26,7 @@ interface WrittenText extends ByteRange {
 
 const RECENT_TEXTS = 8;
 const SEARCHES_PER_DOCUMENT = 8;
-/** A part is searched by its first characters, which bounds the cost of a search in repetitive text. */
+/** Only this many leading characters of a text are searched for, which bounds the cost of a search in repetitive text. */
 const SEARCHED_LENGTH = 32;
 /**
  * Matches a surrogate. A lone surrogate is encoded differently than it is within a pair. Canonical JSON escapes both halves of a

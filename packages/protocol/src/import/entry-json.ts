@@ -22,7 +22,10 @@ type JsonObject = Readonly<Record<string, unknown>>;
 
 export type ReadEntry<Entry> =
   | { readonly ok: true; readonly entry: Entry }
-  /** The path is like `value.scopeKey`, and empty for the entry as a whole. The message contains the path. */
+  /**
+   * A failure to read the entry. `path` names the invalid field, such as `value.scopeKey`, and is empty for the whole entry. The
+   * message includes the path.
+   */
   | { readonly ok: false; readonly path: string; readonly message: string };
 
 const ALL_ENTRIES: Readonly<Record<ImportEntry['type'], AnyObjectSchema>> = {
@@ -31,7 +34,7 @@ const ALL_ENTRIES: Readonly<Record<ImportEntry['type'], AnyObjectSchema>> = {
   ...MESSAGE_ENTRIES,
 };
 
-/** One line of JSON. Equal entries give equal texts. */
+/** Serializes an entry as one line of JSON. Equal entries give equal texts. */
 export function entryToJson(entry: ImportEntry): string {
   return JSON.stringify(entryToObject(entry));
 }
@@ -46,7 +49,10 @@ export function variantToObject<V extends Variants>(variants: V, variant: Varian
   return writeField({ name: 'variant', variants }, variant);
 }
 
-/** @param entries `INSTANCE_ENTRIES`, `RESOURCE_ENTRIES` or `MESSAGE_ENTRIES` */
+/**
+ * Parses and validates the JSON text of an entry.
+ * @param entries the allowed entry types: `INSTANCE_ENTRIES`, `RESOURCE_ENTRIES` or `MESSAGE_ENTRIES`
+ */
 export function entryFromJson<V extends Variants>(entries: V, json: string): ReadEntry<VariantOf<V>> {
   let parsed: unknown;
   try {
@@ -57,7 +63,7 @@ export function entryFromJson<V extends Variants>(entries: V, json: string): Rea
   return entryFromObject(entries, parsed);
 }
 
-/** As `entryFromJson`, for the result of `JSON.parse`. */
+/** Validates and reads an entry that `JSON.parse` has already parsed. */
 export function entryFromObject<V extends Variants>(entries: V, parsed: unknown): ReadEntry<VariantOf<V>> {
   try {
     return { ok: true, entry: readVariant(entries, parsed) as VariantOf<V> };

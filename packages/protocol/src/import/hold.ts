@@ -10,8 +10,8 @@ export function holdReason(isExport: boolean): string {
 }
 
 /**
- * Whether a rejection is caused by a hold. No rejection type means a temporary state, so gateways recognize a hold by its reason
- * and respond with UNAVAILABLE.
+ * Whether a rejection is caused by a hold. None of the rejection types denotes a temporary state, so gateways recognize a hold by
+ * its reason text and respond with UNAVAILABLE.
  */
 export function isHoldRejection(rejectionType: RejectionType, reason: string): boolean {
   return rejectionType === 'INVALID_STATE' && reason.startsWith(ON_HOLD);
