@@ -1,9 +1,12 @@
-/** What the logs of a simulated cluster say about batch operations: items are executed once, and only while they may be. */
+/**
+ * Checks in the logs of a simulated cluster that each item of a batch operation is executed once, and only while the operation
+ * runs.
+ */
 import { keyToText, type AnyRecord, type Key } from '@grevy/protocol';
 
-/** What one partition has logged of an operation. */
+/** The state of a batch operation on one partition, according to that partition's log. */
 interface Part {
-  /** Intent of its last life cycle event. */
+  /** The intent of the operation's last life cycle event. */
   state: string;
   itemCount: number;
   readonly openItems: Set<Key>;
@@ -13,14 +16,17 @@ const RUNNING_STATES = ['STARTED', 'RESUMED'];
 const END_STATES = ['COMPLETED', 'CANCELED', 'FAILED'];
 
 export class BatchOperationEvents {
-  /** Items that have an outcome. */
+  /** The number of items that have been executed, skipped or failed. */
   outcomes = 0;
-  /** By operation and partition. */
+  /** The state of each operation on each partition, by operation key and partition ID. */
   readonly #parts = new Map<Key, Map<number, Part>>();
 
   constructor(private readonly partitionCount: number) {}
 
-  /** @throws {Error} when an item is executed twice, or while its operation does not run */
+  /**
+   * Updates the state with a record from a log.
+   * @throws {Error} if an item is executed twice, or while its operation is not running
+   */
   note({ recordType, valueType, intent, key, value, partitionId }: AnyRecord): void {
     if (recordType !== 'EVENT') return;
     if (valueType === 'BATCH_OPERATION_CREATION') {
@@ -47,8 +53,8 @@ export class BatchOperationEvents {
   }
 
   /**
-   * What does not hold yet.
-   * @param confirmed the number of items of each operation whose creation was confirmed
+   * Describes an operation that has not ended or lacks items, or returns undefined if there is none.
+   * @param confirmed the number of items of each operation whose creation was confirmed to a client
    */
   problem(confirmed: Iterable<readonly [Key, number]>): string | undefined {
     for (const [key, parts] of this.#parts) {

@@ -1,14 +1,9 @@
 /**
- * A whole cluster in one thread under one seed: three brokers with their engines, two gateways with clients and workers, the
- * streams that hold the logs, and the network between them, all of which fail.
- *
- * What must hold: every instance whose creation and message were confirmed ends, and once; every job whose completion was
- * confirmed was completed, and once; no key is created twice; a start with an idempotency key that is repeated through any gateway
- * starts one instance, and always gets the same response; every message, signal, deployment and deletion takes effect
- * exactly once; every batch operation ends, and executes each item at most once and only while it runs; replicas have the same
- * state at the same position, and in the end they are all at the same one, with the same history. Under a lasting
- * fault, readiness is true and the rest works steadily (lasting-faults.ts). Every third seed also has a job policy (limited-jobs.ts),
- * and another third has long polls that come and go (waiting-polls.ts).
+ * Simulates a whole cluster in one thread from one seed: three brokers, two gateways with clients and workers, the log streams
+ * and the network, all of which fail at random.
+ * It checks that every confirmed command takes effect exactly once, that no key is issued twice, that replicas have the same
+ * state and history at the same position, and that readiness is reported correctly under a lasting fault (lasting-faults.ts).
+ * A third of the seeds also has a job policy (limited-jobs.ts), and another third has long polls (waiting-polls.ts).
  */
 import { drive, VirtualRuntime } from '@grevy/runtime';
 import { BatchOperationEvents } from './batch-operation-events.js';
@@ -26,13 +21,13 @@ import { WaitingPolls } from './waiting-polls.js';
 const SIZE = { brokers: 3, partitions: 3 };
 const FAULTY_MS = 90_000;
 const LONGEST_RECOVERY_MS = 120_000;
-/** Longer than a partition waits for a response before a check would repeat its command. */
+/** The longest pause of a partition. It exceeds the time after which a partition resends an unanswered command. */
 const LONGEST_LATENESS_MS = 50_000;
-/** After this time every broker that a fault has stopped or killed runs again. */
+/** Within this time, every broker that a fault has stopped or killed is running again. */
 const LAST_FAULT_MS = 10_000;
 const START_MS = 1_700_000_000_000;
 
-/** The faults that the log of a partition gets for a while. */
+/** The faults that are temporarily injected into the log stream of a partition. */
 const SLOW_STREAM: StreamFaults = {
   maxDelayMs: 1000,
   lostRequests: 0.05,
@@ -42,32 +37,37 @@ const SLOW_STREAM: StreamFaults = {
   mostMissing: 3,
 };
 
-/** Replicas take checkpoints at the same moment so often, and are compared. */
+/** At this interval, all replicas take a checkpoint at the same time, and their states are compared. */
 const COMPARISON_MS = 10_000;
 
 export interface ClusterSimulationResult {
   /** The number of instances whose creation and message were confirmed. */
   readonly instances: number;
-  /** On the logs. */
+  /** The number of commands in the logs. */
   readonly commands: number;
-  /** Messages, and signals, deployments and deletions on each partition, that took effect. */
+  /**
+   * The number of messages that took effect, plus the number of signals, deployments and deletions that did so on each partition.
+   */
   readonly deliveries: number;
-  /** Items of batch operations that have an outcome. */
+  /** The number of batch operation items that were executed, skipped or failed. */
   readonly batchItems: number;
-  /** Instances whose history was deleted, and is gone on every replica. */
+  /** The number of instances whose history was deleted, and is gone on every replica. */
   readonly deletedInstances: number;
-  /** Jobs that were seen to reach a waiting poll in the append that created them. */
+  /** The number of jobs that were activated for a waiting poll in the same log append that created them. */
   readonly sharedAppends: number;
   readonly faults: number;
-  /** Leaders that the partitions have had. */
+  /** The total number of leader epochs of all partitions. */
   readonly epochs: number;
-  /** Replicas that began with a snapshot, since the log had been compacted. */
+  /** The number of replicas that started from a snapshot, because the log had been compacted. */
   readonly restored: number;
   /** How often two replicas were at the same position, and had the same state. */
   readonly compared: number;
 }
 
-/** @throws {Error} what did not hold; the same seed gives the same run */
+/**
+ * Runs the simulation. The same seed always gives the same run.
+ * @throws {Error} if an invariant is violated
+ */
 export async function simulateCluster(seed: number): Promise<ClusterSimulationResult> {
   const cluster = new SimulatedCluster(new VirtualRuntime({ seed, startMs: START_MS }));
   await cluster.run({ hasJobPolicy: seed % 3 === 1, hasWaitingPolls: seed % 3 === 2 });
@@ -150,7 +150,7 @@ class SimulatedCluster {
     await this.#drive(this.#disturb(endMs));
     this.#calmDown();
     await this.#drive(Promise.all([ordering, limiting, polling, this.#pause(LAST_FAULT_MS)]));
-    // Before further failovers, because a new leader would recover a lost permit.
+    // The job policy is checked before further failovers, because a new leader would recover a lost permit and hide the bug.
     if (limited !== undefined) await this.#drive(limited.conclude());
     if (this.#polls !== undefined) await this.#drive(this.#polls.conclude());
     for (let nodeId = 0; nodeId < SIZE.brokers; nodeId++) await this.#leadAlone(nodeId);
@@ -170,7 +170,7 @@ class SimulatedCluster {
     return this.#drive(this.#polls.start());
   }
 
-  /** A fault in the state of a follower shows only when it leads. So each broker leads all partitions, with work to do. */
+  /** Makes one broker lead all partitions and process some work, because a bug in a follower's state shows only once it leads. */
   async #leadAlone(nodeId: number): Promise<void> {
     const others = this.#brokers.processes.filter((_, each) => each !== nodeId);
     for (const other of others) other.hang();
@@ -199,7 +199,7 @@ class SimulatedCluster {
     await endureFault(cluster, fault, nodeId);
   }
 
-  /** @param problemOf says what does not hold yet */
+  /** Advances virtual time until `problemOf` returns undefined, and throws the remaining problem if that takes too long. */
   async #until(problemOf: () => string | undefined): Promise<void> {
     for (let waitedMs = 0; ; waitedMs += 1000) {
       const problem = problemOf();
@@ -272,7 +272,7 @@ class SimulatedCluster {
     faults[Math.floor(this.#upTo(faults.length))]?.();
   }
 
-  /** @returns false when it is away already */
+  /** Kills a broker and starts it again after a delay. Returns false if the broker is already down. */
   #restart(nodeId: number, afterMs: number): boolean {
     const killed = this.#brokers.processes[nodeId];
     if (killed?.isKilled !== false) return false;
@@ -290,7 +290,10 @@ class SimulatedCluster {
       this.#brokers.setPaused(partitionId, false);
   }
 
-  /** Names a condition that is not met yet. The reader of the logs may be a moment behind the responses that clients have got. */
+  /**
+   * Describes an expectation that the logs do not meet yet. Callers retry, because the log reader may lag behind the responses to
+   * clients.
+   */
   #problem(): string | undefined {
     for (const clients of this.#clients) {
       const loss = clients.lossIn(this.#events);

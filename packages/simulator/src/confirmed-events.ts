@@ -5,19 +5,21 @@ import type { BatchOperationEvents } from './batch-operation-events.js';
 import type { DeliveredCommands } from './delivered-commands.js';
 
 export class ConfirmedEvents {
-  /** Keys of process instances. */
+  /** The keys of the process instances that have completed. */
   readonly ended = new Set<string>();
-  /** Keys of jobs. */
+  /** The keys of the jobs that have been completed. */
   readonly completed = new Set<string>();
-  /** Leaders that the logs have had. */
+  /** The total number of leader epochs in the logs. */
   epochs = 0;
   commands = 0;
   /** The records of all partitions, in the order of each partition. */
   readonly records: AnyRecord[] = [];
-  /** For each record, the first record of its append. */
+  /** Maps each record to the first record of the log append that contains it. */
   readonly #appends = new Map<AnyRecord, AnyRecord | undefined>();
   readonly #created = new Set<string>();
-  /** The variables of the orders, which all differ. */
+  /**
+   * The variables of each started `order` instance. Every order has different variables, so a repetition is a duplicate start.
+   */
   readonly #orders = new Set<string>();
 
   constructor(
@@ -26,8 +28,8 @@ export class ConfirmedEvents {
   ) {}
 
   /**
-   * Reads a log as it grows, since its beginning is compacted.
-   * @throws {Error} when something has happened twice
+   * Follows a log while it grows, because compaction would remove its beginning before the simulation ends.
+   * @throws {Error} if an event occurs twice
    */
   async follow(log: PartitionLog): Promise<never> {
     for await (const { payload, leader } of log.follow(LOG_START, new AbortController().signal)) {

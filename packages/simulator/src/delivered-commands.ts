@@ -1,4 +1,7 @@
-/** Checks in the logs that each message, signal, deployment and deletion takes effect exactly once where it has to. */
+/**
+ * Checks in the logs that each message, signal, deployment and deletion takes effect exactly once on every partition that it is
+ * meant for.
+ */
 import { keyToText, type AnyRecord } from '@grevy/protocol';
 import { NOTE } from './simulated-broadcaster.js';
 
@@ -19,12 +22,15 @@ export class DeliveredCommands {
     return this.#delivered.size;
   }
 
-  /** One that has not taken effect yet. */
+  /** Names an expected delivery that has not taken effect yet, if there is one. */
   get missing(): string | undefined {
     return [...this.#expected].find((delivery) => !this.#delivered.has(delivery));
   }
 
-  /** @throws {Error} when something takes effect twice */
+  /**
+   * Registers the deliveries that a record announces or completes.
+   * @throws {Error} if a delivery takes effect twice
+   */
   note(record: AnyRecord): void {
     const { valueType, intent, key, value, partitionId } = record;
     if (valueType === 'MESSAGE' && intent === 'PUBLISHED' && value.name === NOTE) {

@@ -2,7 +2,7 @@
 
 export type Weighted<T> = readonly [weight: number, value: T];
 
-/** How many of the features a seed enables. */
+/** The share of features that a seed enables is drawn from this list. */
 const SHARES_OF_FEATURES = [0.25, 0.4, 0.4, 0.6, 0.9];
 
 export class Dice {
@@ -14,8 +14,8 @@ export class Dice {
   }
 
   /**
-   * Swarm testing (Groce et al., 2012): a seed enables only some features, and uses those often. Two rare features therefore
-   * meet far more often than if every seed used all of them.
+   * Whether this seed enables a feature. Each seed enables only some features and uses them often, so that two rare features are
+   * combined far more often than if every seed used all of them (swarm testing, Groce et al., 2012).
    */
   enables(feature: string): boolean {
     const isEnabled = this.#features.get(feature) ?? this.chance(this.#shareOfFeatures);
@@ -32,7 +32,7 @@ export class Dice {
     return this.random() < probability;
   }
 
-  /** Both limits are included. */
+  /** Returns a random integer from `lowest` to `highest`, both inclusive. */
   integer(lowest: number, highest: number): number {
     return lowest + Math.floor(this.random() * (highest - lowest + 1));
   }
@@ -41,7 +41,7 @@ export class Dice {
     return this.weighted(items.map((item) => [1, item]));
   }
 
-  /** Undefined if there are no items. */
+  /** Returns a random item, or undefined if the list is empty. */
   anyOf<T>(items: readonly T[]): T | undefined {
     return items[this.integer(0, items.length - 1)];
   }
@@ -55,7 +55,7 @@ export class Dice {
     throw new Error('Expected at least one choice with a weight');
   }
 
-  /** Each item with the probability, in their order. */
+  /** Returns a random subset that includes each item with the given probability, in the original order. */
   someOf<T>(items: readonly T[], probability: number): T[] {
     return items.filter(() => this.chance(probability));
   }

@@ -7,12 +7,15 @@ export type TableOf<Row> = (state: EngineState) => { entries(): Iterable<readonl
 
 type KeyedRow<Row> = Row & { readonly key: Key };
 
-/** From the leaders, for oracles. */
+/** Returns the rows of a table from the state of all partition leaders. It is meant for oracles. */
 export function rowsOf<Row>(product: Product, tableOf: TableOf<Row>): KeyedRow<Row>[] {
   return product.partitionIds.flatMap((id) => rowsIn(product.stateOf(id), tableOf));
 }
 
-/** For drawing steps, which must not read the leaders (`Product.replayedStateOf`). */
+/**
+ * Returns the rows of a table from the replayed state. Step generators use this, because they must not read the leaders (see
+ * `Product.replayedStateOf`).
+ */
 export function replayedRowsOf<Row>(product: Product, tableOf: TableOf<Row>): KeyedRow<Row>[] {
   return product.partitionIds.flatMap((id) => rowsIn(product.replayedStateOf(id), tableOf));
 }

@@ -1,4 +1,7 @@
-/** Runs a scenario against the product while the oracles watch: a new one that is drawn step by step, or a given one. */
+/**
+ * Runs a scenario against Grevy and lets the oracles check each step. The scenario is either given, or generated step by step
+ * from a seed.
+ */
 import { DEFAULT_LIMITS } from '@grevy/engine';
 import { messageOf } from '@grevy/protocol/message-of';
 import { seededRandom } from '@grevy/runtime';
@@ -31,11 +34,11 @@ export interface Finding {
 }
 
 export interface Exploration {
-  /** With the steps that were taken, up to the finding. */
+  /** The scenario with the steps that were run, up to the finding if there is one. */
   readonly scenario: Scenario;
-  /** Undefined if every rule was kept. */
+  /** The first violation, or undefined if no rule was broken. */
   readonly finding: Finding | undefined;
-  /** Whether the scenario ended early, because a model loops. */
+  /** Whether the scenario was stopped early, because a model has an endless loop. */
   readonly isAbandoned: boolean;
   /** Maps each operation that was called to whether it succeeded at least once. */
   readonly operations: Readonly<Record<string, boolean>>;
@@ -51,7 +54,7 @@ type Steps = (product: Product, keys: Keys) => Iterable<Step>;
 const STEP_MS = 7;
 const INSPECTION: Inspection = { kind: 'inspect' };
 
-/** The same seed gives the same scenario, as long as the code is the same. */
+/** Generates and runs the scenario of a seed. A seed always gives the same scenario, as long as the code does not change. */
 export function explore(seed: number, oracles = ORACLES): Promise<Exploration> {
   if (seed % 100 >= 90 && oracles === ORACLES) return exploreSizes(seed);
   if (seed % 100 >= 80 && oracles === ORACLES) return exploreRunaways(seed);
@@ -67,7 +70,7 @@ export function explore(seed: number, oracles = ORACLES): Promise<Exploration> {
   });
 }
 
-/** A tenth of the seeds has a small message size, and variables that nearly fill it. */
+/** Explores a scenario with a small maximum message size, and variables that nearly fill it. A tenth of the seeds does this. */
 function exploreSizes(seed: number): Promise<Exploration> {
   const random = sequenceOf(seed, 'steps');
   const opening = largeBufferedMessages(SMALL_MESSAGE_BYTES);
@@ -75,7 +78,7 @@ function exploreSizes(seed: number): Promise<Exploration> {
   return exploreLimit(seed, random, { maxMessageBytes: SMALL_MESSAGE_BYTES }, opening, change);
 }
 
-/** Another tenth has models that never wait, and a small budget for their loops. */
+/** Explores a scenario with models that loop without waiting, and a small loop budget. A tenth of the seeds does this. */
 function exploreRunaways(seed: number): Promise<Exploration> {
   const random = sequenceOf(seed, 'steps');
   return exploreLimit(
@@ -87,7 +90,10 @@ function exploreRunaways(seed: number): Promise<Exploration> {
   );
 }
 
-/** A third tenth has fields at their maximum, whose records may exceed the default message size. */
+/**
+ * Explores a scenario whose request fields have their maximum size, so that records may exceed the default message size. A tenth
+ * of the seeds does this.
+ */
 function exploreMaxima(seed: number): Promise<Exploration> {
   const dice = new Dice(sequenceOf(seed, 'steps'));
   const change = (action: Action) => withFieldAtMaximum(action, dice);
@@ -113,7 +119,10 @@ function exploreLimit(
   });
 }
 
-/** As `explore`, with one, three or five partitions, and with a round trip through each reader at a random resting point. */
+/**
+ * Explores a scenario with one, three or five partitions that, at random steps, exports its state and imports it through each
+ * reader.
+ */
 export function exploreRoundTrips(seed: number): Promise<Exploration> {
   const random = sequenceOf(seed, 'steps');
   const installation = {
@@ -129,7 +138,8 @@ export function exploreRoundTrips(seed: number): Promise<Exploration> {
     const source = drawSteps(product, keys, random, true);
     for (let id = 1; id <= MAX_STEPS; id++) {
       const action = id > (pending.at(-1)?.id ?? Infinity) ? undefined : source.next();
-      // A bundle has no job policies and no pauses of schedules, so the twin would go on differently.
+      // These calls are skipped, because a bundle has no job policies or paused schedules, so the imported copy would behave
+      // differently.
       if (action?.kind === 'call' && /\/(job-policies|schedules)/.test(action.request.operation)) continue;
       const reader = action === undefined ? pending.pop()?.reader : undefined;
       if (action !== undefined) yield { id, ...action };
@@ -148,7 +158,10 @@ export function repeatScenario(
   return run(seed, installation, hasSmallLimit ? SIZE_ORACLES : oracles, () => steps);
 }
 
-/** Runs a scenario in a test. @throws Error if the scenario breaks a rule, or cannot be run to its end */
+/**
+ * Runs a scenario in a test.
+ * @throws Error if the scenario breaks a rule, or cannot be run to its end
+ */
 export async function runScenario(scenario: Scenario, oracles?: readonly CreateOracle[]): Promise<void> {
   const { finding, isAbandoned } = await repeatScenario(scenario, oracles);
   if (finding !== undefined) throw new Error(finding.message);
@@ -182,7 +195,9 @@ function drawInstallation(random: () => number): Installation {
   };
 }
 
-/** Each purpose has its own random numbers, so that a new oracle changes neither the steps nor the other oracles. */
+/**
+ * Returns a separate random sequence for each purpose, so that adding an oracle changes neither the steps nor the other oracles.
+ */
 function sequenceOf(seed: number, purpose: string): () => number {
   const mixed = purpose
     .split('')
@@ -222,7 +237,7 @@ async function run(
   };
 }
 
-/** An exception of the explorer itself is a finding too, so that it is shrunk and cannot pass unnoticed. */
+/** Converts an error to a finding. An exception of the explorer itself also counts, so that it is shrunk and reported. */
 function findingOf(error: unknown, product: Product | undefined): Finding {
   const logged = product?.loggedErrors.at(-1)?.detail;
   const suffix =
@@ -239,7 +254,7 @@ class RunningScenario {
   readonly operations: Record<string, boolean> = {};
   readonly roundTrips: (RoundTrip & { readonly reader: Reader })[] = [];
   readonly #oracles: readonly Oracle[];
-  /** The random numbers of each oracle begin anew in each step. */
+  /** The random sequence of each oracle. The sequences are seeded again for each step. */
   readonly #sequences = new Map<CreateOracle, () => number>();
   #phase = 'start';
 

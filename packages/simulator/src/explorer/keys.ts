@@ -1,7 +1,7 @@
 /** The placeholders by which steps name keys. `$7.job.0` is the key of the first job that appeared in the records of step 7. */
 import { type AnyRecord, type Key, keyToText, NO_KEY, type ValueType } from '@grevy/protocol';
 
-/** The events of these value types have a key of this kind. */
+/** The kind of key that the events of each value type have. */
 const KIND_OF_VALUE_TYPE = {
   PROCESS_INSTANCE: 'elementInstance',
   JOB: 'job',
@@ -46,10 +46,10 @@ export const PLACEHOLDER = /\$\d+\.[a-zA-Z]+\.\d+/g;
 export class Keys {
   readonly #byKind = new Map<KeyKind, Map<Key, KnownKey>>();
   readonly #byPlaceholder = new Map<string, Key>();
-  /** By the part of a placeholder before its index. */
+  /** The number of placeholders issued so far for each prefix, such as `$7.job`. */
   readonly #counts = new Map<string, number>();
 
-  /** Takes the records that were written during a step. */
+  /** Assigns placeholders to the new keys in the records that a step has written. */
   note(stepId: number, records: readonly AnyRecord[]): void {
     for (const record of records) {
       const kind = kindOf(record);
@@ -67,19 +67,19 @@ export class Keys {
     }
   }
 
-  /** All keys that there have been, the oldest first. A process instance is not among the element instances. */
+  /** Returns all keys of a kind that have ever appeared, oldest first. Process instances do not count as element instances. */
   ofKind(kind: KeyKind): readonly KnownKey[] {
     return [...(this.#byKind.get(kind)?.values() ?? [])];
   }
 
-  /** Undefined for a key that no event of this kind has had. */
+  /** Returns the placeholder of a key, or undefined if no event of this kind has had the key. */
   placeholderOf(kind: KeyKind, key: Key): string | undefined {
     return this.#byKind.get(kind)?.get(key)?.placeholder;
   }
 
   /**
-   * Replaces the placeholders in all strings of plain data, also in parts of strings.
-   * @returns undefined if one of them stands for nothing
+   * Replaces the placeholders anywhere in the strings of JSON data with their keys. Returns undefined if a placeholder is
+   * unknown.
    */
   resolve<Data>(data: Data): Data | undefined {
     const text = JSON.stringify(data);

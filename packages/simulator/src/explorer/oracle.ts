@@ -1,4 +1,4 @@
-/** An oracle judges what the product did, and shares no code with what it judges. */
+/** The interface of test oracles. An oracle checks the product's behaviour, and shares no code with the part that it checks. */
 import type { AnyRecord } from '@grevy/protocol';
 import type { Product, Request, Response } from './product.js';
 import type { Action } from './scenario.js';
@@ -8,15 +8,15 @@ export interface Exchange {
   readonly caller: string;
   readonly request: Request;
   readonly response: Response;
-  /** The records that were written between the request and the next resting point. */
+  /** The records that were written from the request until the product was idle again. */
   readonly records: readonly AnyRecord[];
 }
 
-/** Something that did not hold. */
+/** The error that an oracle throws when the product breaks a rule. */
 export class Violation extends Error {
   /**
-   * @param rule names the rule and the operation or entity, without keys or other values. A smaller scenario shows the same
-   * fault if it breaks the same rule.
+   * @param rule names the broken rule and the operation or entity, without keys or other values. Shrinking assumes that two
+   * scenarios which break the same rule show the same bug.
    */
   constructor(
     readonly rule: string,
@@ -26,26 +26,32 @@ export class Violation extends Error {
   }
 }
 
-/** Each method throws a `Violation`. The requests that an oracle makes itself are not shown to oracles. */
+/**
+ * The hooks of an oracle, each of which throws a `Violation` if its check fails. Requests that an oracle sends itself do not
+ * trigger the hooks.
+ */
 export interface Oracle {
-  /** Before each request of the scenario. The oracle may read, and changes nothing. */
+  /** Called before each request of the scenario. The oracle may read, but must not change anything. */
   beforeCall?(caller: string, request: Request): Promise<void>;
-  /** After each request of the scenario. */
+  /** Called after each request of the scenario. */
   afterCall?(exchange: Exchange): void | Promise<void>;
-  /** After each action of the scenario. `response` is that of a call or a deployment. */
+  /** Called after each action of the scenario. `response` is only set if the action was a call or a deployment. */
   afterAction?(action: Action, response: Response | undefined): Promise<void>;
-  /** After some steps, and after the last one. The oracle may read, and changes nothing. */
+  /** Called periodically and after the last step. The oracle may read, but must not change anything. */
   inspect?(): void | Promise<void>;
-  /** Once, after the last inspection. The oracle may change the product; afterwards all oracles inspect once more. */
+  /**
+   * Called once after the last inspection. The oracle may change the product's state, in which case all oracles inspect once
+   * more.
+   */
   conclude?(): void | Promise<void>;
-  /** Frees what the oracle has started, also after a finding. */
+  /** Releases the oracle's resources. It is also called after a finding. */
   close?(): Promise<void>;
 }
 
-/** @param random is the oracle's own sequence, so that its choices do not change the scenario */
+/** Creates an oracle. `random` is the oracle's own random sequence, so that its choices do not change the scenario. */
 export type CreateOracle = (product: Product, random: () => number) => Oracle;
 
-/** The first line of a message without its numbers and quoted names, as a part of a rule. */
+/** Returns the first line of a message without its numbers and quoted names, for use in the name of a rule. */
 export function withoutValues(message: string): string {
   const [line = ''] = message.split('\n');
   return line.replaceAll(/'[^']*'|"[^"]*"|\d+/g, '…').slice(0, 160);

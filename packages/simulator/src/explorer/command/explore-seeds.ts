@@ -1,4 +1,4 @@
-/** Explores seeds in some threads at once, and reports the first finding of each rule. */
+/** Explores seeds in several threads in parallel, and reports the first violation of each rule. */
 import { SYSTEM_RUNTIME } from '@grevy/runtime';
 import { TaskThread } from '../../task-thread.js';
 import { crashedExploration, type Exploration } from '../exploration.js';

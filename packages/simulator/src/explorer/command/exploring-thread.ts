@@ -1,4 +1,6 @@
-/** A thread that is sent a seed to explore or a scenario to repeat, and answers with the `Exploration`. */
+/**
+ * The worker thread of the explorer. It receives a seed to explore or a scenario to repeat, and responds with the `Exploration`.
+ */
 import { parentPort } from 'node:worker_threads';
 import { explore, exploreRoundTrips, repeatScenario } from '../exploration.js';
 import type { Scenario } from '../scenario.js';

@@ -1,4 +1,4 @@
-/** `npm run explore`: explores new seeds, prints what they find, and ends with 1 if they find anything new. */
+/** `npm run explore`: runs the scenarios of new seeds, prints their findings, and exits with code 1 if there are any. */
 import { messageOf } from '@grevy/protocol/message-of';
 import { exploreSeeds } from './explore-seeds.js';
 import { parseRunOptions, type RunOptions, USAGE } from './run-options.js';

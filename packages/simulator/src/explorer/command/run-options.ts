@@ -22,7 +22,10 @@ export interface RunOptions {
 
 const FIRST_SEEDS = 1_000_000_000;
 
-/** @throws Error for an unknown option or a value that is out of range */
+/**
+ * Parses the command line.
+ * @throws Error if an option is unknown or a value is out of range
+ */
 export function parseRunOptions(args: string[]): RunOptions {
   const text = { type: 'string' } as const;
   const options = {

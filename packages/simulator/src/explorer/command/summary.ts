@@ -7,7 +7,7 @@ export class Summary {
   readonly #seedsByRule = new Map<string, number[]>();
   /** For each operation that was called, whether it ever succeeded. */
   readonly #operations = new Map<string, boolean>();
-  /** By reader. */
+  /** The round trip counts for each import reader. */
   readonly #roundTrips = new Map<
     string,
     { trips: number; compared: number; inexact: number; damaged: number }
@@ -18,7 +18,7 @@ export class Summary {
     return this.#seedsByRule.size > 0;
   }
 
-  /** @returns whether the exploration is the first to break its rule */
+  /** Adds an exploration to the totals. Returns true if it has a finding for a rule that no earlier exploration has broken. */
   add({ scenario, finding, isAbandoned, operations, recordCount, roundTrips }: Exploration): boolean {
     const counts = this.#counts;
     counts.seeds += 1;
@@ -49,7 +49,7 @@ export class Summary {
     return `Seeds: ${seeds}, failed: ${failed}, broken rules: ${this.#seedsByRule.size}`;
   }
 
-  /** @param cpuMs of the whole run */
+  /** Formats the final report. `cpuMs` is the processor time of the whole run. */
   format(cpuMs: number): string {
     const { seeds, abandoned, steps, records } = this.#counts;
     const failing = [...this.#operations].flatMap(([name, isSuccess]) => (isSuccess ? [] : [name])).sort();

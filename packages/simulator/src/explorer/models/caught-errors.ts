@@ -1,4 +1,6 @@
-/** Lets the events that catch all errors write down what `caught error` gives, for oracles/caught-errors.ts. */
+/**
+ * Adds mappings that store `caught error()` in a variable at every catch-all error event, which oracles/caught-errors.ts checks.
+ */
 import type { Drawing } from './drawing.js';
 import { ERROR_VARIABLE } from './names.js';
 import { setAttributes } from './process-graph.js';

@@ -1,6 +1,6 @@
 /**
- * Draws a process by editing it at random, and its next version by editing it further. Unlike the block-structured processes
- * of the engine's tests, these need not be able to end by themselves.
+ * Generates a process by applying random edits, and its next version by applying further edits. Unlike the block-structured
+ * processes of the engine's tests, these processes may be unable to complete.
  */
 import type { Dice, Weighted } from '../dice.js';
 import { askForActors } from './actors.js';
@@ -11,14 +11,20 @@ import { problemsOfModel } from './model-problems.js';
 import { ProcessGraph, setAttributes } from './process-graph.js';
 import { REVISIONS } from './revisions.js';
 
-/** The versions at which the meaning of a model changes, and the latest. A model without a version counts as one of 8.3. */
+/**
+ * The platform versions for models: each version at which the semantics change, and the latest. A model without a version counts
+ * as 8.3.
+ */
 const CLASSIC_PLATFORMS = [undefined, '8.3'];
 const MODERN_PLATFORMS = [undefined, '8.4', '8.5', '8.9', '8.9', '8.10'];
 
-/** Edits do not know of each other, so two may conflict, as two catch events for one message do. */
+/**
+ * How often the edits are drawn again if the model is invalid. Independent edits can conflict, such as two catch events for one
+ * message.
+ */
 const MAX_ATTEMPTS = 20;
 
-/** @returns the text of a valid process */
+/** Generates a random valid process, and returns its text in the model language. */
 export function drawProcess(dice: Dice, id: string, callableIds: readonly string[]): string {
   return editUntilValid(dice, `process ${id}\n`, callableIds, (drawing) => {
     const { graph } = drawing;

@@ -1,4 +1,4 @@
-/** What is known while one process is drawn. */
+/** The context for generating one random process. */
 import type { Dice } from '../dice.js';
 import type { ProcessGraph } from './process-graph.js';
 
@@ -7,6 +7,6 @@ export interface Drawing {
   readonly graph: ProcessGraph;
   /** The IDs of the processes that this one may call. */
   readonly callableIds: readonly string[];
-  /** If false, the model has only what Zeebe 8.3 executes, and gets the first semantics level. */
+  /** Whether the model may use features that are newer than Zeebe 8.3. Otherwise it gets the first semantics level. */
   readonly isModern: boolean;
 }

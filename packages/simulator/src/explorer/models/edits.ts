@@ -1,4 +1,7 @@
-/** The edits by which a process grows: one for each element type of the engine. An edit that finds no place does nothing. */
+/**
+ * The random edits that extend a process, one for each element type. An edit does nothing if the process has no suitable place
+ * for it.
+ */
 import type { BpmnElementType } from '@grevy/bpmn';
 import type { ModelElement, ModelFlow } from '../../model-language.js';
 import type { Drawing } from './drawing.js';
@@ -19,7 +22,7 @@ import { type Attributes, elementsIn, isActivity, isAdHoc, isBrake, setAttribute
 
 export type Edit = (drawing: Drawing) => void;
 
-/** The weight of each edit, if the seed enables it. */
+/** The edit for each element type, with the weight that it has if the seed enables it. */
 export const EDITS: Readonly<Record<BpmnElementType, readonly [weight: number, edit: Edit]>> = {
   PROCESS: [1, describeProcess],
   TASK: [0.5, inserting('task')],
@@ -55,14 +58,17 @@ function add(drawing: Drawing, scope: ModelElement, type: string, attributes: At
   return element;
 }
 
-/** A task at which a token waits, so that requests meet running instances. */
+/** Adds a task at which a token waits, so that later requests find running instances. */
 function addWaitingTask(drawing: Drawing, scope: ModelElement, attributes: Attributes = {}): ModelElement {
   return drawing.dice.chance(drawing.dice.enables('USER_TASK') ? 0.7 : 0.15)
     ? add(drawing, scope, 'userTask', { ...drawUserTask(drawing), ...attributes })
     : add(drawing, scope, 'serviceTask', { ...drawJob(drawing), ...attributes });
 }
 
-/** Leads from an element over a task to an end. A path that can run repeatedly gets a brake as its task. */
+/**
+ * Adds a path from `first` through a task to an end. If the path can run repeatedly, the task is a brake: a service task that
+ * keeps it from looping on its own.
+ */
 export function addPath(drawing: Drawing, first: ModelElement, isRepeatable = false): void {
   const { graph } = drawing;
   const scope = graph.scopeOf(first);
@@ -151,7 +157,7 @@ function makeMultiInstance(drawing: Drawing): void {
   decorate(drawing, activity);
 }
 
-/** The new start event leads where the first one does. */
+/** Adds a start event that leads to the same element as the first start event. */
 function addStartEvent(drawing: Drawing): void {
   const { graph } = drawing;
   const first = elementsIn(graph.process).find(({ type }) => type === 'startEvent');
@@ -189,7 +195,10 @@ function attachBoundaryEvent(drawing: Drawing): void {
   else addPath(drawing, event, !isInterrupting);
 }
 
-/** Usually a throw event follows the activity. Otherwise only another edit's throw event starts the handler. */
+/**
+ * Adds a compensation handler to an activity, and usually a throw event after it. Otherwise only another edit's throw event can
+ * trigger the handler.
+ */
 function addCompensation(drawing: Drawing, activity: ModelElement): void {
   const { dice, graph } = drawing;
   const scope = graph.scopeOf(activity);
@@ -211,7 +220,7 @@ function defineEndEvent(drawing: Drawing): void {
   decorate(drawing, event);
 }
 
-/** A fork with two tasks, and the join of the same type. */
+/** Returns an edit that inserts a forking gateway, two tasks, and a joining gateway of the same type. */
 function branching(type: string): Edit {
   return (drawing) =>
     atFlow(drawing, (flow, scope) => {
@@ -247,7 +256,7 @@ function insertEventBasedGateway(drawing: Drawing): void {
   });
 }
 
-/** Behind an activity, a gateway may lead back to it. */
+/** Adds a gateway after an activity, with a conditional flow that leads back to the activity. */
 function addLoop(drawing: Drawing): void {
   const { dice, graph } = drawing;
   const activity = drawActivity(drawing);

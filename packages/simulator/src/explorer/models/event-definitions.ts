@@ -1,4 +1,7 @@
-/** Draws event definitions: each type, at each position where it is executed (docs/reference/bpmn.md). */
+/**
+ * Generates random event definitions of every type, for every position in which the engine supports them
+ * (docs/reference/bpmn.md).
+ */
 import type { BpmnEventType } from '@grevy/bpmn';
 import type { Drawing } from './drawing.js';
 import {
@@ -45,7 +48,7 @@ const condition: Definition = ({ dice }) => ({
   variableEvents: dice.oneOf([undefined, undefined, 'create', 'update']),
 });
 
-/** A worker sends the message, or the engine publishes it. */
+/** Generates a message throw event, whose message is either sent by a job worker or published by the engine. */
 export const thrownMessage: Definition = ({ dice, isModern }) => ({
   messageThrow: dice.oneOf(THROWN_MESSAGES),
   ...(isModern && dice.chance(0.6)
@@ -53,7 +56,10 @@ export const thrownMessage: Definition = ({ dice, isModern }) => ({
     : { type: dice.oneOf(JOB_TYPES) }),
 });
 
-/** Links and the boundary events of compensation come with a second element, so `edits.ts` draws them. */
+/**
+ * The generator for each event type and position. Links and compensation boundary events need a second element, so `edits.ts`
+ * generates them.
+ */
 const DEFINITIONS: Readonly<Record<DrawnEventType, Partial<Record<EventPosition, Definition>>>> = {
   NONE: { throw: none, end: none },
   MESSAGE: {
@@ -100,13 +106,13 @@ const DEFINITIONS: Readonly<Record<DrawnEventType, Partial<Record<EventPosition,
 
 const MODERN_TYPES: readonly string[] = ['CONDITIONAL', 'COMPENSATION'] satisfies DrawnEventType[];
 
-/** The attributes that make up a definition, and that a new definition replaces. */
+/** The attributes of an event definition, which are removed when the event gets a new definition. */
 export const DEFINITION_ATTRIBUTES = [
   ...['onMessage', 'correlationKey', 'signal', 'error', 'escalation'],
   ...['timeDuration', 'timeDate', 'timeCycle', 'condition', 'variableEvents'],
 ];
 
-/** Messages, the most common events, stand in if the seed enables no type that fits the position. */
+/** Generates an event definition for a position. It falls back to a message event if the seed enables no type that fits there. */
 export function drawEventDefinition(drawing: Drawing, position: EventPosition): Attributes {
   const { dice, isModern } = drawing;
   const enabled = Object.entries(DEFINITIONS)

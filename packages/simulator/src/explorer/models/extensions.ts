@@ -17,7 +17,10 @@ import {
 } from './names.js';
 import { type Attributes, isActivity, isEventSubProcess, setAttributes } from './process-graph.js';
 
-/** As job types, the first expression always fails, and the second fails until the variable `item` is a string. */
+/**
+ * Expressions for job types that cause incidents. `=missing()` always fails, and `=item` fails until the variable `item` is a
+ * string.
+ */
 const FAILING_JOB_TYPES = ['=missing()', '=missing()', '=item'];
 
 const TASK_EVENTS = ['creating', 'assigning', 'updating', 'completing', 'canceling'];
@@ -148,7 +151,7 @@ export function decorate(drawing: Drawing, element: ModelElement): void {
   });
 }
 
-/** Only the search of message subscriptions shows these. */
+/** Generates extension properties for a message event. They only affect the search for message subscriptions. */
 function drawProperties({ dice }: Drawing, { attributes }: ModelElement): Attributes {
   const some = (value: string) => (attributes.has('onMessage') && dice.chance(0.3) ? value : undefined);
   return {
@@ -157,7 +160,7 @@ function drawProperties({ dice }: Drawing, { attributes }: ModelElement): Attrib
   };
 }
 
-/** Spec 30 §5.1 and spec 36 §5. */
+/** Returns the execution listener events that an element supports (spec 30 §5.1 and spec 36 §5). */
 function executionEventsOf({ type, attributes }: ModelElement): readonly string[] {
   if (attributes.has('compensatedBy')) return [];
   const hasStart = type !== 'startEvent' && type !== 'boundaryEvent';
@@ -170,7 +173,7 @@ function executionEventsOf({ type, attributes }: ModelElement): readonly string[
   ];
 }
 
-/** A mapping copies a variable into another scope under the same name, or overwrites it. */
+/** Generates input and output mappings, each of which copies a variable under the same name or overwrites it with a constant. */
 function drawMappings({ dice }: Drawing, element: ModelElement): Attributes {
   const hasInput = isActivity(element) || isEventSubProcess(element);
   const hasOutput = hasInput || /^(start|boundary|intermediateCatch)Event$/.test(element.type);

@@ -1,8 +1,8 @@
-/** Whether a model can be deployed. */
+/** Checks whether a model can be deployed. */
 import { readBpmn } from '@grevy/bpmn';
 import { modelToXml } from '../../model-language.js';
 
-/** @returns the messages with which a deployment of the model text would be rejected */
+/** Returns the messages with which a deployment of the model would be rejected. The list is empty for a valid model. */
 export function problemsOfModel(text: string): readonly string[] {
   const bytes = new TextEncoder().encode(modelToXml(text));
   const result = readBpmn(

@@ -2,10 +2,12 @@
 import type { Dice } from '../dice.js';
 import type { Json } from '../product.js';
 
-/** A process calls only those that follow it here, so no call is recursive. */
+/** The IDs of the generated processes. A process only calls processes that come later in this list, so no call is recursive. */
 export const PROCESS_IDS = ['order', 'claim', 'delivery'] as const;
 
-/** Only clients send these two. A model that sent one could start itself for ever. */
+/**
+ * The messages and signals of start events. Only clients send them, because a model that threw one could start itself endlessly.
+ */
 export const START_MESSAGES = ['ordered', 'claimed'] as const;
 export const START_SIGNALS = ['opened'] as const;
 
@@ -22,7 +24,7 @@ export const LISTENER_TYPES = ['check', 'notify'] as const;
 export const VERSION_TAGS = ['v1', 'v2'] as const;
 export const CLUSTER_VARIABLE_NAMES = ['limit', 'region'] as const;
 
-/** Only the mappings of actors.ts set these two. */
+/** The variables that only the mappings of actors.ts set. */
 export const ACTORS_VARIABLE = 'actors';
 export const COMPLETER_VARIABLE = 'completer';
 
@@ -40,7 +42,10 @@ export const DOCUMENT_REFERENCE = {
   contentHash: '8097868b8350ef9ac3a95df806e23b3585779acabf22bb8ef938fcc9ad292f68',
 } as const;
 
-/** The usual values of each variable. Models correlate messages by `key`, and loop over `items`. The last two name cases. */
+/**
+ * The usual values of each variable. Models correlate messages by `key` and loop over `items`. The last two variables give a case
+ * its display name.
+ */
 const VARIABLE_VALUES: Readonly<Record<string, readonly Json[]>> = {
   key: CORRELATION_KEYS,
   x: [0, 1, 2, 3],
@@ -61,15 +66,18 @@ export function drawValue(dice: Dice, name: string): Json {
   return dice.oneOf(usual ?? UNUSUAL_VALUES);
 }
 
-/** @param probability that of each variable to be present */
+/** Generates random variables. Each variable is included with the given probability. */
 export function drawVariables(dice: Dice, probability: number): Record<string, Json> {
   const names = dice.someOf(VARIABLE_NAMES, probability);
   return Object.fromEntries(names.map((name) => [name, drawValue(dice, name)]));
 }
 
-/** Every tenant has this secret, and no other. */
+/** The name of the only secret, which every tenant has. */
 export const SECRET_NAME = 'KEY';
 export const SECRET_VALUE_PREFIX = 'explored-secret-of-';
-/** An input mapping puts a secret into the first of these variables, and only the text of its reference into the second. */
+/**
+ * An input mapping puts a secret into `SECRET_VARIABLE`, but only text that looks like a secret reference into
+ * `IMITATED_SECRET_VARIABLE`.
+ */
 export const SECRET_VARIABLE = 'credential';
 export const IMITATED_SECRET_VARIABLE = 'imitation';

@@ -1,12 +1,12 @@
 /** A process of the model language as a graph that can be edited. */
 import { formatModel, type ModelElement, type ModelFlow, parseModel } from '../../model-language.js';
 
-/** An attribute that is undefined is left out. */
+/** The attributes of an element. An undefined value omits the attribute. */
 export type Attributes = Readonly<Record<string, string | undefined>>;
 
 /**
- * The ID prefix of the service task that lies on every path that can run repeatedly. Each round then needs a request, and the
- * product always comes to rest. Edits leave such a task as it is, and remove it only with its path.
+ * The ID prefix of a brake: a service task on every path that can run repeatedly. Each round of a loop then needs a request, so
+ * the engine always becomes idle. Edits never change a brake, and remove it only together with its path.
  */
 const BRAKE = 'again';
 
@@ -64,7 +64,7 @@ export class ProcessGraph {
     return this.scopes.find(({ children }) => children.includes(node)) ?? this.process;
   }
 
-  /** IDs are numbered by type, so different processes have equal IDs, which a migration maps to each other. */
+  /** Adds an element to a scope. IDs are numbered by type, so that different processes share IDs that a migration can map. */
   add(scope: ModelElement, type: string, attributes: Attributes = {}, idPrefix = type): ModelElement {
     const element = { id: this.#freeId(idPrefix), type, attributes: new Map<string, string>(), children: [] };
     setAttributes(element, attributes);
@@ -82,7 +82,7 @@ export class ProcessGraph {
     return flow;
   }
 
-  /** The flow keeps its ID and its condition, as in the Modeler. */
+  /** Changes the target of a flow. The flow keeps its ID and its condition, as it does in the Modeler. */
   redirect(flow: ModelFlow, targetId: string): void {
     const { children } = this.scopeOf(flow);
     children.splice(children.indexOf(flow), 1, { ...flow, target: targetId });
@@ -94,7 +94,7 @@ export class ProcessGraph {
     this.connect(last, flow.target);
   }
 
-  /** Leads the flows that enter the element to its successor. @returns whether there is a successor */
+  /** Redirects an element's incoming flows to its successor. Returns false if it has no successor. */
   bypass(element: ModelElement): boolean {
     const flows = flowsIn(this.scopeOf(element));
     const outgoing = flows.filter(({ source }) => source === element.id);
@@ -105,7 +105,10 @@ export class ProcessGraph {
     return true;
   }
 
-  /** Also removes whatever can no longer be reached. A brake and a flow take their paths with them; other elements are bypassed. */
+  /**
+   * Removes a node and everything that becomes unreachable. Removing a flow or a brake task cuts its path, while other elements
+   * are bypassed.
+   */
   remove(node: ModelElement | ModelFlow): void {
     const scope = this.scopeOf(node);
     if ('type' in node && !isBrake(node)) this.bypass(node);

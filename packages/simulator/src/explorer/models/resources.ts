@@ -3,7 +3,7 @@ import type { Dice } from '../dice.js';
 import type { ScenarioFile } from '../scenario.js';
 import { DECISION_ID, FORM_ID, SCRIPT_ID, VERSION_TAGS } from './names.js';
 
-/** The files that the model texts refer to. Their content varies, so that a later deployment often adds a version. */
+/** Generates the files that the models refer to. Their content varies, so that a later deployment often creates a new version. */
 export function drawResources(dice: Dice, models: readonly string[]): ScenarioFile[] {
   const versionTag = dice.oneOf(VERSION_TAGS);
   const files = [

@@ -1,4 +1,4 @@
-/** The edits that only a later version of a process gets: they remove, move or change what is there. */
+/** The edits that are only applied to later versions of a process. They remove, move or change existing elements. */
 import type { ModelElement } from '../../model-language.js';
 import type { Drawing } from './drawing.js';
 import { atFlow, type Edit } from './edits.js';
@@ -52,7 +52,7 @@ function positionOf({ type, attributes }: ModelElement): EventPosition {
   return type === 'startEvent' ? 'start' : 'catch';
 }
 
-/** A user task may change between a job and a native task. */
+/** Replaces the settings of a random task. A user task may switch between job-based and native. */
 function redefineTask(drawing: Drawing): void {
   const task = drawElement(drawing, ({ type }) => type === 'userTask' || type === 'serviceTask');
   if (task === undefined) return;

@@ -5,11 +5,11 @@ import { isBrake, ProcessGraph } from './process-graph.js';
 
 type Reduction = (graph: ProcessGraph) => void;
 
-/** Without one of these, an element would be of another kind, or could run for ever. */
+/** Shrinking keeps these attributes, because without them an element would change its kind or could loop endlessly. */
 const STRUCTURAL_ATTRIBUTES =
   /^(attachedTo|triggeredByEvent|interrupting|cancelActivity|forCompensation|default)$/;
 
-/** Yields valid variants of the text of one process, each with one part less. Those that lack the most come first. */
+/** Yields the valid variants of a process that lack one element, flow or attribute, smallest first. */
 export function* shrinkModel(text: string): Generator<string> {
   const original = new ProcessGraph(text);
   const variants = reductionsOf(original).map((reduce) => {
@@ -35,7 +35,7 @@ function reductionsOf({ process, elements, flows }: ProcessGraph): Reduction[] {
   return [...removals, ...simplifications];
 }
 
-/** Each leaves out an attribute or one listener. */
+/** Returns functions that each remove one attribute or one listener from the element. */
 function simplificationsOf(element: ModelElement): ((attributes: Map<string, string>) => void)[] {
   return [...element.attributes]
     .filter(([name]) => !STRUCTURAL_ATTRIBUTES.test(name))

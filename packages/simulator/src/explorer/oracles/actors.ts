@@ -1,4 +1,6 @@
-/** `started by`, `completed by` and the headers of task listeners name the senders of the commands (spec 31 §11). */
+/**
+ * Checks that `started by()`, `completed by()` and the headers of task listeners name the senders of the commands (spec 31 §11).
+ */
 import { type AnyRecord, type Key, MIGRATION_ACTION, type RecordOf, type ValueOf } from '@grevy/protocol';
 import { ACTORS_VARIABLE, COMPLETER_VARIABLE } from '../models/names.js';
 import { type Oracle, Violation } from '../oracle.js';
@@ -26,7 +28,7 @@ export function actorsOracle(product: Product): Oracle {
   };
 }
 
-/** @param records of one partition */
+/** Checks the actors in the records of one partition. */
 export function checkActors(records: readonly AnyRecord[]): void {
   const check = new ActorCheck(records);
   for (const record of records) if (record.recordType === 'EVENT') check.read(record);
@@ -36,12 +38,15 @@ class ActorCheck {
   readonly #records: ReadonlyMap<number, AnyRecord>;
   readonly #starters = new Map<Key, Person>();
   readonly #elements = new Map<Key, ValueOf<'PROCESS_INSTANCE'>>();
-  /** These three by the key of a task's element instance. */
+  /** This map and the next two are keyed by the element instance of a task. */
   readonly #assignees = new Map<Key, string>();
   readonly #actors = new Map<Key, Person>();
   readonly #completers = new Map<Key, Person>();
   readonly #completions: Completion[] = [];
-  /** Process instances whose completions a migration may have renamed, or has found unrecorded. */
+  /**
+   * The process instances whose completions are not checked, because a migration may have renamed their tasks or found
+   * completions unrecorded.
+   */
   readonly #unjudged = new Set<Key>();
   #lastElementEvent: RecordOf<'PROCESS_INSTANCE'> | undefined;
 
@@ -50,7 +55,10 @@ class ActorCheck {
     this.#findStarters(records.filter(({ recordType }) => recordType === 'EVENT'));
   }
 
-  /** Once a throwing element has run in a batch, the further messages and signals of that batch are those of a process. */
+  /**
+   * Determines who started each instance. Messages and signals that follow a throw event in the same batch come from a process,
+   * not from the caller.
+   */
   #findStarters(events: readonly AnyRecord[]): void {
     const publishers = new Map<Key, Person>();
     const batchesWithThrows = new Set<number>();
@@ -107,12 +115,12 @@ class ActorCheck {
       this.#completers.set(elementInstanceKey, this.#completer(event, value.assignee));
     if (intent === 'COMPLETED') this.#complete(value, this.#completers.get(elementInstanceKey) ?? null);
     const isOwnCommand = this.#commandOf(event)?.key === key;
-    // What a migration changes comes from the model, and has no actor.
+    // A change by a migration comes from the model, and has no actor.
     if (value.action === MIGRATION_ACTION) return void this.#actors.set(elementInstanceKey, null);
-    // An update that changes the assignee goes on as an assignment, with the same action and actor.
+    // An update that changes the assignee continues as an assignment, with the same action and actor.
     const continuesUpdate = intent === 'ASSIGNING' && value.action !== '' && !isOwnCommand;
     if (!intent.endsWith('ING') || continuesUpdate) return;
-    // The engine itself creates and cancels a task, and assigns it to the assignee of the model.
+    // There is no actor when the engine itself creates or cancels a task, or assigns it to the assignee from the model.
     const isRequested = intent === 'UPDATING' || (intent !== 'CANCELING' && isOwnCommand);
     this.#actors.set(elementInstanceKey, isRequested ? this.#personBehind(event) : null);
   }

@@ -1,11 +1,11 @@
-/** `caught error()` gives an error that was thrown at the process instance that reads it (spec 11 §11.11.4). */
+/** Checks that `caught error()` returns an error that was thrown in the process instance that reads it (spec 11 §11.11.4). */
 import type { AnyRecord, Key, RecordOf } from '@grevy/protocol';
 import { ERROR_VARIABLE } from '../models/names.js';
 import { type Oracle, Violation } from '../oracle.js';
 import type { Product } from '../product.js';
 
 interface Thrown {
-  /** No record has the code of an end event. */
+  /** The error code. It is absent for an error end event, whose code is in no record. */
   readonly code?: string;
   readonly message: string;
   readonly elementId: string;
@@ -20,11 +20,11 @@ export function caughtErrorsOracle(product: Product): Oracle {
   };
 }
 
-/** @param records of one partition */
+/** Checks the caught errors in the records of one partition. */
 export function checkCaughtErrors(records: readonly AnyRecord[]): void {
   const events = records.filter(({ recordType }) => recordType === 'EVENT');
   const errorsOfInstances = new Map<Key, readonly Thrown[]>();
-  /** A migration or a modification may give these instances an event without an error. */
+  /** The instances that were migrated or modified, in which an error event can be activated without an error. */
   const repaired = new Set<Key>();
   let element: RecordOf<'PROCESS_INSTANCE'> | undefined;
   for (const [index, event] of events.entries()) {

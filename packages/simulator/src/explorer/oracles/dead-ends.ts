@@ -1,11 +1,14 @@
-/** The oracle of dead ends: an operator can bring every instance to an end, and nothing of it stays open. */
+/** The dead-end oracle checks that an operator can end every instance, and that no state of the instance is left behind. */
 import { type Key, keyToText } from '@grevy/protocol';
 import { rowsOf } from '../engine-rows.js';
 import { type Oracle, Violation } from '../oracle.js';
 import { ADMINISTRATOR, type Json, type Product } from '../product.js';
 import { checkNothingIsLeft, checkOwners, checkStartLocks, checkWaitStates } from './instance-state.js';
 
-/** Each attempt gets past at least one listener, and no drawn model calls more of them while it is canceled. */
+/**
+ * The maximum number of attempts to end an instance. Each attempt passes at least one listener, and no generated model runs more
+ * listeners during a cancellation.
+ */
 const MAX_ATTEMPTS = 40;
 
 export function deadEndsOracle(product: Product, random: () => number): Oracle {
@@ -47,9 +50,9 @@ function healthyListenerJobs(product: Product): readonly Key[] {
     .map(({ key }) => key);
 }
 
-/** Uses only the REST API to change something. */
+/** A simulated operator who ends instances, and changes the state only through the REST API. */
 class Operator {
-  /** Each operation that was tried on the present instance, with its status. */
+  /** The operations that were tried on the current instance, each with its response status. */
   readonly #tried = new Set<string>();
 
   constructor(
@@ -57,7 +60,10 @@ class Operator {
     private readonly random: () => number,
   ) {}
 
-  /** @throws Violation if the instance is still there after every remedy */
+  /**
+   * Cancels an instance, and tries further remedies until it has ended.
+   * @throws Violation if the instance is still running after all attempts
+   */
   async end(key: Key): Promise<void> {
     const path = { processInstanceKey: keyToText(key) };
     const cancel = (body?: Json) =>

@@ -1,4 +1,4 @@
-/** No request gives 500 or INTERNAL, no instance is banned, and no error is logged. */
+/** Checks that no request fails with 500 or INTERNAL, that no instance is banned, and that no error is logged. */
 import { type Oracle, Violation, withoutValues } from '../oracle.js';
 import type { Product } from '../product.js';
 

@@ -1,15 +1,21 @@
-/** The invariants of the state of running instances at every resting point, and of the state that they leave behind. */
+/**
+ * Checks the invariants of the state of running instances whenever the engine is idle, and that ended instances leave no state
+ * behind.
+ */
 import type { Key } from '@grevy/protocol';
 import { rowsOf, type TableOf } from '../engine-rows.js';
 import { Violation } from '../oracle.js';
 import type { Product } from '../product.js';
 
-/** The tables that have rows while no instance runs. Every other table, also a new one, has to be empty then. */
+/**
+ * Matches the tables that may have rows while no instance is running. Every other table, including any new one, must then be
+ * empty.
+ */
 const LASTING_TABLES = new RegExp(
   `^(${[
     '(process|decision|form|resource|tagged)-(definitions|requirements|requirements-versions|versions)',
     'decisions|forms|resources|deleted-resources',
-    // The rows of instances are told from those of start events by their owners.
+    // These tables also hold the rows of start events. Rows that belong to instances are recognized by their owners instead.
     'message-start-event-subscriptions|(signal|conditional)-subscriptions|timers|paused-schedules',
     'messages|idempotency-keys|ended-.*|batch-operations|history-deletion.*|cluster-variables.*|global-listeners',
     'job-(policies.*|queues|permit-.*)',
@@ -25,7 +31,10 @@ interface Owned {
   readonly ownerKey: Key;
 }
 
-/** The entities through which an element instance goes on. The owner of a start event's entity is no key. */
+/**
+ * Returns the entities that element instances wait for, such as jobs and timers. The entities of start events are omitted,
+ * because they have no owner.
+ */
 export function waitStatesOf(product: Product): readonly Owned[] {
   const owned = (kind: string, tableOf: TableOf<{ readonly value: { readonly elementInstanceKey: Key } }>) =>
     rowsOf(product, tableOf).map(({ key, value }) => ({ kind, key, ownerKey: value.elementInstanceKey }));
@@ -58,7 +67,7 @@ export function checkOwners(product: Product): void {
   throw new Violation(rule, `${orphan.key} belongs to ${orphan.ownerKey}`);
 }
 
-/** An element instance that waits for nothing would stay for ever, without an incident that says so. */
+/** Checks that every element instance waits for something. Otherwise it would be stuck forever without an incident. */
 export function checkWaitStates(product: Product): void {
   const owners = new Set(waitStatesOf(product).map(({ ownerKey }) => ownerKey));
   const instances = rowsOf(product, (state) => state.elementInstances);
@@ -78,7 +87,10 @@ export function checkWaitStates(product: Product): void {
   }
 }
 
-/** An instance may rest in the middle of any step, if a suspension or an incident of its hierarchy will release that step. */
+/**
+ * Returns the instances that may be idle in the middle of a step, because a suspension or an incident in their hierarchy has
+ * deferred that step.
+ */
 export function instancesWithDeferredSteps(product: Product): readonly Key[] {
   const keepers = product.partitionIds.flatMap((id) => {
     const state = product.stateOf(id);

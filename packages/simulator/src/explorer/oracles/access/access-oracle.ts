@@ -1,4 +1,4 @@
-/** The oracle of access: docs/reference/permissions.md says who may do what, and nobody else changes or sees anything. */
+/** The access oracle checks that callers can see and change exactly what docs/reference/permissions.md allows. */
 import { type Exchange, type Oracle, Violation } from '../../oracle.js';
 import { ADMINISTRATOR, type Product, type Request } from '../../product.js';
 import { CHANGE_RULES, WITHOUT_COMMAND } from './change-rules.js';
@@ -79,7 +79,8 @@ class AccessOracle implements Oracle {
     const countsAllRights =
       request.operation in READ_RULES ||
       isOfTaskList(request, { ...context, product: this.#product, directory: this.#directory });
-    // If that is undecided, an accepted request is judged by all rights, and a denial by the unlimited ones.
+    // If it is unclear whether task list rights apply, an accepted request is checked with them, and a denied request without
+    // them.
     const counted = (countsAllRights ?? isAccepted(response)) ? rights : unlimited;
     const verdict = rule({ ...context, rights: counted });
     checkEffects(exchange, counted, this.#entities);
@@ -119,7 +120,7 @@ class AccessOracle implements Oracle {
     if (rights.username !== ADMINISTRATOR && administrator.hasTenantsOf(rights))
       await checkSummary(this.#product, exchange, rights, administrator, this.#entities);
     if (verdict !== false) return;
-    // A statistic of something that the caller may not read is empty, and need not be denied.
+    // Statistics about an entity that the caller may not read can be empty instead of denied.
     const keys = request.api === 'rest' ? keysIn(request.path ?? null) : [];
     if (keys.length === 0) throw unpermitted(exchange);
     await checkLooksUnknown(this.#product, exchange, keys, 'without the permission');
@@ -127,7 +128,8 @@ class AccessOracle implements Oracle {
 
   async #checkNarrowed(request: Request, rights: Rights): Promise<void> {
     if (request.api !== 'rest' || rights.username === ADMINISTRATOR) return;
-    // A tenant that a scenario has created later may lack the administrator.
+    // The comparison needs the administrator's result, but the administrator may not be a member of a tenant that the scenario
+    // has created.
     if (this.#directory.rightsOf(ADMINISTRATOR).hasTenantsOf(rights))
       await checkNarrowed(this.#product, request, rights, this.#entities);
   }
@@ -173,14 +175,17 @@ function checkChange(exchange: Exchange, verdict: Verdict): void {
   if (verdict === false) throw unpermitted(exchange);
   // A dry run needs the permissions of its change, but sends no command.
   if (operation.endsWith('dry-run')) return;
-  // An erasure that finds no finished case starts no batch operation, and says so.
+  // An erasure that finds no finished case starts no batch operation, and responds with a null key.
   if (operation.endsWith('/erasure') && objectOf(exchange.response.body)['batchOperationKey'] === null)
     return;
   if (commandsOfCaller(exchange).length === 0 && !(operation in WITHOUT_COMMAND))
     throw new Violation(`access: no command of ${operation} names its caller`, exchange.caller);
 }
 
-/** A caller who has the permission is denied only for a tenant that it lacks, or for what nobody may change. */
+/**
+ * Checks a denial for a caller who has the permission. It is only valid if the caller lacks the tenant, or if nobody may change
+ * the target.
+ */
 function checkDenial({ request, response }: Exchange, rights: Rights): void {
   const fields = fieldsOf(request);
   const message = JSON.stringify(response.body);

@@ -1,4 +1,4 @@
-/** The rule of each operation that changes something. An RPC stands beside its REST twin. */
+/** The permission rule of each operation that changes data. Each RPC is listed next to its REST equivalent. */
 import { DELETION_PERMISSIONS } from './effect-rules.js';
 import { listOf, textOf } from './exchange.js';
 import {
@@ -42,7 +42,10 @@ const MEMBER_ID_FIELDS = {
 } as const;
 
 const updatesJob = onKey('jobKey', ['job'], onProcess(UPDATE));
-/** Without a key or a process, the effects show whether only the permitted jobs were changed. */
+/**
+ * The rule for job recovery. If the request names no key or process, the check of its effects verifies that only permitted jobs
+ * were changed.
+ */
 const recoversJobs = firstOf(updatesJob, onInstance(UPDATE), ({ rights, fields }) => {
   if ((fields['jobKey'] ?? fields['processInstanceKey']) !== undefined) return undefined;
   const processId = textOf(fields['processDefinitionId']);
@@ -52,7 +55,9 @@ const recoversJobs = firstOf(updatesJob, onInstance(UPDATE), ({ rights, fields }
 });
 const createsAnywhere = needs('PROCESS_DEFINITION', CREATE);
 
-/** These may succeed without writing a command. Every other change has one that names its caller. */
+/**
+ * The rules of the changes that may succeed without writing a command. Every other change writes a command that names its caller.
+ */
 export const WITHOUT_COMMAND: Rules = {
   ...each(everybody, 'POST /grevy/sign-in', 'POST /grevy/sign-out'),
   ...each(everybody, 'ActivateJobs', 'StreamActivatedJobs', 'POST /jobs/activation'),
@@ -70,14 +75,14 @@ export const WITHOUT_COMMAND: Rules = {
   ),
   'POST /grevy/copy/release': needs('SYSTEM', 'UPDATE'),
   'POST /grevy/connectors/reports': anywhere('PROCESS_DEFINITION', UPDATE),
-  // Each reference is permitted or denied by itself, which `secrets.ts` judges.
+  // Permissions apply to each secret reference separately, which `secrets.ts` checks.
   'POST /secrets/resolve': everybody,
 };
 
 export const CHANGE_RULES: Rules = {
   'POST /grevy/connectors/webhook-claims': anywhere('PROCESS_DEFINITION', UPDATE),
   ...WITHOUT_COMMAND,
-  // The role `admin` has a user from the start.
+  // The setup must always be denied, because the role `admin` has a user from the start.
   'POST /setup/user': () => false,
   ...each(needs('SYSTEM', 'UPDATE'), 'PUT /clock', 'POST /clock/add', 'POST /clock/reset'),
 
@@ -283,7 +288,7 @@ function management(path: string, resourceType: string, idField: string): Rules 
   };
 }
 
-/** Changing the members needs `UPDATE` of the container. */
+/** Returns the rules for a group, role or tenant. Changing its members needs the permission `UPDATE` on it. */
 function containerRules([plural, resourceType, idField, members]: (typeof CONTAINERS)[number]): Rules {
   const paths = members.map((member) => `/${plural}/{${idField}}/${member}/{${MEMBER_ID_FIELDS[member]}}`);
   return {
@@ -295,7 +300,10 @@ function containerRules([plural, resourceType, idField, members]: (typeof CONTAI
   };
 }
 
-/** Whether `UPDATE` is needed too depends on the authorizations that the owner has. The effects show that. */
+/**
+ * The rule for granting or revoking a ready role. Whether `UPDATE` is also needed depends on the owner's existing authorizations,
+ * so the effects decide that.
+ */
 function changesReadyRole(permission: string): Rule {
   return all(needs('AUTHORIZATION', permission), sufficient(needs('AUTHORIZATION', 'UPDATE')));
 }
@@ -308,7 +316,7 @@ function completesTaskAsJob(context: RequestContext): Verdict {
   return onTask('COMPLETE')({ ...context, fields: { userTaskKey: context.fields['jobKey'] } });
 }
 
-/** An assignment that may override needs `UPDATE`, also for oneself. */
+/** The rule for assigning a task. An assignment that may override the assignee needs `UPDATE`, even to assign the caller. */
 function assigns(context: RequestContext): Verdict {
   const assignee = textOf(context.fields['assignee']);
   if (assignee !== '' && context.fields['allowOverride'] !== false) return onTask('UPDATE')(context);
@@ -317,7 +325,10 @@ function assigns(context: RequestContext): Verdict {
   )(context);
 }
 
-/** An instruction may name an element of another process, which needs the permission too. */
+/**
+ * The rule for a modification. It is undecided if an instruction names an element instance, which may belong to a process that
+ * the caller may not modify.
+ */
 function modifies(context: RequestContext): Verdict {
   const permission = 'MODIFY_PROCESS_INSTANCE';
   const verdict = onInstance(permission)(context);
@@ -325,7 +336,10 @@ function modifies(context: RequestContext): Verdict {
   return verdict === true && isNamed && !context.rights.onProcess(permission, '*') ? undefined : verdict;
 }
 
-/** @param otherwise the verdict on a request for called instances by a caller who may not suspend every process */
+/**
+ * Extends a rule to requests with `includeCalledInstances`.
+ * @param otherwise the verdict if such a request comes from a caller who may not suspend every process
+ */
 function withCalled(rule: Rule, otherwise: Verdict): Rule {
   return (context) => {
     const verdict = rule(context);
@@ -344,7 +358,8 @@ function deletesResource(context: RequestContext): Verdict {
       if (context.fields['deleteHistory'] !== true || !mayDelete) return mayDelete;
       const mayDeleteProcesses = rights.mayCreateBatch('DELETE_PROCESS_DEFINITION');
       if (kind !== 'decision requirements') return mayDeleteProcesses;
-      // A graph whose history is gone is treated like any other resource.
+      // The verdict is open if the two permissions differ, because a decision requirements graph without history is treated like
+      // any other resource.
       return mayDeleteProcesses === rights.mayCreateBatch('DELETE_DECISION_DEFINITION')
         ? mayDeleteProcesses
         : undefined;
@@ -352,7 +367,10 @@ function deletesResource(context: RequestContext): Verdict {
   )(context);
 }
 
-/** `refreshCopies` also needs the permission for each called process that an edit reaches, which only the engine can tell. */
+/**
+ * Leaves a request with `refreshCopies` undecided unless the caller may update all processes, because only the engine knows which
+ * called processes the edit reaches.
+ */
 function withCalledProcesses(rule: Rule): Rule {
   return all(rule, ({ rights, fields }) =>
     fields['refreshCopies'] !== true || rights.has('PROCESS_DEFINITION', UPDATE, '*') ? true : undefined,

@@ -13,7 +13,7 @@ interface Membership {
 export class Directory {
   readonly #hasTenants: boolean;
   readonly #authorizations = new Map<number, AuthorizationValue>();
-  /** Each as its owner, role and process ID, such as `USER:ann requester *`. */
+  /** The assignments of ready roles, each as owner, role and process ID, such as `USER:ann requester *`. */
   readonly #readyRoles = new Set<string>();
   #memberships: readonly Membership[] = [];
 
@@ -47,10 +47,10 @@ export class Directory {
     }
   }
 
-  /** A user has the tenants and authorizations of itself, of its groups, and of the roles of both. */
+  /** Returns a user's rights: the tenants and authorizations of the user, of the user's groups, and of the roles of both. */
   rightsOf(username: string, extent: 'all' | 'beyond the task list' = 'all', isRepair = false): Rights {
     const owners = new Set<Owner>([`USER:${username}`]);
-    // The iteration of a set includes the items that are added meanwhile.
+    // This loop finds indirect memberships too, because iterating a set includes the items that are added during the iteration.
     for (const owner of owners) {
       for (const { container, member } of this.#memberships) if (member === owner) owners.add(container);
     }
@@ -73,7 +73,7 @@ export class Directory {
     });
   }
 
-  /** In a repair, the role `support` counts as the permission to update the instances that its owner may read. */
+  /** Returns the extra grants for a repair: the role `support` allows updating the instances that its owner may read. */
   #repairGrants(owners: ReadonlySet<Owner>, grants: readonly Grant[]): readonly Grant[] {
     const isReadable = (id: string): boolean =>
       grants.some(
@@ -93,7 +93,7 @@ export class Directory {
       .map((resourceId) => ({ allows, resourceId, property: '' }));
   }
 
-  /** Without the permissions to change something that the owner has as a requester or a clerk. */
+  /** Returns the authorization without the write permissions that its owner has only through the roles `requester` or `clerk`. */
   #beyondTaskList(authorization: AuthorizationValue): AuthorizationValue {
     const { resourceId, resourcePropertyName: property, permissionTypes } = authorization;
     const owner = ownerOf(authorization);
@@ -123,7 +123,7 @@ export class Directory {
       );
   }
 
-  /** The memberships and authorizations of a deleted entity go with it, without events of their own. */
+  /** Removes the memberships and authorizations of a deleted entity, because the log has no separate events for them. */
   #delete(owner: Owner): void {
     this.#memberships = this.#memberships.filter(
       ({ container, member }) => container !== owner && member !== owner,

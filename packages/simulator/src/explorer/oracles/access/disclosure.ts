@@ -1,4 +1,4 @@
-/** Judges what a response shows: nothing of another tenant, and only items that the caller may read. */
+/** Checks that a response contains no data of another tenant, and only items that the caller may read. */
 import { type Exchange, Violation } from '../../oracle.js';
 import type { Entities } from './entities.js';
 import { type JsonObject, keysIn, objectsIn, rejectedAttemptsIn, textOf } from './exchange.js';
@@ -6,12 +6,18 @@ import { type ItemRule, mayRead } from './readable-items.js';
 import { RULES_OF_REQUESTERS } from './requesters.js';
 import type { Rights } from './rights.js';
 
-/** With authorizations, reading a tenant or its members needs a permission and no membership. */
+/**
+ * Matches the operations that may show other tenants. With authorizations, reading a tenant or its members needs a permission,
+ * but no membership.
+ */
 const ABOUT_IDENTITIES = / \/(tenants|authentication|grevy\/identity)/;
-/** Whoever may read a task reads its variables and its entries in the audit log; the rule of the operation has judged that. */
+/**
+ * Matches the searches for a task's variables and audit entries. Their items need no check, because anyone who may read the task
+ * may read them.
+ */
 const THROUGH_TASK = /\{userTaskKey\}\/.*search$/;
 
-/** A dry run names the instances that the caller may migrate, as a batch operation selects them. */
+/** The rule for the items of a migration's dry run, which lists the instances that the caller may migrate. */
 const isSelectable: ItemRule = (item, rights, entities) => {
   if (item['fingerprint'] === undefined) return mayRead(item, rights, entities) !== false;
   const instance = entities.get(textOf(item['processInstanceKey']));
@@ -26,11 +32,12 @@ const OWN_RULES: Readonly<Record<string, ItemRule>> = {
 export function checkTenantsShown({ request, response }: Exchange, rights: Rights, entities: Entities): void {
   const named = JSON.stringify(request);
   const objects = objectsIn(response.body);
-  // The error of a batch operation's item repeats the target that the request has named.
+  // The error of a batch operation's item may quote the target key from the original request, so such keys are allowed.
   const errorsOfItems = objects
     .filter((each) => 'itemKey' in each)
     .map(({ errorMessage = null }) => errorMessage);
-  // A group of failed attempts without a process repeats keys under which no instance was found.
+  // An audit group of failed attempts without a process quotes the requested keys for which no instance was found, so they are
+  // allowed.
   const unknownInstances = objects
     .filter((each) => 'auditLogKey' in each && each['processDefinitionId'] === null)
     .map(({ processInstanceKeys = null }) => processInstanceKeys);
@@ -57,7 +64,10 @@ export function checkTenantsShown({ request, response }: Exchange, rights: Right
   }
 }
 
-/** For reads. The response to a change describes that change, which the effects have judged. */
+/**
+ * Checks that the caller may read every item in the response to a read. Responses to changes are covered by the check of their
+ * effects.
+ */
 export function checkItemsShown({ request, response }: Exchange, rights: Rights, entities: Entities): void {
   if (THROUGH_TASK.test(request.operation) || request.operation === 'GET /openapi.json') return;
   const ownRule = OWN_RULES[request.operation];
@@ -72,7 +82,10 @@ export function checkItemsShown({ request, response }: Exchange, rights: Rights,
   }
 }
 
-/** The history of a migrated instance includes what it did in its former process. */
+/**
+ * Whether the item belongs to the former process of a migrated instance that the caller may read. The instance's history includes
+ * such items.
+ */
 function isHistoryOfReadableInstance(item: JsonObject, rights: Rights, entities: Entities): boolean {
   const part = entities.get(textOf(item['jobKey'] ?? item['elementInstanceKey']));
   return part?.hasMoved === true && rights.onProcess('READ_PROCESS_INSTANCE', part.resourceId);

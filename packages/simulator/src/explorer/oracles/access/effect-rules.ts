@@ -1,11 +1,14 @@
-/** Which permission each change needs, by the event that stands for the change. The API through which it was requested does not matter. */
+/**
+ * The permission that each change needs, by the event that represents the change. It does not matter which API requested the
+ * change.
+ */
 import type { AnyRecord, EventIntentOf, Key, RecordOf, ValueType } from '@grevy/protocol';
 import type { Entities, Entity } from './entities.js';
 import { filtersByBusinessData, type JsonObject } from './exchange.js';
 import { changesOwnPassword, changesReadyRole } from './identity-effects.js';
 import type { Rights, TaskPermission } from './rights.js';
 
-/** The rights and the entities are those of the moment before the call. */
+/** The context for checking an effect. `rights` and `entities` reflect the state just before the call. */
 export interface EffectContext {
   readonly rights: Rights;
   readonly entities: Entities;
@@ -44,10 +47,13 @@ const assigns: Rule<'USER_TASK'> = ({ key, value }, { rights, entities }) => {
 };
 const migrates: Rule<'PROCESS_INSTANCE_MIGRATION'> = ({ key, value }, context) =>
   onProcessOf(key, UPDATE, context) && onProcessOf(value.targetProcessDefinitionKey, UPDATE, context);
-/** Only a root instance can be canceled. A repeated cancellation may begin with an event of a called one. */
+/**
+ * A cancellation needs the permission on the root instance, although a repeated cancellation may begin with an event of a called
+ * instance.
+ */
 const cancels: Rule<'PROCESS_INSTANCE'> = ({ value }, context) =>
   onProcessOf(context.entities.rootOf(value.processInstanceKey), 'CANCEL_PROCESS_INSTANCE', context);
-/** Called instances have events of their own. */
+/** A suspension or resumption needs the permission for every instance that has such an event, including called instances. */
 const suspends: Rule<'PROCESS_INSTANCE_SUSPENSION'> = ({ intent }, context) =>
   context.events
     .filter((each) => each.valueType === 'PROCESS_INSTANCE_SUSPENSION' && each.intent === intent)
@@ -63,7 +69,7 @@ export const EFFECT_RULES: { readonly [V in ValueType]?: Rules<V> } = {
   JOB: {
     // A job-based user task is a job for workers, and a task for people.
     COMPLETED: (event, context) => updatesItsProcess(event, context) || onTask('COMPLETE')(event, context),
-    // The result for a suspended instance is rejected, and gives the job back.
+    // A job result for a suspended instance is rejected and yields the job, so the rule is the same as for a completion.
     YIELDED: (event, context) => updatesItsProcess(event, context) || onTask('COMPLETE')(event, context),
     FAILED: updatesItsProcess,
     ERROR_THROWN: updatesItsProcess,
@@ -72,7 +78,7 @@ export const EFFECT_RULES: { readonly [V in ValueType]?: Rules<V> } = {
     PRIORITY_UPDATED: updatesItsProcess,
     UPDATED: updatesItsProcess,
   },
-  // Without a hold, an abort and the lifting of a hold change nothing.
+  // If there is no hold, aborting an import or lifting a hold changes nothing and writes REPEATED.
   IMPORT: { REPEATED: administers },
   JOB_BATCH: {
     ACTIVATED: ({ value }, { rights }) =>
@@ -188,7 +194,9 @@ export const EFFECT_RULES: { readonly [V in ValueType]?: Rules<V> } = {
   TENANT: container(onIdentity<'TENANT'>(({ tenantId }) => tenantId)),
 };
 
-/** An entity that the log has not shown is permitted to nobody. */
+/**
+ * Whether the caller has the tenant of an entity and the permission on its process. It is false for a key that is not in the log.
+ */
 function onProcessOf(key: Key | string, permission: string, { rights, entities }: EffectContext): boolean {
   const entity = entities.get(key);
   return (
@@ -207,7 +215,10 @@ function onTask(
   };
 }
 
-/** The catch events that the signal has triggered on any partition. A signal that a process then throws needs no permission. */
+/**
+ * Returns the catch events that the signal has triggered on any partition. Signals that processes throw in response are ignored,
+ * because they need no permission.
+ */
 function triggersOf(
   signal: RecordOf<'SIGNAL'>,
   { entities, events }: EffectContext,
@@ -239,7 +250,10 @@ function deletesResource(key: Key, { rights, entities }: EffectContext): boolean
   );
 }
 
-/** @param decisionNumber which decision of an evaluation is deleted, from 1; 0 for all of them */
+/**
+ * Whether the caller may delete the history of an instance or a decision evaluation.
+ * @param decisionNumber the 1-based number of the deleted decision within the evaluation, or 0 for all
+ */
 function deletesHistory(key: Key, decisionNumber: number, context: EffectContext): boolean {
   const { rights, entities } = context;
   const entity = entities.get(key);
@@ -252,7 +266,10 @@ function deletesHistory(key: Key, decisionNumber: number, context: EffectContext
   );
 }
 
-/** The items are judged when they are selected, because a permission that is revoked later does not stop the operation. */
+/**
+ * Whether the caller may create the batch operation with all its items. Items are checked at selection, because revoking a
+ * permission later does not stop the operation.
+ */
 function createsBatch({ value }: RecordOf<'BATCH_OPERATION_CREATION'>, context: EffectContext): boolean {
   const { targetProcessDefinitionKey: target } = value;
   const type = value.batchOperationType.replace('RESUME', 'SUSPEND');
@@ -264,9 +281,9 @@ function createsBatch({ value }: RecordOf<'BATCH_OPERATION_CREATION'>, context: 
     .flatMap((chunk) => chunk.value.items)
     // Messages have no permission of their own. `searches/erasure.ts` checks that they belong to the erased cases.
     .filter(({ messageType }) => !value.isErasure || messageType === 'NONE');
-  // The history of a deleted resource is deleted by an operation of the same type, which has a permission of its own.
+  // Deleting a resource's history uses the same operation type, but has its own permission.
   const kinds = type.startsWith('DELETE') ? [type, type.replace('INSTANCE', 'DEFINITION')] : [type];
-  // Each item fails if the target is no process of its tenant.
+  // A target that is not a process of the caller's tenants needs no permission, because every item will fail.
   const targetProcess = context.entities.get(target);
   const hasTarget = targetProcess?.kind === 'process' && context.rights.hasTenant(targetProcess.tenantId);
   const needsReading = filtersByBusinessData(context.fields) && type !== 'DELETE_DECISION_INSTANCE';

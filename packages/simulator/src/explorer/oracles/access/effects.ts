@@ -1,4 +1,4 @@
-/** Judges what a call has changed: the caller may cause each of its effects, and a call that is denied has none. */
+/** Checks the effects of a call: the caller must be permitted to cause each one, and a denied call must have none. */
 import type { AnyRecord, ValueType } from '@grevy/protocol';
 import { type Exchange, Violation } from '../../oracle.js';
 import { EFFECT_RULES, type EffectContext } from './effect-rules.js';
@@ -21,7 +21,10 @@ const CONTINUING_COMMANDS = [
   'BATCH_OPERATION_LIFECYCLE_MANAGEMENT FAIL',
 ];
 
-/** The `tenantId` of these is the ID of an entity or a filter, or is judged by their own rule. */
+/**
+ * The value types that skip the tenant check, because their `tenantId` is an entity's ID or a filter, or their own rule checks
+ * it.
+ */
 const ACROSS_TENANTS: readonly ValueType[] = [
   'TENANT',
   'CLUSTER_VARIABLE',
@@ -52,8 +55,8 @@ export function checkEffects(exchange: Exchange, rights: Rights, entities: Entit
 }
 
 /**
- * Commands that the engine writes, such as those of a batch operation's items, have a source. An activation need not name its
- * worker, but no other worker is waiting during a call.
+ * Returns the commands that the caller sent, as opposed to follow-up commands of the engine, which have a source position. Every
+ * job activation counts, because it may lack a sender and no other worker is polling during a call.
  */
 export function commandsOfCaller({ caller, records }: Exchange): readonly AnyRecord[] {
   return records.filter(
@@ -65,12 +68,12 @@ export function commandsOfCaller({ caller, records }: Exchange): readonly AnyRec
 }
 
 /**
- * An event of the command's own value type, or else the first that has a rule. The other events are consequences, such as the next
- * task or the timer that a deployment replaces, and need no permission.
+ * Returns the event that represents a command's change: one of the command's value type, or else the first with a rule. Other
+ * events are consequences, such as the next task being created, and need no permission.
  */
 function eventThatStandsFor(command: AnyRecord, caused: readonly AnyRecord[]): AnyRecord | undefined {
   const ruled = caused.filter((each) => ruleOf(each) !== undefined);
-  // A job-based task has the events of a job, and those of the next user task may follow them.
+  // A command for a job-based user task writes job events first. Any user task events after them belong to the next task.
   if (command.valueType === 'USER_TASK') return ruled[0];
   return ruled.find(({ valueType }) => valueType === command.valueType) ?? ruled[0];
 }
@@ -89,7 +92,10 @@ function checkTenants(caused: readonly AnyRecord[], rights: Rights, operation: s
     );
 }
 
-/** The records of deferred and released steps name only their instance, so their tenant is the default one. */
+/**
+ * Whether the record is about a deferred or released step. Such records name only their instance, and always have the default
+ * tenant.
+ */
 function isSuspendedStep({ valueType, intent }: AnyRecord): boolean {
   return valueType === 'PROCESS_INSTANCE_SUSPENSION' && intent !== 'SUSPENDED' && intent !== 'RESUMED';
 }

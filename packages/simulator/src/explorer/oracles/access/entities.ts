@@ -1,4 +1,4 @@
-/** To which tenant, process, decision or task each key belongs, rebuilt from the events of the log. */
+/** Maps each key to its tenant and to its process, decision or task. The map is rebuilt from the events of the log. */
 import { type AnyRecord, type Key, keyToText, NO_KEY, type RecordOf } from '@grevy/protocol';
 import type { TaskPeople } from './rights.js';
 
@@ -24,17 +24,22 @@ export interface Entity {
   readonly tenantId: string;
   /** The ID that an authorization names. For an instance and everything in it, this is the ID of its present process. */
   readonly resourceId: string;
-  /** The instance has moved to another process since the entity's last event, so the permissions of either may apply. */
+  /**
+   * Whether the instance has been migrated to another process since the entity's last event. The permissions of either process
+   * may then apply.
+   */
   readonly hasMoved?: boolean;
-  /** Of a root instance that a user has started. */
+  /** The user who started the instance, if the entity is a root instance. */
   readonly startedBy?: string;
-  /** Of a user task of either kind. */
+  /** The assignee and candidates, if the entity is a native or job-based user task. */
   readonly people?: TaskPeople;
-  /** A change of the task waits for listeners, so its people are not settled. */
+  /** Whether a change of the task waits for listeners, so that its assignee and candidates may still change. */
   readonly isChanging?: boolean;
-  /** The `creating` listeners of the task have not ended, so searches do not know the assignee of its model yet. */
+  /**
+   * Whether the task's `creating` listeners are still running. Until they end, searches do not show the assignee from the model.
+   */
   readonly isUncreated?: boolean;
-  /** Of an evaluation: the decisions that it has evaluated, in their order. */
+  /** The IDs of the evaluated decisions in order, if the entity is a decision evaluation. */
   readonly decisionIds?: readonly string[];
 }
 
@@ -46,7 +51,7 @@ const SETTLING_INTENTS = ['CREATED', 'ASSIGNED', 'UPDATED', 'COMPLETED', 'CANCEL
 export class Entities {
   readonly #entities = new Map<string, StoredEntity>();
   readonly #processIdsOfInstances = new Map<Key, string>();
-  /** The instances of one case share their set of keys. */
+  /** Maps each instance to the keys of all instances in its call hierarchy. The instances of one hierarchy share the same set. */
   readonly #cases = new Map<string, Set<string>>();
   readonly #deletedKeys = new Set<string>();
   readonly #signalCatches = new Set<string>();
@@ -59,12 +64,12 @@ export class Entities {
     return { ...entity, resourceId, hasMoved: ![resourceId, ''].includes(entity.resourceId) };
   }
 
-  /** The process that the entity was left in when its instance was migrated to another one. */
+  /** Returns the process that the entity belonged to before its instance was migrated to another process, if that happened. */
   formerProcessOf(key: string): string | undefined {
     return this.get(key)?.hasMoved === true ? this.#entities.get(key)?.resourceId : undefined;
   }
 
-  /** The deleted and the ended ones are included. */
+  /** Returns all entities of a kind, including those that have ended or were deleted. */
   ofKind(kind: EntityKind): readonly Entity[] {
     return [...this.#entities].flatMap(([key, entity]) =>
       entity.kind === kind ? (this.get(key) ?? []) : [],
@@ -123,7 +128,7 @@ export class Entities {
       case 'PROCESS_MESSAGE_SUBSCRIPTION':
         return this.#addToInstance(key, 'part of instance', event.value);
       case 'TIMER': {
-        // A repeated start timer names the instance that it has started last.
+        // A repeating start timer has the key of the instance that it started last, although it does not belong to that instance.
         const { elementInstanceKey, processInstanceKey } = event.value;
         const value = {
           ...event.value,

@@ -4,7 +4,10 @@ import { ADMINISTRATOR, type Product } from '../../product.js';
 import type { Directory } from './directory.js';
 import { objectOf } from './exchange.js';
 
-/** The administrator's dry run has to confirm the documents, unless the administrator lacks a tenant of the caller. */
+/**
+ * Whether an erasure was rightly denied because its cases have documents that the caller may not delete. A dry run by the
+ * administrator confirms the documents, unless the administrator lacks one of the caller's tenants.
+ */
 export async function isDeniedForDocuments(
   product: Product,
   { caller, request, response }: Exchange,
@@ -20,6 +23,6 @@ export async function isDeniedForDocuments(
     operation: 'POST /grevy/process-instances/erasure-dry-run',
     body: { filter: request.path ?? {}, ...objectOf(request.body) },
   });
-  // A document that the case shares with another one is kept, and needs the permission too.
+  // Kept documents count too: a document that is shared with another case is not erased, but still needs the permission.
   return ['erased', 'kept'].some((part) => Number(objectOf(objectOf(preview.body)[part])['documents']) > 0);
 }

@@ -1,12 +1,12 @@
-/** Reads requests and responses of either API. */
+/** Helpers for reading the requests and responses of both the REST and the gRPC API. */
 import type { Json, Request, Response } from '../../product.js';
 
 export type JsonObject = Readonly<Record<string, Json | undefined>>;
 
-/** No other number in a request or a response has as many digits as a key. */
+/** Matches keys. No other number in a request or a response has as many digits. */
 const KEYS = /(?<![\d.])\d{16,19}(?!\d)/g;
 
-/** The key of an audit entry is made of a position, so it may equal the key of any entity. */
+/** Matches the keys of audit entries. They are derived from log positions, and so may collide with the key of any entity. */
 const AUDIT_LOG_KEYS = /"auditLogKey":"\d+"/g;
 
 const BUSINESS_DATA =
@@ -16,12 +16,15 @@ export function isDenial({ status }: Response): boolean {
   return status === 403 || status === 'PERMISSION_DENIED';
 }
 
-/** A change that waits for a listener times out, but has begun. */
+/** Whether a change was accepted. A timeout counts, because a change that waits for a listener times out after it has begun. */
 export function isAccepted({ isSuccess, status }: Response): boolean {
   return isSuccess || status === 504 || status === 'DEADLINE_EXCEEDED';
 }
 
-/** The audit log and the command log repeat the key that a rejected request has named, in the tenant of its caller. */
+/**
+ * Returns the rejected attempts in a response from the audit log or the command log. They quote the key of the rejected request,
+ * under the tenant of its caller.
+ */
 export function rejectedAttemptsIn({ body }: Response): readonly JsonObject[] {
   return objectsIn(body).filter(({ result }) => result === 'FAIL' || result === 'REJECTED');
 }
@@ -49,7 +52,10 @@ export function objectsIn(json: Json | undefined): readonly JsonObject[] {
   return Array.isArray(json) ? inner : [objectOf(json), ...inner];
 }
 
-/** The parameters of the path and the query, the fields of the body and of its wrappers, and the parts of a form. */
+/**
+ * Merges all fields of a request: path and query parameters, the body with its nested `request` and `migrationPlan`, and form
+ * parts.
+ */
 export function fieldsOf(request: Request): JsonObject {
   const body = objectOf(request.body);
   const fields = { ...body, ...objectOf(body['request']), ...objectOf(body['migrationPlan']) };
@@ -58,14 +64,14 @@ export function fieldsOf(request: Request): JsonObject {
   return { ...parts, ...fields, ...request.query, ...request.path };
 }
 
-/** Variables, tags, a business ID, a job type or an error. */
+/** Whether a filter uses business data, such as variables, tags, a business ID, a job type or an error. */
 export function filtersByBusinessData({ filter }: JsonObject): boolean {
   return objectsIn(filter)
     .flatMap(Object.keys)
     .some((name) => BUSINESS_DATA.test(name));
 }
 
-/** The keys anywhere in the value, also within texts. */
+/** Returns the keys that occur anywhere in the value, even inside strings. */
 export function keysIn(value: Request | Json): readonly string[] {
   return [...new Set(JSON.stringify(value).replace(AUDIT_LOG_KEYS, '').match(KEYS))];
 }

@@ -1,15 +1,24 @@
-/** A key that a caller may not see must look like one that stands for nothing. The oracle sends the request again with such a key. */
+/**
+ * Checks that a key which the caller may not see is indistinguishable from an unknown key, by repeating the request with an
+ * unknown key.
+ */
 import { type Exchange, Violation } from '../../oracle.js';
 import type { Json, Product } from '../../product.js';
 import { rejectedAttemptsIn, withKeysReplaced } from './exchange.js';
 
-/** No scenario issues that many keys, and the sum still belongs to the same partition. */
+/** Adding this to a key gives an unknown key of the same partition, because no scenario issues so many keys. */
 const DISTANCE = 1_000_000_000n;
 
-/** As in Zeebe 8.3, the rejection of a job of another tenant has the verb of another command. */
+/**
+ * Matches the verb in a job's rejection, which is not compared. As in Zeebe 8.3, the rejection for another tenant's job uses a
+ * different verb.
+ */
 const JOB_VERB = /Expected to [\w ]+? job with key/g;
 
-/** The request must be a read, or a change that was rejected, so that sending it again changes nothing. */
+/**
+ * Repeats the request with unknown keys, and checks that the response is the same. The request must be a read or a rejected
+ * change, so that repeating it changes nothing.
+ */
 export async function checkLooksUnknown(
   product: Product,
   { caller, request, response }: Exchange,
@@ -19,7 +28,7 @@ export async function checkLooksUnknown(
   const pairs = hiddenKeys.map((key) => [key, String(BigInt(key) + DISTANCE)] as const);
   const other = await product.call(caller, withKeysReplaced(request, new Map(pairs)));
   const expected = withKeysReplaced(other.body, new Map(pairs.map(([key, unknown]) => [unknown, key])));
-  // The earlier attempts with the two keys differ, whatever the keys stand for.
+  // Responses that list rejected attempts cannot be compared, because the two keys were used in different earlier attempts.
   if ([response, other].flatMap(rejectedAttemptsIn).length > 0) return;
   if (other.status === response.status && comparable(expected) === comparable(response.body)) return;
   throw new Violation(
@@ -29,7 +38,7 @@ export async function checkLooksUnknown(
   );
 }
 
-/** The clock moves between the two requests. */
+/** Normalizes a response for comparison. Dates are removed, because the clock moves between the two requests. */
 function comparable(body: Json): string {
   return JSON.stringify(body)
     .replace(JOB_VERB, 'job with key')

@@ -13,14 +13,20 @@ const PERMISSIONS: Readonly<Record<string, string>> = {
   DELETED: 'DELETE',
 };
 
-/** The resource types whose authorizations a role for chosen processes, decisions or messages must not give for others. */
+/**
+ * The scope kind for each resource type that a ready role can be limited to. The role must not authorize resources outside its
+ * scopes.
+ */
 const SCOPE_KINDS: Readonly<Record<string, string>> = {
   PROCESS_DEFINITION: 'process',
   DECISION_DEFINITION: 'decision',
   MESSAGE: 'message',
 };
 
-/** Each authorization is the owner's, lies within the scopes, and could have been changed by the caller one by one. */
+/**
+ * Whether a change of a ready role is valid: each changed authorization belongs to the role's owner, lies within its scopes, and
+ * could have been changed by the caller directly.
+ */
 export function changesReadyRole(
   { value: role }: RecordOf<'READY_ROLE'>,
   { rights, events }: Context,

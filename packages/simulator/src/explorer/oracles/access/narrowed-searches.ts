@@ -1,4 +1,4 @@
-/** A caller's search gives the administrator's result, without the items that the caller may not read. */
+/** Checks that a caller's search returns the administrator's result, minus the items that the caller may not read. */
 import { Violation } from '../../oracle.js';
 import { ADMINISTRATOR, type Json, type Product, type RestRequest } from '../../product.js';
 import type { Entities } from './entities.js';
@@ -6,7 +6,9 @@ import { type JsonObject, listOf, objectOf, textOf } from './exchange.js';
 import { mayRead } from './readable-items.js';
 import type { Rights } from './rights.js';
 
-/** The resource type and the ID field of the searches whose items cannot be told from their fields. */
+/**
+ * The resource type and ID field for each identity search, because the type of such items cannot be recognized from their fields.
+ */
 const IDENTITY_SEARCHES: Readonly<Record<string, readonly [string, string]>> = {
   'POST /users/search': ['USER', 'username'],
   'POST /groups/search': ['GROUP', 'groupId'],
@@ -46,7 +48,10 @@ export const NARROWED_SEARCHES: readonly string[] = [
 /** The largest page, which holds everything that a scenario has. */
 const WHOLE_RESULT = { limit: 10_000 };
 
-/** The request keeps its filter and its order. A result that differs by a filter tells about data that the caller may not read. */
+/**
+ * Runs a search as the caller and as the administrator, and compares the results. The filter is kept, because a filter that
+ * behaves differently could reveal unreadable data.
+ */
 export async function checkNarrowed(
   product: Product,
   search: RestRequest,

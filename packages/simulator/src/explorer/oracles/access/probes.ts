@@ -1,4 +1,7 @@
-/** Draws the reads that the oracle sends itself. The steps of a scenario mostly change things, and would leave most reads untried. */
+/**
+ * Generates the read requests that the access oracle sends itself. A scenario's steps are mostly changes, and would leave most
+ * reads untested.
+ */
 import { type AnyRecord, keyToText, type ValueType } from '@grevy/protocol';
 import type { RestRequest } from '../../product.js';
 import { READ_RULES } from './read-rules.js';
@@ -8,7 +11,7 @@ type Fits = (event: AnyRecord) => boolean;
 const isInstance: Fits = (event) =>
   event.valueType === 'PROCESS_INSTANCE' && event.key === event.value.processInstanceKey;
 
-/** By the parameter of a path, the events whose key it takes. */
+/** For each path parameter, a predicate for the events whose keys are suitable values. */
 const KEY_SOURCES: Readonly<Record<string, Fits>> = {
   processInstanceKey: isInstance,
   processDefinitionKey: ofType('PROCESS'),
@@ -26,7 +29,10 @@ const KEY_SOURCES: Readonly<Record<string, Fits>> = {
   entityKey: ({ key }) => key >= 0,
 };
 
-/** Identity data is the same in every scenario, and the other reads are about the server. */
+/**
+ * The read operations to probe. The remaining reads are about the server, or about identity data, which is the same in every
+ * scenario.
+ */
 const PROBED = Object.keys(READ_RULES).filter(
   (operation) =>
     /\{\w+Key\}|^POST .*\/search$|\/statistics\/|^GET \/grevy\/(incidents|problems|job-types|commands|audit-groups|startable-processes|workload|process-definitions)/.test(
@@ -34,7 +40,7 @@ const PROBED = Object.keys(READ_RULES).filter(
     ) && parametersOf(operation).every((name) => name in KEY_SOURCES),
 );
 
-/** @returns undefined if the scenario has no entity for the drawn operation */
+/** Generates a random read request. Returns undefined if the scenario has no entity for the chosen operation. */
 export function drawProbe(records: readonly AnyRecord[], random: () => number): RestRequest | undefined {
   const operation = anyOf(PROBED, random);
   if (operation === undefined) return undefined;

@@ -1,4 +1,4 @@
-/** The rule of each operation that only reads. */
+/** The permission rule of each read-only operation. */
 import { listOf, textOf } from './exchange.js';
 import { NARROWED_SEARCHES } from './narrowed-searches.js';
 import { SUMMARIES } from './summaries.js';
@@ -31,7 +31,7 @@ const READ_DEFINITION = 'READ_PROCESS_DEFINITION';
 const INSTANCE = '/process-instances/{processInstanceKey}';
 const DEFINITION = '/process-definitions/{processDefinitionKey}';
 
-/** A search is never denied. Its result has only what the caller may read. */
+/** The rule for searches, which are never denied but only return the items that the caller may read. */
 const narrowed = everybody;
 
 export const READ_RULES: Rules = {
@@ -105,7 +105,7 @@ export const READ_RULES: Rules = {
     anywhere('PROCESS_DEFINITION', READ),
     any(anywhere('PROCESS_DEFINITION', 'READ_USER_TASK'), anywhere('USER_TASK', 'READ')),
   ),
-  // The starter and the readers of its tasks may wait too.
+  // The user who started the instance, and users who may read its tasks, may also wait for the next step.
   'POST /grevy/process-instances/{processInstanceKey}/next-step': sufficient(onInstance(READ)),
   'POST /grevy/requests/search': narrowed,
   'POST /grevy/people/search': narrowed,
@@ -160,7 +160,7 @@ export const READ_RULES: Rules = {
     ),
     `POST ${INSTANCE}/incidents/search`,
   ),
-  // The caller also needs the tenant.
+  // The permission alone does not guarantee success, because the caller also needs the tenant.
   'GET /grevy/running-versions': all(needs('PROCESS_DEFINITION', READ), () => undefined),
   'GET /grevy/schedules/state': all(
     needs('PROCESS_DEFINITION', READ_DEFINITION, 'processDefinitionId'),
@@ -248,7 +248,10 @@ function below(prefix: string, ...paths: readonly string[]): readonly string[] {
   return paths.map((path) => prefix + path);
 }
 
-/** The roles and mapping rules of a container are returned whole, so those searches are narrowed like any other. */
+/**
+ * Returns the read rules for a group, role or tenant. Its roles and mapping rules are returned as whole entities, so those
+ * searches are filtered like any other.
+ */
 function containerRules([plural, resourceType, idField, members]: (typeof CONTAINERS)[number]): Rules {
   const path = `/${plural}/{${idField}}`;
   const readsContainer = needs(resourceType, 'READ', idField);
@@ -273,7 +276,10 @@ function readsPart(field: string): Rule {
   return onKey(field, IN_INSTANCE, onProcess(READ));
 }
 
-/** The records include those of called instances, and the definitions that they use. */
+/**
+ * The rule for reading an instance's records. They include called instances and their definitions, so only permissions on all of
+ * them guarantee success.
+ */
 function readsRecords(): Rule {
   const readsEverything = all(
     needs('PROCESS_DEFINITION', READ),
@@ -284,7 +290,7 @@ function readsRecords(): Rule {
   return all(onInstance(READ), onInstance(READ_DEFINITION), sufficient(readsEverything));
 }
 
-/** The key of an evaluated decision is that of its evaluation, a hyphen and its number. */
+/** The rule for reading an evaluated decision, whose key consists of the evaluation's key, a hyphen and the decision's number. */
 function readsEvaluatedDecision(context: RequestContext): Verdict {
   const [key = '', number] = textOf(context.fields['decisionEvaluationInstanceKey']).split('-');
   return onKey('key', ['evaluation'], ({ decisionIds }, rights) => {

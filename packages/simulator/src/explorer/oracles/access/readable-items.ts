@@ -1,4 +1,7 @@
-/** Whether a caller may read an item of a response. An item is known by its fields, so a new operation needs no rule of its own. */
+/**
+ * Decides whether a caller may read an item of a response. Items are recognized by their fields, so a new operation needs no rule
+ * of its own.
+ */
 import type { Entities } from './entities.js';
 import { type JsonObject, listOf, textOf } from './exchange.js';
 import type { Rights, TaskPeople } from './rights.js';
@@ -8,8 +11,8 @@ export type ItemRule = (item: JsonObject, rights: Rights, entities: Entities) =>
 const READ = 'READ_PROCESS_INSTANCE';
 
 /**
- * The first of these fields that an item has says what it is. Its other keys are references: an instance names its parent,
- * and a task its instance, whether or not the caller may read those.
+ * The rule for each kind of item. The first of these fields that an item has determines its kind. The item's other keys are only
+ * references, which may point to entities that the caller cannot read.
  */
 const ITEM_RULES: readonly (readonly [field: string, ItemRule])[] = [
   ['processInstanceCount', readsAuditGroup],
@@ -20,13 +23,13 @@ const ITEM_RULES: readonly (readonly [field: string, ItemRule])[] = [
   ['decisionEvaluationKey', byId('DECISION_DEFINITION', 'READ_DECISION_INSTANCE', 'decisionDefinitionId')],
   ['decisionDefinitionKey', byId('DECISION_DEFINITION', 'READ_DECISION_DEFINITION', 'decisionDefinitionId')],
   ['decisionRequirementsKey', byId('DECISION_REQUIREMENTS_DEFINITION', 'READ', 'decisionRequirementsId')],
-  // The waiting reasons repeat each requested key, also one that stands for nothing.
+  // A response with waiting reasons has an item for each requested key, even for an unknown key.
   [
     'moreReasons',
     (item, ...rest) => item['place'] === null || readsPartOfInstance('processInstanceKey')(item, ...rest),
   ],
   ['sentBy', readsCommand],
-  // The change of a variable may refer to a job of another process, but must not show its type then.
+  // A variable's change may refer to a job of an unreadable process, but must then omit the job's type.
   ['changedBy', (item, ...rest) => item['jobType'] === null || readsPartOfInstance('jobKey')(item, ...rest)],
   ['publishDate', byId('MESSAGE', 'READ', 'messageName')],
   ...[
@@ -45,7 +48,7 @@ const ITEM_RULES: readonly (readonly [field: string, ItemRule])[] = [
   ['afterNonGlobal', (_item, rights) => rights.has('GLOBAL_LISTENER', 'READ_TASK_LISTENER')],
 ];
 
-/** Undefined if the object is no item that needs a permission, such as a page or a count. */
+/** Whether the caller may read an item. Returns undefined for an object that needs no permission, such as a page or a count. */
 export function mayRead(item: JsonObject, rights: Rights, entities: Entities): boolean | undefined {
   const rule = ITEM_RULES.find(([field]) => item[field] !== undefined && item[field] !== null)?.[1];
   if (rule === undefined) return undefined;
@@ -57,18 +60,25 @@ function byId(resourceType: string, permission: string, field: string): ItemRule
   return (item, rights) => rights.has(resourceType, permission, textOf(item[field]));
 }
 
-/** An item that names no process goes with its instance when that is migrated to another process. */
+/**
+ * Returns the rule for a part of an instance. An item that names no process belongs to the instance's current process, even after
+ * a migration.
+ */
 function readsPartOfInstance(field: string): ItemRule {
   return (item, rights, entities) => {
     const entity = entities.get(textOf(item['processInstanceKey'])) ?? entities.get(textOf(item[field]));
     if (entity !== undefined && !rights.hasTenant(entity.tenantId)) return false;
-    // A look-up by key names no process either, but follows the rule of searches: an ended item stays with its former process.
+    // The result of a look-up by key names no process, but follows the rule of searches: an item that ended before a migration
+    // stays with the former process.
     const former = 'kind' in item ? entities.formerProcessOf(textOf(item['key'])) : undefined;
     return rights.onProcess(READ, textOf(item['processDefinitionId'] ?? former ?? entity?.resourceId));
   };
 }
 
-/** A rejected command may name any key as its instance. Unless that is one, the command belongs to no process and no tenant. */
+/**
+ * Whether the caller may read an entry of the command log. A rejected command whose key is not a real instance belongs to no
+ * process or tenant, and needs the permission on all processes.
+ */
 function readsCommand(item: JsonObject, rights: Rights, entities: Entities): boolean {
   const isOfInstance = entities.get(textOf(item['processInstanceKey']))?.kind === 'instance';
   return isOfInstance
@@ -95,7 +105,10 @@ function readsBatch(item: JsonObject, rights: Rights, entities: Entities): boole
   return rights.has('BATCH', 'READ') && tenantIds.every((tenantId) => rights.hasTenant(tenantId));
 }
 
-/** The job of a listener and the wait state of an instance name a task too, and are read as parts of their instance. */
+/**
+ * Whether the caller may read an item with a task's key. Listener jobs and wait states have that key too, but count as parts of
+ * their instance.
+ */
 function readsTask(item: JsonObject, rights: Rights, entities: Entities): boolean {
   if (item['processDefinitionVersion'] === undefined)
     return readsPartOfInstance('userTaskKey')(item, rights, entities);
@@ -110,7 +123,10 @@ function peopleOf({ assignee, candidateUsers, candidateGroups }: JsonObject): Ta
   };
 }
 
-/** A group names neither its category nor its tasks, so any permission that could show one of its entries is enough. */
+/**
+ * Whether the caller may read a group of audit entries. The group names neither a category nor tasks, so any permission that
+ * could show one of its entries is enough.
+ */
 function readsAuditGroup(group: JsonObject, rights: Rights): boolean {
   const processId = textOf(group['processDefinitionId']);
   return (
@@ -125,7 +141,7 @@ function readsAuditEntry(entry: JsonObject, rights: Rights, entities: Entities):
   if (processId === '') return false;
   if (rights.onProcess(READ, processId)) return true;
   if (entry['category'] !== 'USER_TASKS') return false;
-  // The entries outlive a deleted task, but its assignee and candidates are deleted with the task.
+  // Audit entries outlive a deleted task, but grants through its assignee and candidates no longer apply.
   if (entities.isDeleted(textOf(entry['processInstanceKey'])))
     return rights.onProcess('READ_USER_TASK', processId) || rights.has('USER_TASK', 'READ');
   const task = entities.get(textOf(entry['userTaskKey']));

@@ -1,12 +1,15 @@
 /**
- * A rule says whether the manual permits a request, by the rights and entities of the moment before it is sent. The rules find a
- * caller who is denied although it has the permission, and they cover the operations that leave no event: reads and documents.
+ * Rules that say whether the manual permits a request, given the rights and entities just before it is sent. They detect callers
+ * who are denied despite having the permission, and cover the operations that write no event: reads and documents.
  */
 import type { Entities, Entity, EntityKind } from './entities.js';
 import { filtersByBusinessData, type JsonObject, textOf } from './exchange.js';
 import type { Rights, TaskPermission } from './rights.js';
 
-/** Undefined if the manual does not decide, as for a key that stands for nothing or for another kind of entity. */
+/**
+ * Whether a request is permitted. It is undefined if the manual does not decide, as for an unknown key or a key of the wrong
+ * kind.
+ */
 export type Verdict = boolean | undefined;
 
 export interface RequestContext {
@@ -17,7 +20,7 @@ export interface RequestContext {
 
 export type Rule = (context: RequestContext) => Verdict;
 
-/** By the name of the operation or RPC. */
+/** The rules by the name of their REST operation or RPC. */
 export type Rules = Readonly<Record<string, Rule>>;
 
 type EntityRule = (entity: Entity, rights: Rights) => Verdict;
@@ -37,7 +40,7 @@ export function each(rule: Rule, ...operations: readonly string[]): Rules {
   return Object.fromEntries(operations.map((operation) => [operation, rule]));
 }
 
-/** Without the name of a field that has the resource's ID, the permission must be granted for `*`. */
+/** Returns a rule that requires a permission on the resource whose ID is in `idField`, or on `*` if no field is given. */
 export function needs(resourceType: string, permission: string, idField?: string): Rule {
   return ({ rights, fields }) =>
     rights.has(resourceType, permission, idField === undefined ? '*' : textOf(fields[idField]));
@@ -47,7 +50,10 @@ export function anywhere(resourceType: string, permission: string): Rule {
   return ({ rights }) => rights.hasAnywhere(resourceType, permission);
 }
 
-/** The rule's permissions are enough, but fewer may do. The effects or the items of the response show whether they did. */
+/**
+ * Returns a rule that permits a request if `rule` does, and is otherwise undecided. The checks of the effects and of the
+ * response's items then apply.
+ */
 export function sufficient(rule: Rule): Rule {
   return (context) => (rule(context) === true ? true : undefined);
 }
@@ -68,12 +74,15 @@ export function any(...rules: readonly Rule[]): Rule {
   };
 }
 
-/** The first rule that decides. */
+/** Combines rules so that the first one with a defined verdict decides. */
 export function firstOf(...rules: readonly Rule[]): Rule {
   return (context) => rules.map((rule) => rule(context)).find((verdict) => verdict !== undefined);
 }
 
-/** The key of another tenant is judged in `hidden-keys.ts`. */
+/**
+ * Returns a rule for the entity whose key is in `field`. It is undecided for a key of another tenant, which `hidden-keys.ts`
+ * checks.
+ */
 export function onKey(field: string, kinds: readonly EntityKind[], rule: EntityRule): Rule {
   return ({ rights, entities, fields }) => {
     const entity = entities.get(textOf(fields[field]));
@@ -95,7 +104,10 @@ export function onInstance(permission: string): Rule {
   return onKey('processInstanceKey', ['instance'], onProcess(permission));
 }
 
-/** A deletion may have removed the forbidden instance from the case, or the link to that instance. */
+/**
+ * Returns a rule that requires a permission on all instances of a call hierarchy. After a deletion it never denies, because the
+ * forbidden instance or the link to it may be gone.
+ */
 export function onCase(permission: string): Rule {
   return ({ rights, entities, fields }) => {
     const { instances, hasDeletions } = entities.caseOf(textOf(fields['processInstanceKey']));
@@ -116,7 +128,10 @@ export function onTask(permission: TaskPermission): Rule {
 
 export const migratesToTarget = onDefinition('UPDATE_PROCESS_INSTANCE', 'targetProcessDefinitionKey');
 
-/** A filter by business data is denied to a caller who may read nothing. */
+/**
+ * Returns the rule for selecting items by a filter. A filter on business data is denied if the caller may not read any resource
+ * of the type.
+ */
 export function selects(resourceType = 'PROCESS_DEFINITION', permission = 'READ_PROCESS_INSTANCE'): Rule {
   return ({ rights, fields }) =>
     !filtersByBusinessData(fields) || rights.hasAnywhere(resourceType, permission);

@@ -1,4 +1,7 @@
-/** What the operations for requesters may show. A requester lacks the permission to read instances, so the usual rules do not fit. */
+/**
+ * The rules for the responses of the operations for requesters. The usual rules do not apply, because a requester may not read
+ * instances.
+ */
 import { listOf, textOf } from './exchange.js';
 import type { ItemRule } from './readable-items.js';
 
@@ -8,13 +11,16 @@ const isStartable: ItemRule = ({ processDefinitionId }, rights) =>
     rights.onProcess(permission, textOf(processDefinitionId)),
   );
 
-/** A request is the caller's own, and a step has a key only for the caller's own task. */
+/**
+ * A listed request must have been started by the caller, and a step may show a task's key only if the task is assigned to the
+ * caller.
+ */
 const isOwn: ItemRule = ({ processInstanceKey, userTaskKey = null, assignee }, { username }, entities) =>
   processInstanceKey === undefined
     ? userTaskKey === null || assignee === username
     : entities.get(textOf(processInstanceKey))?.startedBy === username;
 
-/** An authorization is the caller's own only if the caller has everything that it grants. */
+/** An authorization may be listed as the caller's only if the caller has every permission that it grants. */
 const isHeld: ItemRule = ({ resourceType, resourceId = null, permissionTypes }, rights) =>
   listOf(permissionTypes).every((permission) =>
     resourceId === null
@@ -22,7 +28,7 @@ const isHeld: ItemRule = ({ resourceType, resourceId = null, permissionTypes }, 
       : rights.has(textOf(resourceType), textOf(permission), textOf(resourceId)),
   );
 
-/** By operation, the rule for every object in its response. */
+/** For each operation, the rule that every object in its response must satisfy. */
 export const RULES_OF_REQUESTERS: Readonly<Record<string, ItemRule>> = {
   'POST /authentication/me/authorizations/search': isHeld,
   'GET /grevy/startable-processes': isStartable,

@@ -1,4 +1,4 @@
-/** What one user may do at one moment, as docs/reference/permissions.md says it. */
+/** The permissions of one user at one point in time, according to docs/reference/permissions.md. */
 
 export interface Grant {
   allows(resourceType: string, permission: string): boolean;
@@ -19,7 +19,7 @@ export type TaskPermission = 'READ' | 'UPDATE' | 'CLAIM' | 'COMPLETE';
 interface Holder {
   readonly username: string;
   readonly groupIds: readonly string[];
-  /** Undefined without multi-tenancy. */
+  /** The user's tenants, or undefined if multi-tenancy is off. */
   readonly tenantIds: readonly string[] | undefined;
   readonly grants: readonly Grant[];
 }
@@ -43,7 +43,7 @@ export class Rights {
     return other.#holder.tenantIds?.every((tenantId) => this.hasTenant(tenantId)) ?? true;
   }
 
-  /** Without a resource ID, the permission must be granted for `*`. */
+  /** Whether the user has a permission on a resource. Without a resource ID, the permission must be granted for `*`. */
   has(resourceType: string, permission: string, resourceId = '*'): boolean {
     return this.#grantsOf(resourceType, permission).some(
       (grant) => grant.resourceId === '*' || grant.resourceId === resourceId,
@@ -58,7 +58,7 @@ export class Rights {
     return this.has('PROCESS_DEFINITION', permission, processId);
   }
 
-  /** Whoever may update a task may also claim and complete it. */
+  /** Whether the user has a permission on a task. The permission to update a task includes claiming and completing it. */
   onTask(permission: TaskPermission, processId: string, people: TaskPeople): boolean {
     if (permission !== 'READ' && permission !== 'UPDATE' && this.onTask('UPDATE', processId, people))
       return true;
@@ -69,7 +69,7 @@ export class Rights {
     );
   }
 
-  /** The permission to claim allows taking a task for oneself, and giving one's own back. */
+  /** Whether the user may make this assignment. `CLAIM` is enough to take an unassigned task or to return the user's own task. */
   mayAssign(processId: string, people: TaskPeople, assignee: string): boolean {
     const isClaim = assignee === this.username && [this.username, ''].includes(people.assignee);
     const isReturn = assignee === '' && people.assignee === this.username;
@@ -99,7 +99,7 @@ export class Rights {
 
 const INSTANCES = /^PROCESS_DEFINITION (READ_PROCESS_DEFINITION|(CREATE|READ|UPDATE)_PROCESS_INSTANCE)$/;
 
-/** Spec 32 §3.3. Each pattern is matched with a resource type and a permission. */
+/** The grants of the default roles (spec 32 §3.3). Each pattern is matched against `RESOURCE_TYPE PERMISSION`. */
 const DEFAULT_ROLES: Readonly<Record<string, readonly Grant[]>> = {
   admin: [everywhere(/./)],
   'readonly-admin': [everywhere(/ READ/)],

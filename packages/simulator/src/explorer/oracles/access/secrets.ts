@@ -1,4 +1,4 @@
-/** Who may see the name or the value of a secret through the routes of secrets (spec 36 §7). */
+/** Checks that the secret endpoints show a secret's name or value only to callers with the permission (spec 36 §7). */
 import { DEFAULT_TENANT_ID } from '@grevy/protocol';
 import { type Exchange, Violation } from '../../oracle.js';
 import { fieldsOf, textOf } from './exchange.js';

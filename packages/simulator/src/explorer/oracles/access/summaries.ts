@@ -1,6 +1,7 @@
 /**
- * A summary adds up instances of several processes, so its items do not tell what they were made of. Its two ends are certain:
- * it is empty for a caller who has the permission on no process, and it is the administrator's for one who has it on all.
+ * Checks the statistics that aggregate several processes. Their items do not show their sources, so only the extremes can be
+ * checked: the result is empty for a caller without the permission on any process, and equals the administrator's for a caller
+ * who has it on all.
  */
 import { type Exchange, Violation } from '../../oracle.js';
 import { ADMINISTRATOR, type Product } from '../../product.js';
@@ -10,7 +11,7 @@ import type { Rights } from './rights.js';
 
 const READ = 'READ_PROCESS_INSTANCE';
 
-/** With the permission that an instance needs to be included. */
+/** The aggregating operations, each with the permission that the caller needs for an instance to be counted. */
 export const SUMMARIES: Readonly<Record<string, string>> = {
   'POST /process-definitions/statistics/process-instances-by-version': READ,
   'POST /incidents/statistics/process-instances-by-error': READ,

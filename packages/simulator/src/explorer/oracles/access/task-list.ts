@@ -1,4 +1,7 @@
-/** Whether a change is one that the task list makes. The rights of requesters and clerks count only for those (ready-roles.md). */
+/**
+ * Decides whether the task list could have sent a change, because the rights of requesters and clerks only apply to such changes
+ * (ready-roles.md).
+ */
 import { keyFromText, NO_KEY } from '@grevy/protocol';
 import type { Json, Product, Request } from '../../product.js';
 import type { Directory } from './directory.js';
@@ -21,7 +24,10 @@ const START: Allowed = [
 ];
 const COMPLETION: Allowed = [/^(userTaskKey|jobKey|variables|keptValues|result)$/, onPeople(completes)];
 
-/** No model has a start form, so a start has no variables. */
+/**
+ * The fields and the further check of each task list operation. A start may not have variables, because no generated model has a
+ * start form.
+ */
 const ALLOWED: Readonly<Record<string, Allowed>> = {
   'POST /process-instances': START,
   CreateProcessInstance: START,
@@ -44,7 +50,7 @@ const ALLOWED: Readonly<Record<string, Allowed>> = {
 
 export function isOfTaskList({ api, operation }: Request, context: Context): Verdict {
   const allowed = ALLOWED[operation];
-  // The reference is unsigned in gRPC, so the encoder sends 0 for a negative one.
+  // The operation reference is unsigned in gRPC, so the encoder sends 0 for a negative value.
   const isZeroed = api === 'grpc' && Number(context.fields['operationReference']) < 0;
   const fields = { ...context.fields, ...(isZeroed && { operationReference: 0 }) };
   return allowed !== undefined && hasOnly(allowed[0], fields) && allowed[1](context);
@@ -83,7 +89,10 @@ function onPeople(judge: (people: TaskPeople, context: Context) => Verdict): Jud
   };
 }
 
-/** Variables depend on the form, and an unassigned task on its listeners. A result that decides nothing counts as absent. */
+/**
+ * Whether the task list could send this completion. It is undecided if there are variables or a result, or if the task is
+ * unassigned, because that depends on the form and the listeners.
+ */
 function completes({ assignee }: TaskPeople, { rights, fields }: Context): Verdict {
   if (![rights.username, ''].includes(assignee)) return false;
   return assignee !== '' && isAbsent(fields['variables']) && isAbsent(fields['result']) ? true : undefined;

@@ -1,4 +1,7 @@
-/** The workload counts exactly the tasks that the caller's search finds, whose items have a rule of their own. */
+/**
+ * Checks that the workload counts exactly the tasks that the caller's task search finds. The items of that search are checked
+ * separately.
+ */
 import type { Exchange } from '../../oracle.js';
 import type { Product } from '../../product.js';
 import { itemIn, itemsIn } from '../searches/item.js';

@@ -1,6 +1,6 @@
 /**
- * Draws a case whose steps read nested variables through mappings, loops and calls. The models of a scenario change their few flat
- * variables all the time, so they have no value that could have been right from the start.
+ * Generates a process whose steps read nested variables through mappings, loops and calls. The usual models are unsuitable for
+ * checking corrections, because they keep overwriting their few flat variables.
  */
 import type { Dice } from '../../dice.js';
 
@@ -35,9 +35,9 @@ const FIELDS: Readonly<Partial<Record<Type, Readonly<Record<string, Type>>>>> = 
 const MAX_DEPTH = 2;
 
 export interface DrawnCase {
-  /** In the model language. The first process has the ID of the case. */
+  /** The processes in the model language. The first process has the ID of the case. */
   readonly model: string;
-  /** Maps each element and process to its own ID and the IDs of those around it, also across calls. */
+  /** Maps each element and process to its own ID and the IDs of its enclosing elements and processes, including calling ones. */
   readonly ancestors: ReadonlyMap<string, readonly string[]>;
 }
 
@@ -52,7 +52,7 @@ export function drawCase(dice: Dice, id: string): DrawnCase {
     processes[at] = `process ${processId} platform=${platform}\n${flowOf(visible, [...around, processId])}`;
   }
 
-  /** A sequence, of which one place may have two parallel branches. */
+  /** Generates a sequence of activities, in which a step may consist of two parallel branches. */
   function flowOf(outer: readonly Readable[], around: readonly string[]): string {
     let visible = outer;
     const next = () => `${id}_${(count += 1)}`;
@@ -112,7 +112,7 @@ export function drawCase(dice: Dice, id: string): DrawnCase {
       return `subProcess ${attributes.join(' ')} {\n${flowOf([...outer, ...own], around)}\n}`;
     const passesAll = dice.chance(0.6) || !attributes.some((each) => each.startsWith('in.'));
     addProcess(`${elementId}_called`, passesAll ? [...outer, ...own] : own, around);
-    // Only the outermost calls return their variables, so the model of the case itself shows which ones come back.
+    // Only the outermost calls return their variables, so that the top-level model alone shows which variables come back.
     const returns = depth === 0 && dice.chance(0.4);
     return `callActivity calls=${elementId}_called propagateAllParentVariables=${passesAll} propagateAllChildVariables=${returns} ${attributes.join(' ')}`;
   }

@@ -9,26 +9,26 @@ export interface Row extends Item {
   readonly rank: number;
 }
 
-/** The part of a request that says what changes. */
+/** One way to express a change in a request: as whole variables, or as edits by path. */
 export interface Wording extends Item {
   readonly variables?: Item;
   readonly edits?: readonly Item[];
 }
 
 export interface DrawnLoop {
-  /** In the model language. The first process has the ID of the case, and all jobs have that ID as their type. */
+  /** The processes in the model language. The first process has the ID of the case, which is also the type of all jobs. */
   readonly model: string;
   /** Whether the loop is in a called process, which has its own copy of the list. */
   readonly isLoopCalled: boolean;
   readonly rows: readonly Row[];
-  /** The number of jobs that complete before the correction, and the number of those that then fail. */
+  /** `finished` jobs complete before the correction, and `failed` jobs then fail. */
   readonly finished: number;
   readonly failed: number;
-  /** The list as a worker sets it before the failure, with other ranks. */
+  /** The list with different ranks that is set before the failure, if the list changes while the loop runs. */
   readonly rerankedRows: readonly Row[] | undefined;
   readonly corrected: readonly Row[];
   readonly wordings: readonly Wording[];
-  /** Whether the variables of the instances that a search finds are set before a plain retry, instead of one correction. */
+  /** Whether the change is made by setting variables on the running instances and then retrying, instead of by a correction. */
   readonly setsVariables: boolean;
   readonly refreshesCopies: boolean;
   readonly isSentTwice: boolean;
@@ -43,7 +43,7 @@ export function drawLoop(dice: Dice, id: string): DrawnLoop {
   );
   const finished = dice.integer(0, count - 1);
   const failed = isSequential ? 1 : dice.integer(1, count - finished);
-  // A sequential loop of 8.3 sorts its list at each step, so other ranks would derail it without any correction.
+  // A sequential loop of 8.3 sorts its list again for each item, so changed ranks would break it even without a correction.
   const isReranked = isSorted && !(isSequential && platform === '8.3.0') && dice.chance(0.5);
   const ranks = shuffled(dice, rows).map(({ rank }) => rank);
   const rerankedRows = isReranked
@@ -136,7 +136,7 @@ function drawChange(
         byPath: [corrected.map((value, index) => ({ path: `items[${index + 1}]`, value }))],
       };
     },
-    // Without its expectation, a repeated removal would remove the next row.
+    // The edit has `expected`, because otherwise a repeated removal would remove the next row.
     shortened: () => ({
       corrected: fixed.toSpliced(at, 1),
       byPath: [[...fix, { path, unset: true, expected: rows[at] ?? null }]],
@@ -148,7 +148,7 @@ function drawChange(
   return { corrected, wordings: [...whole, ...byPath.map((edits) => ({ edits }))] };
 }
 
-/** Some rows have equal amounts, as in real lists. */
+/** Generates a row. Some rows get equal amounts, as in real lists. */
 function rowOf(dice: Dice, index: number, rank: number): Row {
   return {
     id: 'ABCDEF'.charAt(index),

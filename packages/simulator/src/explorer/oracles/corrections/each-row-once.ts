@@ -1,6 +1,6 @@
 /**
- * After a correction that was accepted without force, a loop processes each row of the corrected list exactly once, except for new
- * rows that the report names. Two ways of writing one change have the same outcome (spec 13 §9.7).
+ * Checks that after an unforced correction, a loop processes each row of the corrected list exactly once, except for new rows
+ * that the report names. Different ways of expressing the same change must have the same outcome (spec 13 §9.7).
  */
 import { isDeepStrictEqual } from 'node:util';
 import { deploymentRequest } from '../../deployment-request.js';
@@ -61,7 +61,8 @@ export function faultIn(
     if (length > 1) return 'no row is processed twice';
     if (length === 0 && (present.some((row) => row.id === id) || !isNamed)) return 'no row is skipped';
   }
-  // The report names the copies that are not refreshed, and an item whose rank both a worker and the request have changed.
+  // Old values are acceptable if the report names them: copies that were not refreshed, and an item whose rank was changed both
+  // earlier and by the request.
   const keepsValues = kept.some(
     ({ kind, isRefreshable }) =>
       isRefreshable === true || (kind === 'COPY' && drawn.rerankedRows !== undefined),
@@ -70,7 +71,7 @@ export function faultIn(
   return keepsValues || later.every(isCorrected) ? undefined : 'a row is processed with its corrected values';
 }
 
-/** Runs one instance for each wording. */
+/** Deploys the loop, and runs one instance for each way of expressing the change. */
 export async function runLoop(
   product: Product,
   drawn: DrawnLoop,
@@ -133,7 +134,7 @@ class RunningLoop {
     };
   }
 
-  /** Undefined if the change is rejected. */
+  /** Sends the change and returns the reports, or undefined if the change is rejected. */
   async #correct(
     wording: Wording,
     incidents: readonly Item[],
@@ -141,7 +142,7 @@ class RunningLoop {
   ): Promise<readonly Item[] | undefined> {
     const body = { ...wording, refreshCopies: this.drawn.refreshesCopies };
     const [incidentKey = '', ...otherIncidentKeys] = incidents.map((each) => textIn(each['incidentKey']));
-    // A search finds the called instances too. As in `grevy set-variables`, they get a refreshing edit before their caller.
+    // As in `grevy set-variables`, the called instances that a search finds are edited before their caller.
     const keys = this.drawn.isLoopCalled ? (await this.#runningInstances()).toReversed() : [caseKey];
     const requests: readonly Pick<RestRequest, 'operation' | 'path' | 'body'>[] = this.drawn.setsVariables
       ? keys.map((elementInstanceKey) => ({
@@ -198,7 +199,7 @@ class RunningLoop {
   }
 }
 
-/** A task with an input mapping pays to the mapped account. */
+/** Returns the row that a job has processed. If the task has an input mapping, the IBAN comes from the mapped variable `to`. */
 function rowIn({ item, to }: Item): Item {
   return { id: itemIn(item)['id'] ?? null, iban: to ?? itemIn(item)['iban'] ?? null };
 }

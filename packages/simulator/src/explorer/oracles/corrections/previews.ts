@@ -1,4 +1,7 @@
-/** A dry run writes nothing, and its response equals that of the real request on the same state (spec 13 §9.7). */
+/**
+ * Checks that a dry run writes nothing, and that its response equals the response to the real request on the same state (spec 13
+ * §9.7).
+ */
 import { isDeepStrictEqual } from 'node:util';
 import { type Oracle, Violation } from '../../oracle.js';
 import type { Product, Request, Response } from '../../product.js';
@@ -13,7 +16,7 @@ export function previewsOracle(product: Product): Oracle {
       preview = hasPreview(request) ? await previewOf(product, caller, request) : undefined;
     },
     afterCall({ request, response, records }) {
-      // Nothing foresees the listeners of a user task, which may deny the update or take their time.
+      // A dry run cannot predict the listeners of a user task, which may deny or delay the update.
       const awaitsListeners = records.some(
         ({ value }) => 'jobKind' in value && value.jobKind === 'TASK_LISTENER',
       );
@@ -25,7 +28,10 @@ export function previewsOracle(product: Product): Oracle {
   };
 }
 
-/** The dry run of an empty correction only asks for the fields. */
+/**
+ * Whether a request can be compared with its dry run. An empty correction cannot, because its dry run only lists the correctable
+ * fields.
+ */
 function hasPreview({ operation, body }: Request): boolean {
   const { variables, edits, localVariables, refresh } = itemIn(body);
   const isEmpty =
@@ -45,10 +51,10 @@ export async function previewOf(product: Product, caller: string, request: Reque
   return response;
 }
 
-/** A correction may have asked for less than a dry run returns. */
+/** Compares a response with its dry run. Only the response's fields are compared, because a dry run may return more. */
 export function checkPreview({ operation }: Request, preview: Response, response: Response): void {
   const compared = Object.keys(itemIn(response.body)).filter((name) => name !== 'instance');
-  // A correction without a report keeps the response of 1.5, which has the same changes in the order of the request.
+  // Without a report, a correction responds as in 1.5, which lists the same changes in a different order.
   const hasReport = compared.includes('kept');
   const partOf = (body: Response['body'], name: string) =>
     name === 'changes' && !hasReport

@@ -1,6 +1,6 @@
 /**
- * After a correction by path, the failed step and all later ones get what they get in a twin that had the right values from the
- * start, except where the preview has said otherwise (spec 13 §9.7). The cases run in an installation of their own.
+ * Checks that after a correction by path, the failed step and all later steps get the same variables as in a twin instance that
+ * started with the right values, unless the preview said otherwise (spec 13 §9.7). The cases run in a separate installation.
  */
 import { isDeepStrictEqual } from 'node:util';
 import { deploymentRequest } from '../../deployment-request.js';
@@ -15,7 +15,7 @@ import { checkPreview, previewOf } from './previews.js';
 
 const CASES_PER_SCENARIO = 3;
 const LOOPS_PER_SCENARIO = 2;
-/** The step that fails is one of the first so many. */
+/** The highest index of the step that is made to fail. */
 const LATEST_FAILURE = 5;
 const PATHS = [
   'note',
@@ -83,7 +83,9 @@ class CorrectedCase {
       if (index >= failing) this.#checkJob(job, twin[index] ?? {}, index === failing);
   }
 
-  /** Completes one job at a time, the oldest first, so both runs have the same order. */
+  /**
+   * Runs an instance and returns its jobs. It completes one job at a time, oldest first, so that both runs have the same order.
+   */
   async #run(variables: Json, failing = -1): Promise<readonly Item[]> {
     const started = await this.#post('/process-instances', {}, { processDefinitionId: this.id, variables });
     const jobs: Item[] = [];
@@ -128,7 +130,10 @@ class CorrectedCase {
     await this.#post('/incidents/{incidentKey}/resolution', path, {});
   }
 
-  /** A field that the step reads needs no scope. Any other path names the case. */
+  /**
+   * Generates random edits. A path that the step reads may omit its scope, while any other path names the root instance as its
+   * scope.
+   */
   #drawEdits(fields: readonly Item[], scopeKey: string): readonly Edit[] {
     const { dice } = this;
     const foreign = fields.find((field) => field['scopeKey'] !== scopeKey);
@@ -140,7 +145,7 @@ class CorrectedCase {
       dice.times(1, 3, () => (dice.chance(0.7) ? dice.anyOf(read) : undefined) ?? dice.oneOf(PATHS)),
     );
     return [...paths].map((path) => {
-      // A price may take that of the other row, which must not look like a moved row.
+      // A price may become equal to the other row's price, which the engine must not mistake for a moved row.
       const value = path.endsWith('price') ? dice.oneOf([10, 20, 30]) : dice.oneOf(['right', '030', 'Ulm']);
       const isRemoved = path !== 'customer.bic' && !path.endsWith('price') && dice.chance(0.15);
       const hasScope = !read.includes(path) || dice.chance(0.5);
@@ -208,7 +213,7 @@ function callOf(processId: string): string {
   return processId.replace(/_called$/, '');
 }
 
-/** Reads only the plain paths that the cases have. */
+/** Splits a path into its steps. It only supports the simple paths of the generated cases. */
 function stepsOf(path: string): Path {
   return (path.match(/\w+/g) ?? []).map((step) => (/^\d+$/.test(step) ? Number(step) - 1 : step));
 }
