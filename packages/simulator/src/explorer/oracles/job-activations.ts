@@ -1,4 +1,4 @@
-/** Polls go by priority, and leases fence off earlier workers (spec 36 §3, §4). */
+/** Checks that polls get jobs in priority order, and that leases fence off earlier workers (spec 36 §3, §4). */
 import type { AnyRecord, JobValue, Key, RecordOf } from '@grevy/protocol';
 import { type Oracle, Violation } from '../oracle.js';
 import type { Product } from '../product.js';
@@ -13,7 +13,7 @@ export function jobActivationsOracle(product: Product): Oracle {
   };
 }
 
-/** @param records of one partition */
+/** Checks the job activations in the records of one partition. */
 export function checkJobActivations(records: readonly AnyRecord[]): void {
   const check = new ActivationCheck();
   for (const record of records) check.read(record);
@@ -31,12 +31,14 @@ const REPORTS: Readonly<Record<string, string>> = {
 };
 
 class ActivationCheck {
-  /** The jobs that certainly can be activated. One that returns after an incident or a failure is not judged. */
+  /**
+   * The jobs that are certainly activatable. A job that becomes activatable again after an incident or a failure is not tracked.
+   */
   readonly #waiting = new Map<Key, JobValue>();
   readonly #tokens = new Map<Key, string>();
   readonly #usedTokens = new Set<string>();
   readonly #commands = new Map<number, RecordOf<'JOB'>>();
-  /** Process instances that have been suspended at some time. */
+  /** The process instances that have ever been suspended, whose waiting jobs are ignored. */
   readonly #unjudged = new Set<Key>();
   readonly #policies = new LoggedPolicies();
 
@@ -91,7 +93,10 @@ class ActivationCheck {
     }
   }
 
-  /** Only the jobs of the same process count, because the worker may have no permission for others. */
+  /**
+   * Whether another waiting job should have been activated first. Only jobs of the same process count, because the worker may
+   * lack the permission for other processes.
+   */
   #isBehindOther({ key, value }: KeyedJob, withLease: boolean): boolean {
     return [...this.#waiting].some(
       ([otherKey, other]) =>
@@ -99,7 +104,7 @@ class ActivationCheck {
         other.tenantId === value.tenantId &&
         other.bpmnProcessId === value.bpmnProcessId &&
         !this.#unjudged.has(other.processInstanceKey) &&
-        // A policy of its own element may hold the other job back.
+        // The other job does not count if a policy that applies only to that job may have held it back.
         this.#policies.restricting(other).every((policy) => governs(policy, value)) &&
         (withLease || !this.#tokens.has(otherKey)) &&
         (other.priority === value.priority ? otherKey < key : other.priority > value.priority),

@@ -1,4 +1,4 @@
-/** No job is activated against a pause, `maxActive` or a rate (spec 38 §1). */
+/** Checks that no job activation violates a policy's pause, `maxActive` or rate limit (spec 38 §1). */
 import type { JobPolicyValue, JobValue, Key, RecordOf } from '@grevy/protocol';
 import { type Oracle, Violation } from '../oracle.js';
 import type { Product } from '../product.js';
@@ -14,7 +14,7 @@ export function governs(policy: JobPolicyValue, job: JobValue): boolean {
   );
 }
 
-/** The policies as their events have left them. */
+/** The current job policies, rebuilt from their events. */
 export class LoggedPolicies {
   readonly #byScope = new Map<string, JobPolicyValue>();
 
@@ -48,7 +48,7 @@ export function jobPoliciesOracle(product: Product): Oracle {
 class LimitCheck {
   readonly policies = new LoggedPolicies();
   readonly #active = new Map<Key, JobValue>();
-  /** Since the last change of the policy. */
+  /** The times of the activations under each policy since that policy was last changed. */
   readonly #activationsMs = new Map<JobPolicyValue, readonly number[]>();
 
   readJob({ key, intent, value }: RecordOf<'JOB'>): void {

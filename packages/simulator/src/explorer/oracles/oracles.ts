@@ -1,4 +1,4 @@
-/** The oracles that watch every scenario, in the order in which they are asked. */
+/** The lists of oracles that check scenarios, in the order in which they run. */
 import type { CreateOracle } from '../oracle.js';
 import { accessOracle } from './access/access-oracle.js';
 import { actorsOracle } from './actors.js';
@@ -22,7 +22,7 @@ import { partitionsOracle } from './twins/partitions.js';
 import { repetitionsOracle } from './twins/repetitions.js';
 
 export const SINGLE_RUN_ORACLES: readonly CreateOracle[] = [
-  // The first, because an internal error explains what the others would report.
+  // This oracle runs first, because an internal error is the likely cause of whatever the other oracles would report.
   errorsOracle,
   replayOracle,
   accessOracle,
@@ -34,11 +34,11 @@ export const SINGLE_RUN_ORACLES: readonly CreateOracle[] = [
   secretsOracle,
   startTimersOracle,
   suspensionOracle,
-  // Before the oracle of dead ends, which cancels all instances.
+  // These two oracles must run before the dead-end oracle, which cancels all instances.
   problemsOracle,
   stuckInstancesOracle,
   deadEndsOracle,
-  // After the oracle of dead ends, so that its last repetitions meet instances that have ended.
+  // This oracle runs after the dead-end oracle, so that it also repeats the starts of instances that have ended.
   repeatedStartsOracle,
   searchesOracle,
 ];
@@ -50,7 +50,10 @@ export const ORACLES: readonly CreateOracle[] = [
   rightFromTheStartOracle,
 ];
 
-/** A scenario with round trips leaves out the costly oracles. That of dead ends cancels the instances, also on both sides. */
+/**
+ * The oracles for scenarios with round trips, which omit the expensive ones. The dead-end oracle cancels the instances in both
+ * the source and the imported copy.
+ */
 export const ROUND_TRIP_ORACLES: readonly CreateOracle[] = [errorsOracle, deadEndsOracle];
 
 /** The oracles for a run with a small message size or loop budget. The other oracles expect that no limit is reached. */

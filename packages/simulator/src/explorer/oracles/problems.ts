@@ -1,4 +1,7 @@
-/** The oracle of the list of problems: after a quiet time it counts what cannot go on and nothing else, so a healthy run lists nothing. */
+/**
+ * Checks the list of problems: after a quiet period it must count everything that is stuck and nothing else, so a healthy run
+ * lists nothing.
+ */
 import { type JobValue, keyToText, NO_KEY, PARKED_MS, USER_TASK_JOB_TYPE } from '@grevy/protocol';
 import { rowsOf } from '../engine-rows.js';
 import { type Oracle, Violation } from '../oracle.js';
@@ -10,9 +13,12 @@ import { itemsOf } from './searches/entity.js';
 import { History } from './searches/history.js';
 import { itemIn, itemsIn, textIn } from './searches/item.js';
 
-/** Longer than the manual lets a job be held while others wait. */
+/**
+ * The length of the quiet period. It exceeds the time for which, according to the manual, a worker may hold a job while other
+ * jobs wait.
+ */
 const QUIET_MS = 7 * 3_600_000;
-/** Longer than the period over which the pace of a queue is measured. */
+/** A duration that exceeds the window over which the progress of a job queue is measured. */
 const PACE_MS = 61 * 60_000;
 
 export function problemsOracle(product: Product, random: () => number): Oracle {
@@ -20,7 +26,7 @@ export function problemsOracle(product: Product, random: () => number): Oracle {
     product.call(ADMINISTRATOR, { api: 'rest', operation, ...(body !== undefined && { body }) });
   return {
     async conclude() {
-      // Some workers die with a job in their hands.
+      // This simulates workers that activate a job and then die.
       for (const { value } of waitingJobs(product).filter(() => random() < 0.3)) {
         const poll = { timeout: 2 * QUIET_MS, maxJobsToActivate: 1, requestTimeout: -1 };
         await call('POST /jobs/activation', { ...poll, type: value.type, tenantIds: [value.tenantId] });
@@ -29,7 +35,7 @@ export function problemsOracle(product: Product, random: () => number): Oracle {
       await product.advance(QUIET_MS - PACE_MS);
       const firstRecord = product.records.length;
       await product.advance(PACE_MS);
-      // The manual counts a recent cancellation as progress of the queue, as when a boundary timer has fired.
+      // According to the manual, a recently canceled job, as after a boundary timer, counts as progress of its queue.
       const shrinking = product.records
         .slice(firstRecord)
         .flatMap(({ valueType, intent, value }) =>

@@ -1,7 +1,7 @@
 /**
- * If the response to a start with an idempotency key is lost and the request is repeated within 24 hours, then the repetition changes
- * nothing and gets the original response, whatever has happened in between (spec 30 §7.5). A repeated wait for a result may name the
- * instance instead.
+ * Checks that repeating a start with an idempotency key within 24 hours changes nothing and returns the original response,
+ * whatever has happened in between (spec 30 §7.5). If the request waits for the result, its repetition may only name the instance
+ * instead.
  */
 import { isDeepStrictEqual } from 'node:util';
 import { keyToText } from '@grevy/protocol';
@@ -10,7 +10,9 @@ import type { Product, Response } from '../product.js';
 import { itemIn } from './searches/item.js';
 
 const RETENTION_MS = 86_400_000;
-/** The caller may have lost a permission, a tenant or the account. */
+/**
+ * The denials that are acceptable for a repetition, because the caller may since have lost a permission, a tenant or the account.
+ */
 const DENIALS: readonly Response['status'][] = [401, 403, 'UNAUTHENTICATED', 'PERMISSION_DENIED'];
 const TIMEOUTS: readonly Response['status'][] = [504, 'DEADLINE_EXCEEDED'];
 

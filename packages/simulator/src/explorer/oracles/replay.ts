@@ -1,4 +1,7 @@
-/** Applying the events of a log from its beginning gives the state that the leader has reached by processing commands. */
+/**
+ * Checks that replaying a log's events from the beginning gives the same state that the leader has reached by processing
+ * commands.
+ */
 import type { EngineState } from '@grevy/engine';
 import { type Oracle, Violation } from '../oracle.js';
 import type { Product } from '../product.js';

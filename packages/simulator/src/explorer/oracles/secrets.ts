@@ -1,4 +1,7 @@
-/** The value of a secret is only at its place in an activated job of its tenant, and a lease token only in its job (spec 36 §4, §7). */
+/**
+ * Checks that a secret's value only appears at its own place in an activated job of its tenant, and that a lease token only
+ * appears in its job (spec 36 §4, §7).
+ */
 import { IMITATED_SECRET_VARIABLE, SECRET_VALUE_PREFIX, SECRET_VARIABLE } from '../models/names.js';
 import { type Exchange, type Oracle, Violation } from '../oracle.js';
 import { objectsIn, textOf } from './access/exchange.js';

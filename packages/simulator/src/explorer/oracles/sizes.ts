@@ -1,4 +1,7 @@
-/** No size bans an instance or loses a command: what is too large is rejected to its client, or raises an incident. */
+/**
+ * Checks that oversized data never bans an instance or loses a command. It must cause either a rejection to the client or an
+ * incident.
+ */
 import type { AnyRecord } from '@grevy/protocol';
 import { type Oracle, Violation } from '../oracle.js';
 import type { Product } from '../product.js';
@@ -6,7 +9,7 @@ import { FAILURES } from './errors.js';
 
 export function sizesOracle(product: Product): Oracle {
   let checkedRecords = 0;
-  /** @param failed the records of a request whose client got an error */
+  /** Checks the new records. `failed` has the records of the current request if its client got an error. */
   const check = (failed: readonly AnyRecord[]): void => {
     const records = product.records.slice(checkedRecords);
     checkedRecords = product.records.length;

@@ -1,4 +1,7 @@
-/** While the latest version of a process has the same file, no deployment or deletion changes its start timers (spec 12 §12.11.2). */
+/**
+ * Checks that a deployment or deletion keeps a process's start timers if the file of its latest version stays the same (spec 12
+ * §12.11.2).
+ */
 import { PARKED_MS } from '@grevy/protocol';
 import { type Oracle, Violation } from '../oracle.js';
 import type { Product } from '../product.js';
@@ -9,7 +12,7 @@ export function startTimersOracle(product: Product): Oracle {
   return {
     afterAction: () => {
       const after = schedulesOf(product);
-      // The clock moves before each action, so a timer of the old version may have fired since the last one.
+      // The clock moves before each action, so a timer of the old version may have fired since the previous action.
       const fired = product.records
         .slice(seenRecords)
         .flatMap(({ valueType, intent, value }) =>

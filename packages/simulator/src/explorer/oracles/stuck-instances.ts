@@ -1,6 +1,7 @@
 /**
- * The oracle of stuck instances. It knows no causes: it serves every job, task, message, signal and timer, and then asks the engine. An
- * instance that runs with nothing to wait for must be listed, and a join that was called deadlocked must never fire.
+ * Detects stuck instances without knowing their causes: it completes jobs and tasks, and triggers messages, signals and timers. A
+ * running instance with nothing left to wait for must be reported as deadlocked, and a join that was reported as deadlocked must
+ * never fire.
  */
 import { type Key, keyToText } from '@grevy/protocol';
 import { rowsOf } from '../engine-rows.js';
@@ -9,7 +10,7 @@ import { ADMINISTRATOR, type Json, type Product } from '../product.js';
 import { instancesWithDeferredSteps, waitStatesOf } from './instance-state.js';
 import { itemIn, itemsIn, textIn } from './searches/item.js';
 
-/** Loops and repeating events never run out of work. */
+/** The number of requests is limited, because loops and repeating events never run out of work. */
 const MAX_REQUESTS = 60;
 
 type Service = readonly [operation: string, path: Readonly<Record<string, string>>, body?: Json];
@@ -18,7 +19,10 @@ export function stuckInstancesOracle(product: Product, random: () => number): Or
   const call = async (...[operation, path, body]: Service) =>
     (await product.call(ADMINISTRATOR, { api: 'rest', operation, path, ...(body !== undefined && { body }) }))
       .body;
-  /** Instances with the flows that no token may take any more. A flow in a sub-process may be taken in another run of it. */
+  /**
+   * The flows that the product has reported as unreachable, by instance. Only top-level flows are checked later, because a
+   * sub-process may run again.
+   */
   const claims: { readonly instance: Key; readonly flowIds: readonly string[]; readonly since: number }[] =
     [];
 
@@ -70,7 +74,7 @@ export function stuckInstancesOracle(product: Product, random: () => number): Or
   return {
     async conclude() {
       await checkList();
-      // The other scenarios leave their running instances to the oracle of dead ends.
+      // Half of the scenarios without waiting joins stop here, so that the dead-end oracle still finds running instances.
       if (claims.length === 0 && random() < 0.5) return;
       const served = new Set<string>();
       while (served.size < MAX_REQUESTS) {
@@ -122,7 +126,10 @@ function servicesOf(product: Product): readonly Service[] {
   ];
 }
 
-/** Besides the wait states, an instance may wait for its resumption, for a stopped loop, or for a client to activate an ad-hoc element. */
+/**
+ * Returns the instances that wait for nothing. Waiting for a resumption, in a stopped loop, or for a client to activate an ad-hoc
+ * element also counts as waiting.
+ */
 function stuckInstances(product: Product): readonly Key[] {
   const owners = new Set([
     ...waitStatesOf(product).flatMap(({ kind, ownerKey }) => (kind === 'element instance' ? [] : ownerKey)),

@@ -1,10 +1,13 @@
-/** Nothing moves in a suspended instance, nothing stays behind after a resumption, and a draining definition gets no instance (spec 36 §2, §8). */
+/**
+ * Checks that a suspended instance makes no progress, that nothing stays deferred after a resumption, and that a draining
+ * definition gets no new instance (spec 36 §2, §8).
+ */
 import type { AnyRecord, Key } from '@grevy/protocol';
 import { rowsOf } from '../engine-rows.js';
 import { type Oracle, Violation } from '../oracle.js';
 import type { Product } from '../product.js';
 
-/** The events that only an instance has which goes on. */
+/** The events that show progress of an instance, and so must not occur while it is suspended. */
 const PROGRESS: ReadonlySet<string> = new Set([
   'PROCESS_INSTANCE ELEMENT_COMPLETING',
   'PROCESS_INSTANCE SEQUENCE_FLOW_TAKEN',
@@ -24,11 +27,17 @@ const PROGRESS: ReadonlySet<string> = new Set([
 export function suspensionOracle(product: Product): Oracle {
   let checkedRecords = 0;
   const suspended = new Set<Key>();
-  /** Each as `<partition> <definition>`. */
+  /** The deleted definitions, each as `<partition> <definition key>`. */
   const deleted = new Set<string>();
-  /** By partition, the last command that took tokens off their flows. A migration puts them on the new flows afterwards. */
+  /**
+   * For each partition, the position of the last migration command that removed tokens from flows. The flows that the same
+   * command takes are not progress.
+   */
   const tokenMigrations = new Map<number, number>();
-  /** By partition, the last migration. A user task that it creates or is asked to update gets the attributes of the model. */
+  /**
+   * For each partition, the position of the last migration command. The user task changes that the same command causes are not
+   * progress.
+   */
   const migrations = new Map<number, number>();
   const follow = (event: AnyRecord): void => {
     const { valueType, intent, key, value, partitionId, sourceRecordPosition } = event;
@@ -42,7 +51,7 @@ export function suspensionOracle(product: Product): Oracle {
     if (valueType === 'PROCESS' && intent === 'DELETING')
       deleted.add(`${partitionId} ${value.processDefinitionKey}`);
     if (valueType === 'PROCESS_INSTANCE' && value.bpmnElementType === 'PROCESS') {
-      // The listeners of a cancellation run.
+      // A canceled instance no longer counts as suspended, because the listeners of the cancellation have to run.
       if (intent === 'ELEMENT_TERMINATING') suspended.delete(key);
       const isGained = intent === 'ELEMENT_ACTIVATING' || intent === 'ELEMENT_MIGRATED';
       if (isGained && deleted.has(`${partitionId} ${value.processDefinitionKey}`))
@@ -83,7 +92,7 @@ function checkNothingStaysBehind(product: Product): void {
     );
   const held = {
     job: rowsOf(product, (state) => state.jobs).filter(({ state }) => state === 'SUSPENDED'),
-    // searches/start-timers.ts compares the start timers with the pauses of schedules.
+    // Start timers are excluded, because searches/start-timers.ts checks whether they are paused.
     timer: rowsOf(product, (state) => state.timers.table).filter(
       ({ isSuspended, value }) => isSuspended && value.elementInstanceKey > 0,
     ),

@@ -1,4 +1,4 @@
-/** The filters, orders and pages of the audit log. The oracle takes the entries themselves from a search without a filter. */
+/** Checks the filtering, sorting and paging of the audit log. The expected entries come from an unfiltered search. */
 import { keyToText } from '@grevy/protocol';
 import { meets } from './comparison.js';
 import type { SearchRules } from './entity.js';
@@ -8,7 +8,7 @@ import { checkSearch, LARGEST_PAGE, pathOf } from './search-check.js';
 
 const RULES: SearchRules = {
   id: ['auditLogKey'],
-  // The contract requires this field, so an entry without an entity has an empty string.
+  // An entry without an entity has an empty `entityKey`, because the API requires the field. Filters treat that as null.
   conditions: {
     entityKey: ({ entityKey = null }, operand) => meets(entityKey === '' ? null : entityKey, operand),
   },
@@ -19,7 +19,9 @@ export const auditLog: Check = async (operation, inspection) => {
   await checkDeletedInstance(operation, inspection);
 };
 
-/** The entry of an instance's creation is still found by its instance, its process and its tenant after a deletion. */
+/**
+ * Checks that after an instance was deleted, the audit entry of its creation can still be found by instance, process and tenant.
+ */
 async function checkDeletedInstance(operation: string, inspection: Inspection): Promise<void> {
   const { history } = inspection;
   const creations = history.eventsOf('PROCESS_INSTANCE_CREATION');

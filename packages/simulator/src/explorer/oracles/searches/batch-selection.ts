@@ -1,4 +1,4 @@
-/** Which items a batch operation selects for its filter (docs/reference/rest.md, "Batch operations"). */
+/** Checks which items a batch operation selects for its filter (docs/reference/rest.md, "Batch operations"). */
 import type { AnyRecord } from '@grevy/protocol';
 import type { Exchange } from '../../oracle.js';
 import { ADMINISTRATOR, type Product } from '../../product.js';
@@ -15,7 +15,7 @@ import { type Check, expectFields, expectItems, read } from './inspection.js';
 import { type Item, itemIn, listIn, textIn } from './item.js';
 import { drawFilter } from './search-check.js';
 
-/** For each type of operation, the items that it can change. */
+/** For each type of batch operation, a filter for the items that it can change. */
 const CHANGEABLE: Readonly<Record<string, Item>> = {
   CANCEL_PROCESS_INSTANCE: { ...RUNNING, parentProcessInstanceKey: { $exists: false } },
   SUSPEND_PROCESS_INSTANCE: { state: 'ACTIVE' },
@@ -56,14 +56,14 @@ export function checkSelection({ caller, request, response, records }: Exchange,
   const actual = everyItemOf(new History(product.records))
     .filter((item) => item['batchOperationKey'] === batchOperationKey)
     .map(({ itemKey }) => textIn(itemKey));
-  // Other callers select only what they may change, which is a matter for the oracle of access.
+  // Other callers select only the items that they may change, which the access oracle checks.
   const seesAll = caller === ADMINISTRATOR || !product.installation.hasAuthorizations;
   const required = seesAll ? expected : expected.filter((key) => actual.includes(key));
   const asItems = (keys: readonly string[]) => keys.map((itemKey) => ({ itemKey }));
   expectItems(request, asItems(actual), asItems(required), ['itemKey']);
 }
 
-/** The number of items that a batch operation of this type would have. */
+/** Returns a check of the operation that counts the items which a batch operation of this type would select. */
 export function countOf(type: string): Check {
   return async (operation, inspection) => {
     const { history, random } = inspection;

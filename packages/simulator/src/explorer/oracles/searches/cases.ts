@@ -1,4 +1,4 @@
-/** The names of cases, and the search for words in them (docs/reference/search.md, "Cases"). */
+/** Checks the display names of cases, and the search for words in them (docs/reference/search.md, "Cases"). */
 import { PROCESS_INSTANCES } from './entities/process-instances.js';
 import { VARIABLES } from './entities/variables.js';
 import { type Entity, itemsOf } from './entity.js';
@@ -11,7 +11,7 @@ import { drawFilter, LARGEST_PAGE, searchOf } from './search-check.js';
 
 const IDENTIFIER = /^(.+?)_?(Id|ID|id|Key|key|Number|number|No)$/;
 
-/** The name of a field has its colon. */
+/** Matches the strings and numbers in JSON. A match for a field name includes its colon, so that it can be told from a value. */
 const STRING_OR_NUMBER = /"(?:[^"\\]|\\.)*":?|-?\d[\d.eE+-]*/g;
 
 const LISTED_INSTANCES: Entity = {
@@ -24,7 +24,10 @@ const LISTED_INSTANCES: Entity = {
     })),
 };
 
-/** The list of the monitor: an ordinary search with the names of the cases, then one for words in these names, and one for words in values. */
+/**
+ * Checks the monitor's list of instances with three searches: an ordinary one, one for words in case names, and one for words in
+ * values.
+ */
 export const listedInstances: Check = async (operation, inspection) => {
   await searchOf(LISTED_INSTANCES)(operation, inspection);
   const all = itemsOf(LISTED_INSTANCES, inspection.history);
@@ -56,7 +59,10 @@ export const listedInstances: Check = async (operation, inspection) => {
   );
 };
 
-/** The strings and numbers that `contains:` searches. Numbers keep their spelling, so the variables are not parsed. */
+/**
+ * Returns the strings and numbers that a `contains:` search covers. The variables are not parsed, so that numbers keep their
+ * spelling.
+ */
 function valuesOf({ variables, businessId = null, tags }: Item, caseName: string | null): readonly string[] {
   const tokens = itemsIn(variables).flatMap(({ value }) => textIn(value).match(STRING_OR_NUMBER) ?? []);
   const values = tokens
@@ -65,12 +71,12 @@ function valuesOf({ variables, businessId = null, tags }: Item, caseName: string
   return [...values, ...[businessId, caseName, ...listIn(tags)].filter((each) => each !== null).map(textIn)];
 }
 
-/** @param subject a process instance or a user task */
+/** Returns the expected case name of a process instance or a user task. */
 function caseNameOf(subject: Item, history: History): string | null {
   return ownNameOf(subject, history, rootNameOf(subject, history));
 }
 
-/** A called instance and its tasks are found by their own name and by that of their root. */
+/** Returns the names by which a search finds an instance or a task: its own case name, and the name of its root instance. */
 export function searchedNamesOf(subject: Item, history: History): readonly string[] {
   return [ownNameOf(subject, history), rootNameOf(subject, history)].filter((name) => name !== null);
 }
@@ -85,7 +91,7 @@ function rootNameOf({ processInstanceKey }: Item, history: History): string | nu
 
 function ownNameOf(subject: Item, history: History, rootName: string | null = null): string | null {
   const { processInstanceKey, elementInstanceKey, processDefinitionId } = subject;
-  // A task's own field lacks a business ID that was assigned after its creation.
+  // The business ID is taken from the instance, because a task lacks an ID that was assigned after the task was created.
   const { businessId = null } =
     itemsOf(PROCESS_INSTANCES, history).find((each) => each['processInstanceKey'] === processInstanceKey) ??
     subject;
@@ -127,7 +133,7 @@ function textOf(variable: Item | undefined): string | undefined {
   return text === '' ? undefined : text;
 }
 
-/** One or two parts of a name, each in a drawn letter case. */
+/** Generates a search text from one or two word endings of a random name, each in upper or lower case. */
 export function drawWords(names: readonly string[], inspection: Inspection): string {
   const { random } = inspection;
   const words = pick(names, inspection)?.match(/[\p{L}\p{N}-]+/gu) ?? ['nothing'];
@@ -145,14 +151,14 @@ export function hasWords(names: readonly string[], text: string): boolean {
   if (proper.length === 0) return words.every((word) => names.some((name) => name.includes(word)));
   return proper.every((word) => {
     const ignored = /\d/.test(word) ? /(?!,\s)[\s\p{P}\p{Cf}`]/gu : /[\p{P}\p{Cf}`]/gu;
-    // Each text has two spellings: with an umlaut as its plain letter, and with a small `e` after that letter.
+    // Each text is compared in two spellings: with umlauts as plain letters, and with a lower-case `e` added after those letters.
     const spellingsOf = (each: string) => {
       const compared = each.toUpperCase().normalize('NFKD').replace(ignored, '');
       return [compared, compared.replace(/(?<=[AOU])\u0308/g, 'e')].map((spelling) =>
         spelling.replace(/[\u0300-\u036f]/g, ''),
       );
     };
-    // The only punctuation of a drawn word is the dash, and no match begins with the added `e`.
+    // The pattern only handles dashes, the only punctuation in generated words. A match never begins at an added `e`.
     const patternOf = (piece: string) =>
       `(?:${spellingsOf(piece)
         .join('|')

@@ -1,4 +1,4 @@
-/** The check of every operation that reads. An operation without one has to be named in `unchecked-operations.ts`. */
+/** The check for each read operation. An operation without a check must be listed in `unchecked-operations.ts`. */
 import { auditEntry, auditLog } from './audit-log.js';
 import { countOf } from './batch-selection.js';
 import { listedInstances } from './cases.js';

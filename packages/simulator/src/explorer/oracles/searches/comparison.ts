@@ -1,10 +1,13 @@
-/** The operators of filters (spec 20 §4). */
+/** Evaluates the comparison operators of search filters (spec 20 §4). */
 import type { Json } from '../../product.js';
 import { isItem, isList, listIn, textIn } from './item.js';
 
 const DATE = /^\d{4}-\d\d-\d\dT\d\d:\d\d/;
 
-/** A plain value stands for `$eq`. Empty lists next to other operators are unset fields of generated clients. */
+/**
+ * Returns the operators of a condition. A plain value means `$eq`. Empty lists next to other operators are ignored, because
+ * generated clients send them for unset fields.
+ */
 export function operatorsOf(condition: Json | undefined): readonly (readonly [string, Json])[] {
   if (!isItem(condition)) return condition === undefined || condition === null ? [] : [['$eq', condition]];
   const given = Object.entries(condition).filter(([, operand]) => operand !== null);
@@ -14,7 +17,10 @@ export function operatorsOf(condition: Json | undefined): readonly (readonly [st
 
 type Equality = (value: Json, operand: Json) => boolean;
 
-/** A list matches if any of its values does, and with `$neq` and `$notIn` if none is equal. Null is an empty list. */
+/**
+ * Whether a field meets a condition. A list matches if any of its values does, or for `$neq` and `$notIn` if none is equal. Null
+ * counts as an empty list.
+ */
 export function meets(field: Json, condition: Json | undefined, isEqual: Equality = isSameValue): boolean {
   const values = isList(field) ? field : field === null ? [] : [field];
   const has = (operand: Json) => values.some((value) => isEqual(value, operand));

@@ -1,4 +1,7 @@
-/** What searches show as open has to be what the engine's state has. The searches themselves are compared with the same items. */
+/**
+ * Checks that the open entities which the oracle derives from the records are the ones in the engine's state. Search results are
+ * compared with the same derived items.
+ */
 import type { EngineState } from '@grevy/engine';
 import { isKey, type Key, keyToText } from '@grevy/protocol';
 import { ELEMENT_INSTANCES } from './entities/element-instances.js';
@@ -123,13 +126,13 @@ export function entriesOf<Value>(table: {
   return [...table.entries()].flatMap(([key, value]) => (isKey(key) ? [[key, value] as const] : []));
 }
 
-/** Everything that is open belongs to the current definition of its process instance. */
+/** Returns the current definition of a process instance, to which all of its open entities must belong. */
 function definitionOf(state: EngineState, processInstanceKey: Key): Item {
   const key = state.elementInstances.get(processInstanceKey)?.value.processDefinitionKey;
   return { processDefinitionKey: key === undefined ? null : keyToText(key) };
 }
 
-/** @throws Violation */
+/** Compares the expected open entities with the engine's state, and throws a `Violation` if they differ. */
 export function checkEngineState({ product, history }: Inspection): void {
   const states = product.partitionIds.map((partitionId) => product.stateOf(partitionId));
   for (const [name, { entity, isOpen, inState }] of Object.entries(OPEN)) {

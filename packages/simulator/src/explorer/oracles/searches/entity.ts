@@ -3,18 +3,21 @@ import type { Json } from '../../product.js';
 import type { History } from './history.js';
 import type { Item } from './item.js';
 
-/** @param filter the whole filter object, for fields that have to match one and the same related entity */
+/**
+ * Tests an item against one field of a filter. `filter` is the whole filter, for fields that must all match the same related
+ * entity.
+ */
 export type Condition = (item: Item, operand: Json, filter: Item) => boolean;
 
 /** How the items of a search are identified, filtered and sorted. */
 export interface SearchRules {
   /** Together, these fields identify an item. */
   readonly id: readonly string[];
-  /** The key by which items are sorted last. Without it, any stable order is accepted among equal items. */
+  /** The key field that breaks ties in sorting. Without it, equal items may come in any stable order. */
   readonly key?: string;
   /** The filter fields that do more than compare the item's field of the same name. */
   readonly conditions?: Readonly<Record<string, Condition>>;
-  /** The sort fields whose null comes last in both directions. Otherwise null is the lowest value. */
+  /** The sort fields for which null comes last in both directions. For other fields, null is the lowest value. */
   readonly nullsLast?: readonly string[];
 }
 

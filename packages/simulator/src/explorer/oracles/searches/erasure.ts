@@ -1,4 +1,4 @@
-/** Which instances, messages and documents an erasure takes (docs/guides/erasure.md, "What belongs to a case"). */
+/** Checks which instances, messages and documents an erasure deletes (docs/guides/erasure.md, "What belongs to a case"). */
 import { type AnyRecord, type Key, keyToText, makeKey } from '@grevy/protocol';
 import { DOCUMENT_REFERENCE } from '../../models/names.js';
 import type { Exchange } from '../../oracle.js';
@@ -14,7 +14,7 @@ import { type Check, expectFields, expectItems, type Inspection, read, readItems
 import { groupsOf, type Item, itemIn, itemsIn, listIn, textIn } from './item.js';
 
 interface Message {
-  /** A rejected message is named by its position. */
+  /** The message's kind and key. A rejected message has no key, so its log position is used instead. */
   readonly id: string;
   readonly address: string;
   readonly messageId: string;
@@ -35,7 +35,7 @@ interface Parts {
   readonly kept: { readonly sharedMessages: number; readonly waitingMessages: number };
 }
 
-/** Previews the erasure of some of the finished cases. */
+/** Checks the dry run of an erasure for a random subset of the finished cases. */
 export const erasurePreview: Check = async (operation, inspection) => {
   const { history, product, random } = inspection;
   const share = 2 * random();
@@ -45,7 +45,8 @@ export const erasurePreview: Check = async (operation, inspection) => {
   const parts = partsOf(history, product, cases.flat(), includeWaitingMessages);
   const filter = { processInstanceKey: { $in: cases.flatMap((keys) => keys.slice(0, 1)) } };
   const query = { operation, body: { filter, includeWaitingMessages } };
-  // A download removes an expired document, which the preview would still count.
+  // The uploads are downloaded first, because a download removes an expired document that the dry run would otherwise still
+  // count.
   const stored = await storedUploads(inspection);
   const { erased, kept } = itemIn(await read(query, inspection));
   const documents = documentsOf(inspection, parts, stored, itemIn(erased)['documents']);
@@ -59,7 +60,7 @@ export const erasurePreview: Check = async (operation, inspection) => {
   expectFields(query, itemIn(kept), { ...parts.kept, documents: documents.kept });
 };
 
-/** The list has every stored upload, and says whether anything refers to it. */
+/** Checks that the list of documents has every stored upload, and correctly says whether anything refers to it. */
 export const listedDocuments: Check = async (operation, inspection) => {
   const { history, product } = inspection;
   const [, values] = valuesOf(history, partsOf(history, product, [], false));
@@ -85,7 +86,7 @@ export const listedDocuments: Check = async (operation, inspection) => {
   expectItems(query, listed, visible, ['documentId']);
 };
 
-/** Compares what a request has erased with the parts that its cases had before. */
+/** Checks that an erasure has deleted exactly the instances and messages that belonged to its cases. */
 export function checkErasure({ request, response, records }: Exchange, product: Product): void {
   if (request.api !== 'rest' || !request.operation.endsWith('/erasure') || !response.isSuccess) return;
   const written = new Set<AnyRecord>(records);
@@ -104,7 +105,7 @@ export function checkErasure({ request, response, records }: Exchange, product: 
   expectItems(request, asItems(deletedIds(new History(records))), asItems(expected), ['id']);
 }
 
-/** The keys of the instances of each case, the callers first. */
+/** Returns the instance keys of each finished case, with callers before the instances that they called. */
 function finishedCases(history: History): readonly (readonly string[])[] {
   const instances = scopesOf(history).filter(({ value }) => value.bpmnElementType === 'PROCESS');
   return groupsOf(instances, ({ key }) => ancestorsOf(history, key).at(-1)?.key ?? key)
@@ -164,7 +165,10 @@ function mayBeNeeded(
   );
 }
 
-/** A message leaves the history with its last receiver, unless that receiver is erased while the message is buffered. */
+/**
+ * Returns a message's remaining receivers, and whether it has left the history. It leaves when its last receiver is deleted,
+ * unless that is an erasure while the message is still buffered.
+ */
 function receiptsOf(
   history: History,
   messageKey: Key,
@@ -255,7 +259,9 @@ function documentsOf(
   return { erased, kept: found - erased };
 }
 
-/** The values of the erased parts, and those of everything else that can keep a document. */
+/**
+ * Returns the variable values of the erased parts, and the values of everything else that can keep a document from being erased.
+ */
 function valuesOf(history: History, { instances, erased, remaining }: Parts): readonly [string[], string[]] {
   const own = erased.map(({ variables }) => variables);
   const others = [

@@ -1,4 +1,6 @@
-/** Draws filters from the schema of a search. Most operands come from the items, so that a filter matches some of them. */
+/**
+ * Generates random filters from the schema of a search. Most operands come from the items, so that a filter matches some of them.
+ */
 import { adviceOnBound } from '@grevy/api';
 import type { Json } from '../../product.js';
 import { type JsonSchema, propertyOf, resolved } from '../../request-schema.js';
@@ -13,7 +15,7 @@ export const EXCUSED_FILTERS: Readonly<Record<string, string>> = {
 };
 
 const VARIABLE_FILTERS = ['variables', 'processInstanceVariables', 'localVariables'];
-/** Valid as a text, as a key and as JSON. */
+/** An operand that matches nothing in particular, and is valid as a string, as a key and as JSON. */
 const UNKNOWN = '7';
 const ANY_DATE = '2026-01-01T00:00:00.000Z';
 
@@ -21,19 +23,21 @@ export class FilterDrawing {
   readonly #items: readonly Item[];
   readonly #random: () => number;
 
-  /** @param items may have the field `knownVariables`, with values that should match and values that no longer should */
+  /**
+   * @param items the items to take operands from. Their field `knownVariables`, if present, has both current and outdated values.
+   */
   constructor(items: readonly Item[], random: () => number) {
     this.#items = items;
     this.#random = random;
   }
 
-  /** Has at least one condition if the schema has a field. */
+  /** Generates a filter, which has at least one condition if the schema has any field. */
   filter(schema: JsonSchema): Item {
     const sample = this.#pick(this.#items) ?? {};
     const fields = Object.keys(schema.properties ?? {}).filter(
       (field) => !(field in EXCUSED_FILTERS) && !schema.required?.includes(field),
     );
-    // Filters by variable have the most rules, so they are drawn more often than their share.
+    // Variable filters have the most complex rules, so they are chosen more often than other fields.
     const favored = fields.filter((field) => field === 'values' || VARIABLE_FILTERS.includes(field));
     const drawn = this.#some(3, () => this.#pick(favored.length > 0 && this.#chance(0.3) ? favored : fields));
     return Object.fromEntries(
@@ -66,7 +70,7 @@ export class FilterDrawing {
   #metadata({ additionalProperties }: JsonSchema, sample: Item): Item {
     const [name, value] = this.#pick(Object.entries(itemIn(sample['metadata']))) ?? ['unknown', 1];
     const operand = this.#chance(0.8) ? value : textIn(value);
-    // The oracle orders only numbers.
+    // Range operators are only used with numbers, because the oracle cannot order other metadata.
     const operators = typeof operand === 'number' ? /./ : /^(?!\$[gl]t)/;
     const schema = typeof additionalProperties === 'object' ? additionalProperties : {};
     return { [name]: this.#condition(schema, () => operand, operators) };
@@ -75,7 +79,8 @@ export class FilterDrawing {
   #businessValue(schema: JsonSchema, sample: Item): Item {
     const [path, text] = this.#pick(itemsIn(sample['knownVariables']).flatMap(pathsOf)) ?? ['unknown', '1'];
     const value = propertyOf(schema, 'value');
-    // The API rejects `$exists: false` here, a bound such as `true`, and without a path all but three operators.
+    // These operators are avoided because the API rejects them: `$exists: false`, a range with a bound such as `true`, and all
+    // but three operators if there is no path.
     const operators = adviceOnBound(text) === undefined ? /^(?!\$exists)/ : /^(?!\$exists|\$[gl]t)/;
     if (this.#chance(0.7)) return { path, value: this.#condition(value, () => text, operators) };
     const label = this.#pick([...valuesOf(sample, 'tags'), ...valuesOf(sample, 'businessId'), text, text]);
@@ -119,7 +124,7 @@ export class FilterDrawing {
     );
   }
 
-  /** One value most of the time, and up to `most`. */
+  /** Generates between one and `most` values, usually just one. */
   #some<Value>(most: number, draw: () => Value): readonly Value[] {
     return Array.from({ length: 1 + Math.floor(this.#random() ** 2 * most) }, draw);
   }

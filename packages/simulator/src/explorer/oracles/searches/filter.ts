@@ -20,22 +20,25 @@ function matches(item: Item, filter: Item, rules: SearchRules): boolean {
   });
 }
 
-/** @throws Violation for a field that the API has and the oracle lacks */
+/**
+ * Returns a field of an expected item.
+ * @throws Violation if the API has a field that the oracle does not compute
+ */
 export function fieldOf(item: Item, field: string): Json {
   const value = item[field];
   if (value !== undefined) return value;
   throw new Violation(`searches: the oracle has no rule for the field ${field}`, JSON.stringify(item));
 }
 
-/** The operand is a list of conditions, and the list in `field` has to meet each. */
+/** Returns a condition whose operand is a list of conditions, each of which the item's list `field` has to meet. */
 export function meetsEach(field: string): Condition {
   return (item, operand) => listIn(operand).every((each) => meets(fieldOf(item, field), each));
 }
 
 /**
- * Conditions for filter fields that one and the same entity in the item's list `related` has to meet. If all comparisons are
- * negative, every entity has to meet them instead (spec 20 §5).
- * @param qualifier a field whose comparisons never count as negative
+ * Returns conditions for filter fields that must all be met by a single entity in the item's list `related`. If all comparisons
+ * are negations, every entity has to meet them instead (spec 20 §5).
+ * @param qualifier a field whose comparisons never count as negations
  */
 export function onOneOf(
   related: string,

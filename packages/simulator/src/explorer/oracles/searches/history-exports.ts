@@ -43,7 +43,9 @@ export const exportedEvents = exportOf('elementInstanceKey', (instance, history)
     })),
 );
 
-/** @param id the field that identifies a row */
+/**
+ * Returns the check of an export. `id` is the field that identifies a row, and `rowsOf` gives the expected rows of an instance.
+ */
 function exportOf(id: string, rowsOf: (instance: Item, history: History) => readonly Item[]): Check {
   return async (operation, inspection) => {
     const { history, random } = inspection;
@@ -67,7 +69,7 @@ function partsOf(entity: Entity, { processInstanceKey }: Item, history: History)
   return itemsOf(entity, history).filter((each) => each['processInstanceKey'] === processInstanceKey);
 }
 
-/** A migration may have replaced a job-based task by a native one, which has the higher key. */
+/** Returns an element's latest user task. It can have two if a migration has replaced a job-based task with a native one. */
 function taskOf({ elementInstanceKey }: Item, history: History): Item | undefined {
   const keyOf = (task: Item) => BigInt(textIn(task['userTaskKey']));
   const tasks = itemsOf(USER_TASKS, history).filter(

@@ -27,7 +27,7 @@ export class History {
     );
   }
 
-  /** The events of each key. */
+  /** Returns the events of a value type, grouped by key. */
   lifeCyclesOf<Type extends ValueType>(valueType: Type): readonly Group<RecordOf<Type>>[] {
     return groupsOf(this.eventsOf(valueType), ({ key }) => key);
   }
@@ -37,7 +37,7 @@ export class History {
     return this.computed(deletedKeys).has(key);
   }
 
-  /** Calls each function only once. */
+  /** Returns the result of a computation over this history, and caches it by function. */
   computed<Result>(compute: (history: History) => Result): Result {
     if (!this.#computed.has(compute)) this.#computed.set(compute, compute(this));
     return this.#computed.get(compute) as Result;

@@ -8,7 +8,7 @@ import { checkSearch, LARGEST_PAGE, pathOf } from './search-check.js';
 
 interface Kind {
   readonly type: string;
-  /** The name in paths. */
+  /** The plural name that URL paths use for this kind. */
   readonly plural: string;
   readonly id: string;
   readonly isBuiltIn?: (item: Item) => boolean;
@@ -73,7 +73,7 @@ function storedItems(kind: Kind, { history }: Inspection): readonly Item[] {
   return [...entities].flatMap(([name, item]) => (name.startsWith(`${kind.type}:`) ? [item] : []));
 }
 
-/** The built-in entities are in no record, so they are taken from the product. */
+/** Returns all entities of a kind. The built-in ones are in no record, so they are read from the product. */
 async function allItems(kind: Kind, inspection: Inspection): Promise<readonly Item[]> {
   if (kind.isBuiltIn === undefined) return storedItems(kind, inspection);
   const query = { operation: `POST /${kind.plural}/search`, body: { page: { limit: LARGEST_PAGE } } };
@@ -95,7 +95,10 @@ function get(kind: Kind): Check {
   };
 }
 
-/** @param side what the entity in the path is in a membership */
+/**
+ * Returns an operation that searches related entities, with its check. `side` says whether the entity in the path is the
+ * container or the member.
+ */
 function searchOfRelated(owner: Kind, related: Kind, side: 'container' | 'member'): readonly [string, Check] {
   const check: Check = async (operation, inspection) => {
     const idIn = (name: Name) => name.slice(name.indexOf(':') + 1);

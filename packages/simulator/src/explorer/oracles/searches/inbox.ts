@@ -1,4 +1,4 @@
-/** The views of a person's inbox with their filters, orders and pages, and their counts. */
+/** Checks the views of a person's inbox, with their filters, sorting, paging and counts. */
 import { drawWords, hasWords, searchedNamesOf } from './cases.js';
 import { USER_TASKS } from './entities/user-tasks.js';
 import { itemsOf } from './entity.js';
@@ -68,7 +68,7 @@ function isDueBefore({ dueDate }: Item, date: string): boolean {
   return typeof dueDate === 'string' && dueDate < date;
 }
 
-/** Filters with the values of one task, so that they find something. */
+/** Returns filters that are built from the values of one task, so that they match something. */
 function filtersLike(sample: Item, now: string): readonly DrawnFilter[] {
   const [processId, assignee] = [textIn(sample['processDefinitionId']), textIn(sample['assignee'])];
   const [group = 'unknown'] = listIn(sample['candidateGroups']);
@@ -90,7 +90,7 @@ function filtersLike(sample: Item, now: string): readonly DrawnFilter[] {
   ];
 }
 
-/** Returns, for each sort order, a function whose texts ascend with the place of a task. */
+/** Returns for each sort order a function that gives a task's sort key, as strings that ascend in the expected order. */
 function ordersAt(now: string): Readonly<Record<string, (task: Item) => readonly string[]>> {
   const descending = (value: number) => String(Number.MAX_SAFE_INTEGER - value);
   const due = ({ dueDate }: Item) => textIn(dueDate ?? 'never');

@@ -9,12 +9,14 @@ import { groupsOf, type Item, itemIn, itemsIn, textIn, withFields } from './item
 export interface Inspection {
   readonly product: Product;
   readonly history: History;
-  /** The reference of the last upload with each document ID. The records do not have its metadata. */
+  /**
+   * The document reference of the last upload with each document ID. It is kept because the records lack the upload's metadata.
+   */
   readonly uploads: ReadonlyMap<string, Item>;
   readonly random: () => number;
 }
 
-/** Checks one operation, with parameters that it draws. @throws Violation */
+/** Calls one operation with random parameters, and throws a `Violation` if the response is wrong. */
 export type Check = (operation: string, inspection: Inspection) => Promise<void>;
 
 export type Query = Omit<RestRequest, 'api'>;
@@ -31,7 +33,10 @@ export function violation(query: Query, rule: string, detail: Json): Violation {
   );
 }
 
-/** @throws Violation unless the response has this status */
+/**
+ * Sends a request as the administrator, and returns the response body.
+ * @throws Violation if the response has a different status
+ */
 export async function read(query: Query, { product }: Inspection, status = 200): Promise<Json> {
   const response = await product.call(ADMINISTRATOR, { api: 'rest', ...query });
   if (response.status === status) return response.body;
@@ -42,7 +47,10 @@ export async function readItems(query: Query, inspection: Inspection): Promise<r
   return itemsIn(itemIn(await read(query, inspection))['items']);
 }
 
-/** Every field of the response needs an expected value, so a new field of the API cannot stay unchecked. */
+/**
+ * Compares every field of a response with its expected value. A field without one is a violation, so that a new API field cannot
+ * stay unchecked.
+ */
 export function expectFields(query: Query, actual: Item, expected: Item): void {
   for (const [field, value] of Object.entries(actual)) {
     const right = fieldOf(expected, field);
@@ -76,7 +84,7 @@ export function expectItems(
   return inOrder;
 }
 
-/** Compares only these fields of the items. */
+/** Compares the items in any order, but only by their `id` and `counts` fields. */
 export function expectCounts(
   query: Query,
   actual: readonly Item[],

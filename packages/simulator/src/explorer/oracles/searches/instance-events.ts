@@ -1,6 +1,6 @@
 /**
- * The events of a case are true. Every event is supported by records, every change of a variable belongs to exactly one event, and
- * the events, the list of instances and "My requests" agree on how the case has ended.
+ * Checks the event list of a case: every event is backed by records, every variable change belongs to exactly one event, and the
+ * events, the list of instances and "My requests" agree on how the case ended.
  */
 import { type AnyRecord, keyToText, type RecordOf, type ValueType } from '@grevy/protocol';
 import { formatVariablePath } from '@grevy/protocol/variable-path';
@@ -11,10 +11,10 @@ import type { History } from './history.js';
 import { type Check, type Inspection, pick, type Query, read, violation } from './inspection.js';
 import { dateOf, groupsOf, type Item, itemIn, itemsIn, listIn, textIn } from './item.js';
 
-/** Small, so that most cases have several pages. */
+/** The page size is small, so that most cases have several pages. */
 const PAGE_SIZE = '25';
 const CASES_PER_INSPECTION = 3;
-/** From docs/reference/limits.md: longer values are truncated. */
+/** The length above which an event truncates a variable's value (docs/reference/limits.md). */
 const WHOLE_VALUE_LENGTH = 1_000;
 
 export const instanceEvents: Check = async (operation, inspection) => {
@@ -82,7 +82,7 @@ function isSupported(event: Item, history: History): boolean {
   const hasThrown = (eventType: string) => (scope: Scope) =>
     scope.value.bpmnEventType === eventType &&
     scope.events.some(({ intent }) => intent === 'ELEMENT_ACTIVATED');
-  // An event that has gone on to its end listeners can really be canceled.
+  // A throw event that has reached its end listeners is no longer throwing, so its termination is a real cancellation.
   const isThrowing = (scope: Scope) =>
     !scope.events.some(({ intent }) => intent === 'ELEMENT_COMPLETING') &&
     /END_EVENT|THROW_EVENT/.test(scope.value.bpmnElementType) &&
@@ -91,7 +91,8 @@ function isSupported(event: Item, history: History): boolean {
     signalName === null ||
     (scopes.some(({ value }) => value.elementId === elementId && value.bpmnEventType === 'SIGNAL') &&
       history.eventsOf('SIGNAL').some(({ value }) => value.signalName === signalName));
-  // The explorer leaves no gap in the history. Only a deleted model can hide whether a terminated event has thrown.
+  // Whether a terminated event has thrown is unknown only if its model was deleted, because the explorer leaves no gaps in the
+  // history.
   const mayHaveThrown = (scope: Scope) =>
     scope.state === 'TERMINATED' &&
     /END_EVENT|THROW_EVENT/.test(scope.value.bpmnElementType) &&
@@ -161,10 +162,10 @@ function isSupported(event: Item, history: History): boolean {
       );
     case 'VARIABLES_SET':
     case 'VARIABLES_WRITTEN':
-      // A client may set variables to the values that they have.
+      // The list may be empty, because a client can set variables to the values that they already have.
       return listIn(event['variables']).length === 0 || recordsOf(history, 'VARIABLE', instance).length > 0;
     default:
-      // The other events are entries of the audit log, each of which has a command of its time.
+      // All other events come from the audit log, so each must have a command with the same timestamp.
       return history.records.some(
         ({ recordType, timestamp }) => recordType === 'COMMAND' && dateOf(timestamp) === date,
       );
@@ -184,7 +185,10 @@ function wasSent(
   );
 }
 
-/** An event lists a local copy and the value that it passes on as one, so only the variables of the instance itself count exactly. */
+/**
+ * Checks that the events list each variable change once. Only changes in the root scope are counted exactly, because an event
+ * merges a local copy with the value that it propagates.
+ */
 function checkVariables(
   query: Query,
   events: readonly Item[],
@@ -193,14 +197,14 @@ function checkVariables(
   if (events.some(({ omittedVariables }) => omittedVariables !== 0)) return;
   const commandOf = ({ key, sourceRecordPosition }: RecordOf<'VARIABLE'>) => `${key} ${sourceRecordPosition}`;
   const removals = new Set(records.filter(({ intent }) => intent === 'DELETED').map(commandOf));
-  // The value that a variable gets just before its removal is no change of its own.
+  // The update that precedes a variable's removal does not count as a separate change.
   const changes = records.filter(
     (record) =>
       record.intent === 'DELETED' ||
       (/CREATED|UPDATED/.test(record.intent) && !removals.has(commandOf(record))),
   );
   const names = new Set(changes.map(({ value }) => value.name));
-  // Lists and long values are not repeated as their records have them, and an overwritten object or list is listed by its parts.
+  // Lists, objects and long values are compared by name only, because events truncate them or list them by their changed parts.
   const isInexact = ({ intent, value }: RecordOf<'VARIABLE'>) =>
     intent.includes('_') || /^[{[]/.test(value.value) || value.value.length > WHOLE_VALUE_LENGTH;
   const inexact = new Set(changes.filter(isInexact).map(({ value }) => value.name));
@@ -236,7 +240,7 @@ function checkCounts(query: Query, events: readonly Item[], instance: string, hi
   const timeouts = recordsOf(history, 'JOB', instance).filter(({ intent }) => intent === 'TIMED_OUT');
   if (events.filter(({ kind }) => kind === 'JOB_TIMED_OUT').length !== timeouts.length)
     throw violation(query, 'has a wrong number of timeouts', events);
-  // A modification or a start instruction can activate an event without a signal.
+  // Only triggered events count, because a modification or a start instruction can activate a signal event without a signal.
   const triggered = recordsOf(history, 'PROCESS_EVENT', instance).filter(
     ({ intent }) => intent === 'TRIGGERING',
   );
@@ -257,11 +261,14 @@ function checkCounts(query: Query, events: readonly Item[], instance: string, hi
     throw violation(query, 'has a wrong number of signals', events);
 }
 
-/** A message and its receiver are often on different partitions. */
+/**
+ * Checks that the events name the senders of received messages and list missed messages, even if a message is on another
+ * partition.
+ */
 function checkMessages(query: Query, allEvents: readonly Item[], instance: string, history: History): void {
   const published = history.eventsOf('MESSAGE').filter(({ intent }) => intent === 'PUBLISHED');
   const events = allEvents.filter(({ processInstanceKey }) => processInstanceKey === instance);
-  // An erasure or the deletion of another receiver may have removed the message.
+  // The check is skipped after any deletion, because an erasure or the deletion of another receiver may have removed the message.
   if (history.eventsOf('HISTORY_DELETION').length > 0) return;
   const subscriptions = recordsOf(history, 'PROCESS_MESSAGE_SUBSCRIPTION', instance);
   for (const { value } of subscriptions.filter(({ intent }) => intent === 'CORRELATED')) {
@@ -341,7 +348,7 @@ async function checkOutcome(
   if (!isRight) throw violation(query, 'has a wrong outcome', { expected, end: end ?? null });
   const operation = 'GET /grevy/requests/{processInstanceKey}';
   const request = await product.call(ADMINISTRATOR, { api: 'rest', operation, path: { processInstanceKey } });
-  // Only its starter has the request.
+  // The request is only returned if the administrator started the instance.
   if (request.isSuccess && itemIn(request.body)['outcome'] !== expected)
     throw violation(query, 'disagrees with the request on the outcome', { expected, request: request.body });
 }

@@ -9,7 +9,9 @@ import { dateOf, type Item, itemIn, itemsIn, listIn, textIn, textOrNull } from '
 
 const WHOLE_LIST = { limit: '10000' };
 
-/** @param owner the field of an element instance that has the key in the request's path */
+/**
+ * Returns the check of a history list. `owner` is the field of an element instance that must equal the key in the request's path.
+ */
 function historyBy(owner: 'processInstanceKey' | 'elementInstanceScopeKey', parameter: string): Check {
   return async (operation, inspection) => {
     const elements = itemsOf(ELEMENT_INSTANCES, inspection.history);
@@ -47,7 +49,7 @@ export const variableChanges: Check = async (operation, inspection) => {
   expectFields(query, { values }, { values: listIn(variable['everyValue']).toReversed() });
 };
 
-/** From docs/reference/limits.md. */
+/** The length to which the API truncates the message of a job failure (docs/reference/limits.md). */
 const FAILURE_MESSAGE_LENGTH = 500;
 
 export const jobFailures: Check = async (operation, inspection) => {

@@ -24,7 +24,7 @@ export function isItem(json: Json | undefined): json is Item {
   return typeof json === 'object' && json !== null && !isList(json);
 }
 
-/** Anything but a list counts as an empty list. */
+/** Returns the value if it is a list, and otherwise an empty list. */
 export function listIn(json: Json | undefined): readonly Json[] {
   return isList(json) ? json : [];
 }
@@ -33,12 +33,12 @@ export function itemsIn(json: Json | undefined): readonly Item[] {
   return listIn(json).filter(isItem);
 }
 
-/** Anything but an object counts as an empty object. */
+/** Returns the value if it is an object, and otherwise an empty object. */
 export function itemIn(json: Json | undefined): Item {
   return isItem(json) ? json : {};
 }
 
-/** A string as it is, and any other value as JSON text. */
+/** Returns a string unchanged, and any other value as JSON text. */
 export function textIn(json: Json | undefined): string {
   return typeof json === 'string' ? json : JSON.stringify(json ?? null);
 }
@@ -49,7 +49,7 @@ export function withFields(item: Item, fields: readonly string[]): Item {
 
 export type Group<Member> = readonly [Member, ...Member[]];
 
-/** The groups and their members are in the order of their first appearance. */
+/** Groups members by a computed name. Groups and members keep the order of their first appearance. */
 export function groupsOf<Member>(
   members: readonly Member[],
   nameOf: (member: Member) => Json | undefined,

@@ -1,4 +1,4 @@
-/** The next step of an instance, with the instances that it has called. */
+/** Checks the `next-step` operation for an instance and the instances that it has called. */
 import { keyToText } from '@grevy/protocol';
 import { INCIDENTS } from './entities/incidents.js';
 import { PROCESS_INSTANCES } from './entities/process-instances.js';

@@ -8,7 +8,7 @@ export type Sort = readonly { readonly field: string; readonly order: 'ASC' | 'D
 
 const ENUMERATED = /^[A-Z][A-Z_]+$/;
 
-/** The key follows the direction of the last criterion. */
+/** Compares two items by the sort criteria. Ties are broken by key, in the direction of the last criterion. */
 export function compareItems(one: Item, other: Item, sort: Sort, { key, nullsLast }: SearchRules): number {
   const byKey = key === undefined ? [] : [{ field: key, order: sort.at(-1)?.order ?? 'ASC' }];
   for (const { field, order } of [...sort, ...byKey]) {
@@ -16,7 +16,7 @@ export function compareItems(one: Item, other: Item, sort: Sort, { key, nullsLas
     if (left === right) continue;
     if (nullsLast?.includes(field) === true && (left === null || right === null))
       return left === null ? 1 : -1;
-    // The values of an enumeration have an order of the product's own.
+    // Any order of enumeration values is accepted, because the product defines its own.
     if ([left, right].every((value) => ENUMERATED.test(textIn(value)))) return -1;
     return compareValues(left, right, field) * (order === 'ASC' ? 1 : -1);
   }

@@ -1,4 +1,4 @@
-/** The directory of people has the stored names, and nothing else of a user or group. */
+/** Checks that the directory of people shows only the stored names of users and groups. */
 import { identitiesOf } from './entities/identities.js';
 import { USER_TASKS } from './entities/user-tasks.js';
 import { itemsOf } from './entity.js';

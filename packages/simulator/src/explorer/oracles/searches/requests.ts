@@ -22,7 +22,7 @@ import {
 } from './inspection.js';
 import { type Item, itemIn, itemsIn, listIn, textIn } from './item.js';
 
-/** Small, so that most scenarios have several pages. */
+/** The page size is small, so that most scenarios have several pages. */
 const PAGE_SIZE = 3;
 const COMPARED = ['processDefinitionId', 'processName', 'tenantId', 'startDate', 'endDate', 'state'];
 
@@ -33,7 +33,9 @@ export const startableProcesses: Check = async (operation, inspection) => {
   expectItems({ operation }, await readItems({ operation }, inspection), expected, PROCESS_DEFINITIONS.id);
 };
 
-/** Reads every page. Without a sign-in, the requests are the instances that the query names. */
+/**
+ * Checks all pages of a person's requests. Without authentication, the query has to name the instances that count as requests.
+ */
 export const ownRequests: Check = async (operation, inspection) => {
   const { history, product } = inspection;
   const isSignedIn = product.installation.hasAuthorizations || product.installation.hasTenants;
@@ -79,14 +81,18 @@ async function checkHistory(request: Item, inspection: Inspection): Promise<void
   expectFields(query, fields, request);
   const { timeline, submitted } = itemIn(shown);
   const endDates = new Set(itemsOf(ELEMENT_INSTANCES, history).map(({ endDate }) => endDate));
-  // A user task ends before its element if an end listener or an incident comes between.
+  // Task completion dates are allowed too, because a user task ends before its element if an end listener or an incident
+  // intervenes.
   for (const { completionDate } of itemsOf(USER_TASKS, history)) endDates.add(completionDate);
   if (shown === null || !itemsIn(timeline).every(({ endDate }) => endDates.has(endDate)))
     throw violation(query, 'has a wrong timeline', shown);
   expectItems(query, itemsIn(submitted), submittedWith(history, path.processInstanceKey), ['name']);
 }
 
-/** The variables of the creation, whatever has overwritten them since. An instance that an event has started has none. */
+/**
+ * Returns the variables with which an instance was created, even if they were overwritten later. An instance that an event
+ * started has none.
+ */
 function submittedWith(history: History, processInstanceKey: string): readonly Item[] {
   return history
     .eventsOf('PROCESS_INSTANCE_CREATION')
@@ -95,7 +101,10 @@ function submittedWith(history: History, processInstanceKey: string): readonly I
     .map(([name, value]) => ({ name, value, isTruncated: false }));
 }
 
-/** Which end event is the outcome if several were reached is a choice of presentation, so `outcomes` has all of them. */
+/**
+ * Builds the expected request for a root instance. `outcomes` lists every reached end event, because the product may show any of
+ * them.
+ */
 function requestOf(history: History, root: Scope): Item {
   const processInstanceKey = keyToText(root.key);
   const instance =

@@ -1,4 +1,7 @@
-/** The check of a release has to see every instance that has not ended, including suspended ones. */
+/**
+ * Checks the counts of running instances by version. They must include suspended instances, because the check of a release relies
+ * on them.
+ */
 import { PROCESS_INSTANCES } from './entities/process-instances.js';
 import { itemsOf } from './entity.js';
 import { type Check, expectCounts, type Inspection, pick, readItems, violation } from './inspection.js';

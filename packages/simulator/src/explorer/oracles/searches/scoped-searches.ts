@@ -1,4 +1,4 @@
-/** The searches and lists below one process definition, process instance, element instance or user task. */
+/** Checks the searches and lists that are scoped to one process definition, process instance, element instance or user task. */
 import { isDeepStrictEqual } from 'node:util';
 import { INCIDENTS } from './entities/incidents.js';
 import { PROCESS_DEFINITIONS } from './entities/process-definitions.js';
@@ -10,7 +10,10 @@ import { type Check, pick, read, violation } from './inspection.js';
 import { groupsOf, type Item, itemsIn, listIn, withFields } from './item.js';
 import { checkSearch, pathOf } from './search-check.js';
 
-/** The incidents of a process instance or an element instance, including those of what it has called. */
+/**
+ * Returns the check of the incident search within a process or element instance, which includes the incidents of called
+ * processes.
+ */
 export function incidentsWithin(scopes: Entity): Check {
   return async (operation, inspection) => {
     const all = itemsOf(scopes, inspection.history);
@@ -25,7 +28,10 @@ export function incidentsWithin(scopes: Entity): Check {
   };
 }
 
-/** @param select chooses among the variables of one name, the innermost first */
+/**
+ * Returns the check of a task's variable search. `select` chooses the expected ones among the variables of one name, which come
+ * innermost first.
+ */
 function variablesOfTask(select: (variables: readonly Item[]) => readonly Item[]): Check {
   return async (operation, inspection) => {
     const task = pick(itemsOf(USER_TASKS, inspection.history), inspection);
@@ -61,7 +67,7 @@ export const callHierarchy: Check = async (operation, inspection) => {
   const instance = pick(instances, inspection);
   if (instance === undefined) return;
   const expected: Item[] = [];
-  // The hierarchy begins below a caller whose history was deleted.
+  // The hierarchy stops below a caller whose history was deleted.
   for (let caller: Item | undefined = instance; caller !== undefined;) {
     const { processInstanceKey = null, processDefinitionKey = null, parentProcessInstanceKey }: Item = caller;
     const processDefinitionName = caller['processDefinitionName'] ?? caller['processDefinitionId'] ?? null;

@@ -18,21 +18,21 @@ import { type Item, itemIn, itemsIn, textIn } from './item.js';
 import { compareItems, type Sort } from './order.js';
 
 export const LARGEST_PAGE = 10_000;
-/** The share of the searches whose pages are read too. */
+/** The share of searches for which paging is also checked. */
 const PAGED_SHARE = 0.25;
 
 export interface Search {
   readonly operation: string;
   readonly path?: Readonly<Record<string, string>>;
-  /** Conditions that the request has to name, and that `items` already meet. */
+  /** The conditions that the request must include. All `items` already meet them. */
   readonly requiredFilter?: Item;
   readonly items: readonly Item[];
   readonly rules: SearchRules;
-  /** Whether pages are found only by their offset. */
+  /** Whether the search supports paging only by offset. */
   readonly hasNoCursors?: true;
 }
 
-/** Searches without a filter, and then with drawn ones. */
+/** Returns a check that searches an entity without a filter, and then with `filters` random filters. */
 export function searchOf(entity: Entity, filters = 1): Check {
   return async (operation, inspection) => {
     const search = { operation, items: itemsOf(entity, inspection.history), rules: entity };
@@ -42,7 +42,7 @@ export function searchOf(entity: Entity, filters = 1): Check {
   };
 }
 
-/** A request for one entity, whose path has the fields that identify it. */
+/** Returns a check that gets one random entity by the identifying fields in the operation's path. */
 export function getOf(entity: Entity, only: Item = {}): Check {
   return async (operation, inspection) => {
     const item = pick(matching(itemsOf(entity, inspection.history), only, entity), inspection);

@@ -1,4 +1,4 @@
-/** Every search, filter, count and statistic equals a naive evaluation over the records and the engine's state. */
+/** Checks that every search, filter, count and statistic equals a naive evaluation over the records and the engine's state. */
 import type { CreateOracle } from '../../oracle.js';
 import { checkSelection } from './batch-selection.js';
 import { CHECKS } from './checks.js';

@@ -1,4 +1,7 @@
-/** The start timers are those in the engine's state, whichever instance they have started last. The last SCHEDULE event of a process says which are paused. */
+/**
+ * Checks the listed start timers against the engine's state. A timer is expected to be paused if the last SCHEDULE event of its
+ * process says so.
+ */
 import { keyToText, NO_KEY } from '@grevy/protocol';
 import { entriesOf } from './engine-state.js';
 import { PROCESS_DEFINITIONS } from './entities/process-definitions.js';
@@ -9,7 +12,7 @@ import { pathOf } from './search-check.js';
 
 export const startTimers: Check = async (operation, inspection) => {
   const timers = startTimersOf(inspection);
-  // Few definitions have start timers, so those are preferred.
+  // Definitions with start timers are preferred, because there are few of them.
   const sample =
     pick(timers, inspection) ?? pick(itemsOf(PROCESS_DEFINITIONS, inspection.history), inspection);
   if (sample === undefined) return;

@@ -1,4 +1,4 @@
-/** The operations that read and have no check, by the reason for that. A test fails for any other operation without one. */
+/** The read operations that have no check, grouped by the reason. A test fails if any other operation lacks a check. */
 export const UNCHECKED_OPERATIONS: Readonly<Record<string, readonly string[]>> = {
   'It describes the server or the caller, and not what the records say.': [
     'GET /status',

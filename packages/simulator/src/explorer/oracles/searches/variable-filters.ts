@@ -1,4 +1,7 @@
-/** Filters by the values of variables (docs/reference/search.md, "Values"). A variable is an item with `name` and `value`. */
+/**
+ * Evaluates filters on the values of variables (docs/reference/search.md, "Values"). A variable is an item with `name` and
+ * `value`.
+ */
 import { isDeepStrictEqual } from 'node:util';
 import type { Json } from '../../product.js';
 import { hasSign, isLike, meets, operatorsOf } from './comparison.js';
@@ -9,7 +12,7 @@ import { isItem, isList, type Item, itemsIn, listIn, textIn } from './item.js';
 const NUMBER = /^-?\d+(\.\d+)?([eE][+-]?\d+)?$/;
 const DATE = /^\d{4}-\d\d-\d\d(T[\d:.]+Z)?$/;
 
-/** Both are JSON texts, whose spelling does not matter. */
+/** Whether two JSON texts describe the same value, regardless of their formatting. */
 export function isSameJson(value: Json, operand: Json): boolean {
   return isDeepStrictEqual(parsed(value), parsed(operand));
 }
@@ -22,7 +25,10 @@ function parsed(text: Json | undefined): Json | undefined {
   }
 }
 
-/** The filters `variables`, `processInstanceVariables` and `localVariables`, over the variables in the item's `field`. */
+/**
+ * Returns the condition for the filters `variables`, `processInstanceVariables` and `localVariables`. It tests the variables in
+ * the item's `field`.
+ */
 export function hasVariables(field: string): Condition {
   return (item, operand) =>
     itemsIn(operand).every(({ name, value: condition }) => {
@@ -37,7 +43,7 @@ export function hasVariables(field: string): Condition {
     });
 }
 
-/** An operand that is no JSON means the string that it spells. */
+/** Converts an operand to JSON text. An operand that is not valid JSON is taken as a plain string. */
 function asJson(operator: string, operand: Json): Json {
   if (isList(operand)) return operand.map((each) => asJson(operator, each));
   return operator !== '$like' && parsed(operand) === undefined ? JSON.stringify(operand) : operand;
@@ -51,7 +57,7 @@ export const hasValues: Condition = (instance, operand) =>
       typeof path === 'string'
         ? variables.flatMap((variable) => valuesOfPath(variable, path))
         : valuesWithoutPath(instance, variables, isDeep === true);
-    // A value on its own that is the ID of a process means that process.
+    // A value without a path that equals a process ID selects the instances of that process.
     const processIds = path === undefined && isDeep !== true ? fieldOf(instance, 'everyProcessId') : [];
     return operatorsOrExistence(condition).every(([operator, each]) => {
       if (listIn(processIds).some((id) => meets(id, { [operator]: each })))
@@ -63,7 +69,7 @@ export const hasValues: Condition = (instance, operand) =>
     });
   });
 
-/** The variable has the path, or an empty list on the way, and no item there has the value. */
+/** Whether a variable has the path, or an empty list along it, but none of the values at the path equals the operand. */
 function lacksValue(variable: Item, path: string, operand: Json): boolean {
   const found = valuesOfPath(variable, path);
   const steps = path.split('.');
@@ -130,7 +136,7 @@ function meetsAsText(value: Json, operator: string, operand: Json): boolean {
   return !NUMBER.test(text) && hasSign(operator, Number(text > bound) - Number(text < bound));
 }
 
-/** Every path into the variable with the scalar at its end, for drawing filters. */
+/** Returns every path into a variable together with the scalar at its end, for generating filters. */
 export function pathsOf({ name, value }: Item): readonly (readonly [path: string, text: string])[] {
   const within = (path: string, json: Json): ReturnType<typeof pathsOf> => {
     if (isList(json)) return json.flatMap((each) => within(path, each));

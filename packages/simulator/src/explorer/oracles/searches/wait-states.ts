@@ -1,4 +1,4 @@
-/** What elements wait for: the jobs, user tasks, subscriptions and timers that are open. */
+/** Checks the wait states of elements: their open jobs, user tasks, subscriptions and timers. */
 import type { EngineState } from '@grevy/engine';
 import { type Key, keyToText } from '@grevy/protocol';
 import { entriesOf } from './engine-state.js';
@@ -56,7 +56,10 @@ function waitStatesOf({ product, history }: Inspection): readonly Item[] {
   );
 }
 
-/** The job of a user task is a wait state only during its backoff, and a job with an incident is none. */
+/**
+ * Derives wait states from the records. A job with an incident is not a wait state, and the job of a job-based user task is one
+ * only during its backoff.
+ */
 function waitsInRecords(history: History): readonly Wait[] {
   const wait = (item: Item, details: Item): Wait => [textIn(item['elementInstanceKey']), details];
   const tasks = itemsOf(USER_TASKS, history).filter(({ state }) => state === 'CREATED');

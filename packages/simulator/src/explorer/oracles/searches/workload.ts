@@ -1,4 +1,4 @@
-/** The open tasks by candidate group and assignee, and by process and name. */
+/** Checks the workload: the counts of open tasks by candidate group and assignee, and by process and task name. */
 import { USER_TASKS } from './entities/user-tasks.js';
 import { itemsOf } from './entity.js';
 import { isInInbox, taskNameOf } from './inbox.js';
@@ -11,7 +11,9 @@ export const workload: Check = async (operation, inspection) => {
   expectWorkload({ operation }, shown, tasks, inspection.product.nowMs);
 };
 
-/** @param readable all tasks that the caller may read, ended ones included */
+/**
+ * Compares a workload response with the expected counts. `readable` has all tasks that the caller may read, including ended ones.
+ */
 export function expectWorkload(query: Query, shown: Item, readable: readonly Item[], nowMs: number): void {
   const open = readable.filter(isInInbox);
   const figuresOf = (tasks: readonly Item[]) => ({

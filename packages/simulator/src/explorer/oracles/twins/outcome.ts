@@ -1,4 +1,4 @@
-/** The outcome of a scenario so far, without keys or anything else that depends on where an entity is stored. */
+/** The outcome of a scenario so far, in a form that does not depend on keys or on the partition that stores an entity. */
 import { type AnyRecord, type Key, keyToText } from '@grevy/protocol';
 import { rowsOf } from '../../engine-rows.js';
 import { kindOf } from '../../keys.js';
@@ -6,7 +6,7 @@ import type { Product } from '../../product.js';
 
 const KEY_TEXT = /\b\d{16,17}\b/g;
 
-/** With the step in which it appeared, these fields of its first event tell an entity from the others. */
+/** An entity is named by the step in which it appeared, and by these fields of its first event. */
 const NAMING_FIELDS = [
   'tenantId',
   'bpmnProcessId',
@@ -27,7 +27,7 @@ export class Outcome {
 
   constructor(readonly product: Product) {}
 
-  /** Takes the records that have been written since the last call. */
+  /** Names the entities in the records that have been written since the last call. */
   noteStep(step: number): void {
     this.records = this.product.records.slice(this.#recordCount);
     this.#recordCount += this.records.length;
@@ -42,12 +42,12 @@ export class Outcome {
     }
   }
 
-  /** The key or the lease token that stands for the same thing in the other product. */
+  /** Translates a key or a lease token to the one that identifies the same entity in the other run. */
   counterpartIn(other: Outcome, key: string): string | undefined {
     return other.#keys.get(this.#names.get(key) ?? '');
   }
 
-  /** The elements that have ended in the last step, and the state of definitions and instances. */
+  /** Returns comparable facts about the elements that ended in the last step, and about the current definitions and instances. */
   facts(): ReadonlySet<string> {
     const { product } = this;
     const fact = (key: Key, ...values: readonly unknown[]) =>

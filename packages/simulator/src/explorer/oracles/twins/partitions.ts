@@ -1,4 +1,4 @@
-/** A scenario has the same outcome on one partition and on several. */
+/** Checks that a scenario has the same outcome on one partition as on several. */
 import type { AnyRecord, MessageSubscriptionValue, RecordOf } from '@grevy/protocol';
 import { rowsOf } from '../../engine-rows.js';
 import type { Oracle } from '../../oracle.js';
@@ -16,7 +16,9 @@ export function partitionsOracle(product: Product): Oracle {
   });
 }
 
-/** The cases that docs/concepts/architecture.md names as depending on the partitions. */
+/**
+ * Whether the last step's outcome may legitimately depend on the partitioning. docs/concepts/architecture.md lists these cases.
+ */
 export function hadChoice(outcome: Outcome): boolean {
   return outcome.records.some((record) => {
     const { valueType, intent, value, rejectionType, rejectionReason } = record;
@@ -24,7 +26,8 @@ export function hadChoice(outcome: Outcome): boolean {
       return value.jobs.length >= value.maxJobsToActivate || isLimited(outcome, value.type);
     if (valueType === 'RESOURCE_DELETION') return rejectionType === 'INVALID_STATE';
     if (valueType === 'PROCESS_INSTANCE_MODIFICATION') return missesElementOfOtherPartition(outcome, record);
-    // Only the partition of a waiting instance rejects a signal for it (spec 32 §4.1). Every partition knows the start events.
+    // Only the partition of a waiting instance rejects a signal for lack of this permission (spec 32 §4.1). Start events are
+    // known to all partitions, so they make no difference.
     if (valueType === 'SIGNAL')
       return rejectionType === 'FORBIDDEN' && rejectionReason.includes("'UPDATE_PROCESS_INSTANCE'");
     if (valueType !== 'MESSAGE_SUBSCRIPTION' || intent !== 'CORRELATING') return false;
@@ -49,7 +52,10 @@ function missesElementOfOtherPartition(
   );
 }
 
-/** Under a limit, the partitions take turns. */
+/**
+ * Whether a job policy limits the job type. The partitions then take turns, so which job is activated depends on the
+ * partitioning.
+ */
 function isLimited({ product }: Outcome, jobType: string): boolean {
   return [...product.stateOf(1).jobPolicies.all()].some(
     ({ value }) => value.jobType === jobType && value.maxActive + value.rateActivations > 0,
@@ -70,7 +76,10 @@ function hasRival({ product, records }: Outcome, chosen: MessageSubscriptionValu
   );
 }
 
-/** Such a start instruction is an event that may overtake a buffered message, whose subscription is still opening. */
+/**
+ * Whether the instance was started at an event sub-process. That start can overtake a buffered message whose subscription is
+ * still opening.
+ */
 function startsAtEventSubProcess(
   { records }: Outcome,
   { processInstanceKey }: MessageSubscriptionValue,
@@ -88,7 +97,10 @@ function startsAtEventSubProcess(
   );
 }
 
-/** A buffered message of the same partition has interrupted a token between two wait states. From another one it arrives later. */
+/**
+ * Whether a buffered message on the same partition has interrupted a token between two wait states. From another partition, the
+ * message would have arrived later.
+ */
 function stopsMovingToken({ records }: Outcome, correlating: AnyRecord): boolean {
   const batch = records.filter(
     ({ partitionId, sourceRecordPosition }) =>

@@ -1,4 +1,4 @@
-/** A scenario has the same outcome when every request that a client may repeat is sent twice. */
+/** Checks that a scenario has the same outcome when every request that a client may retry is sent twice. */
 import type { AnyRecord } from '@grevy/protocol';
 import type { Oracle } from '../../oracle.js';
 import type { Product, Request } from '../../product.js';
@@ -6,7 +6,10 @@ import { itemIn, itemsIn, textIn } from '../searches/item.js';
 import { hadChoice } from './partitions.js';
 import { TwinRun } from './twin-run.js';
 
-/** The calls that Grevy's client repeats, their REST operations, and the other operations that name their intended state. */
+/**
+ * The requests that are safe to repeat: the calls that Grevy's client retries, their REST equivalents, and other operations that
+ * specify a target state.
+ */
 const REPEATABLE = [
   /^(DeployResource|DeleteResource|CancelProcessInstance|AssignProcessInstanceBusinessId|SetVariables|ResolveIncident)$/,
   /^(EvaluateDecision|CompleteJob|FailJob|ThrowError|UpdateJob\w+)$/,
@@ -32,21 +35,26 @@ export function repetitionsOracle(product: Product): Oracle {
   });
 }
 
-/** A position names another item once the first request has removed one. Only an expected value can tell them apart. */
+/**
+ * Whether a request removes a list item by position. Its repetition would remove the next item, unless it has an expected value.
+ */
 function removesItem({ body }: Request): boolean {
   return itemsIn(itemIn(body)['edits']).some(
     ({ path, unset }) => unset === true && textIn(path).endsWith(']'),
   );
 }
 
-/** The id of a message is remembered for its time to live. */
+/** Whether a request publishes a message with an ID and a time to live, during which the engine rejects duplicates. */
 function isUniqueMessage({ operation, body }: Request): boolean {
   if (operation !== 'PublishMessage' && operation !== 'POST /messages/publication') return false;
   const fields = new Map(Object.entries(body ?? {}));
   return Boolean(fields.get('messageId')) && Number(fields.get('timeToLive')) > 0;
 }
 
-/** The last write of a variable wins. If the first one has triggered a condition, a repetition may overwrite the results of that. */
+/**
+ * Whether setting variables has triggered a condition. Repeating the request could then overwrite the results of the triggered
+ * steps.
+ */
 function hasMovedTokensByVariables(records: readonly AnyRecord[]): boolean {
   return ['VARIABLE_DOCUMENT', 'PROCESS_INSTANCE'].every((type) =>
     records.some(({ valueType }) => valueType === type),
@@ -54,8 +62,8 @@ function hasMovedTokensByVariables(records: readonly AnyRecord[]): boolean {
 }
 
 /**
- * While a listener has an incident, a further cancellation skips the listener (spec 10 §3.5), and a further update of a user task's
- * variables sets them at once (spec 31 §5). Both are the specified remedies.
+ * Whether a request is blocked by a listener's incident. Repeating it is then a specified remedy with a different effect: a
+ * cancellation skips the listener (spec 10 §3.5), and an update of a task's variables applies at once (spec 31 §5).
  */
 function isStuckAtListener(records: readonly AnyRecord[]): boolean {
   const has = (type: string, name: string) =>

@@ -1,4 +1,7 @@
-/** Batch operations and their items (spec 20 §11). At a resting point, all partitions agree on an operation's state. */
+/**
+ * The expected batch operations and their items (spec 20 §11). When the cluster is idle, all partitions agree on an operation's
+ * state.
+ */
 import { type BatchOperationItem, type Key, keyToText, NO_KEY, type RecordOf } from '@grevy/protocol';
 import type { Entity } from '../entity.js';
 import type { History } from '../history.js';
@@ -54,7 +57,7 @@ function changesOf(history: History, key: Key): readonly RecordOf<'BATCH_OPERATI
     .filter((event) => event.key === key && event.intent !== 'PARTITION_COMPLETED');
 }
 
-/** Partition 1 decides the state. */
+/** Returns the state of a batch operation according to partition 1, which decides it. */
 function stateOf(history: History, key: Key): string {
   const intent =
     changesOf(history, key).findLast(({ partitionId }) => partitionId === 1)?.intent ?? 'CREATED';
@@ -66,7 +69,10 @@ export const BATCH_OPERATION_ITEMS: Entity = {
   itemsOf: (history) => history.computed(everyItemOf).filter(({ isRemoved }) => isRemoved === false),
 };
 
-/** Includes the items that were removed with the history of their instance, because their operation still counts them. */
+/**
+ * Returns the items of all batch operations. Items that were removed with their instance's history are included, because their
+ * operation still counts them.
+ */
 export function everyItemOf(history: History): readonly Item[] {
   return history.lifeCyclesOf('BATCH_OPERATION_CREATION').flatMap(([{ key, value }]) =>
     selectedItems(history, key).map((item) => {
@@ -84,7 +90,7 @@ export function everyItemOf(history: History): readonly Item[] {
   );
 }
 
-/** The API lists the instances of an erasure as its items, and not the messages. */
+/** Returns the items that the API lists for a batch operation. The messages of an erasure are not listed. */
 function selectedItems(history: History, batchOperationKey: Key): readonly BatchOperationItem[] {
   const chunks = history.eventsOf('BATCH_OPERATION_CHUNK').filter(({ key }) => key === batchOperationKey);
   return groupsOf(

@@ -1,4 +1,4 @@
-/** Cluster variables. Partition 1 has every change of them. */
+/** The expected cluster variables, derived from the events of partition 1, which has all of their changes. */
 import type { Json } from '../../../product.js';
 import { meets, operatorsOf } from '../comparison.js';
 import type { Entity } from '../entity.js';
@@ -29,7 +29,10 @@ export const CLUSTER_VARIABLES: Entity = {
   },
 };
 
-/** A pattern matches only texts, and a number is neither equal to a text nor greater or less than one. */
+/**
+ * Whether a metadata entry meets a condition. `$like` matches only strings, and a number never compares as equal to, less or
+ * greater than a string.
+ */
 function entryMeets(value: Json, condition: Json): boolean {
   return operatorsOf(condition).every(([operator, operand]) => {
     if (!/^\$(like|[gl]te?)$/.test(operator)) return meets(value, { [operator]: operand }, Object.is);

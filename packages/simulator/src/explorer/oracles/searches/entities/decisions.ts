@@ -62,7 +62,7 @@ export const DECISION_INSTANCES: Entity = {
 
 type Evaluation = RecordOf<'DECISION_EVALUATION'>;
 
-/** A deletion without a number is that of the whole evaluation. */
+/** Whether an evaluated decision was deleted, either by its number or, with the number 0, as part of the whole evaluation. */
 function isDeleted(history: History, { key }: Evaluation, number: number): boolean {
   return history
     .eventsOf('HISTORY_DELETION')

@@ -1,4 +1,4 @@
-/** Element instances. */
+/** The expected element instances, derived from the records. */
 import { keyToText } from '@grevy/protocol';
 import type { Entity } from '../entity.js';
 import { activeIncidentsWithin } from './incidents.js';

@@ -1,4 +1,4 @@
-/** Global task listeners. Partition 1 has every change of them. */
+/** The expected global task listeners, derived from the events of partition 1, which has all of their changes. */
 import type { ValueOf } from '@grevy/protocol';
 import type { Entity } from '../entity.js';
 import { meetsEach } from '../filter.js';

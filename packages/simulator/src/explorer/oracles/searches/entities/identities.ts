@@ -16,7 +16,10 @@ export const DEFAULT_ROLES = [
 export type Name = `${string}:${string}`;
 
 export interface Identities {
-  /** Without the default roles, the default tenant and their authorizations, which no record creates. */
+  /**
+   * The stored entities. The default roles, the default tenant and their authorizations are missing, because no record creates
+   * them.
+   */
   readonly entities: Map<Name, Item>;
   memberships: readonly { readonly container: Name; readonly member: Name }[];
 }
@@ -46,7 +49,7 @@ function apply(identities: Identities, event: AnyRecord): void {
   }
 }
 
-/** The memberships and authorizations of a deleted entity go with it, without events of their own. */
+/** Removes an entity with its memberships and authorizations, for which the log has no separate events. */
 function remove(identities: Identities, name: Name): void {
   const { entities, memberships } = identities;
   identities.memberships = memberships.filter(

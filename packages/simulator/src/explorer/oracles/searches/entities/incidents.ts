@@ -1,4 +1,4 @@
-/** Incidents. */
+/** The expected incidents, derived from the records. */
 import { type Key, keyToText, NO_CATCH_EVENT_FOUND, type ValueOf } from '@grevy/protocol';
 import { type Entity, itemsOf } from '../entity.js';
 import type { History } from '../history.js';
@@ -32,7 +32,7 @@ export const INCIDENTS: Entity = {
 
 type PlacedValue = ValueOf<'INCIDENT' | 'JOB' | 'USER_TASK'>;
 
-/** Where an incident, a job or a user task belongs, as of the position of its last event. */
+/** Returns the definition, instance and element of an incident, job or user task, as of the log position of its last event. */
 export function placeFields(history: History, value: PlacedValue, position: number): Item {
   const { elementId, elementInstanceKey } = value;
   return {
@@ -43,7 +43,7 @@ export function placeFields(history: History, value: PlacedValue, position: numb
   };
 }
 
-/** The element may have been migrated since, even to another ID in the same definition. */
+/** Returns the element's ID as of a log position. A later migration may have changed the ID, even within the same definition. */
 function elementIdOf(history: History, value: PlacedValue, position: number): string {
   const scope = scopeOf(history, value.elementInstanceKey);
   const then = scope.events.findLast(
@@ -56,13 +56,13 @@ export function activeIncidents(history: History): readonly Item[] {
   return itemsOf(INCIDENTS, history).filter(({ state }) => state === 'ACTIVE');
 }
 
-/** The active incidents of the scope, of what it contains, and of what it has called. */
+/** Returns the active incidents of a scope, including those of nested scopes and called processes. */
 export function activeIncidentsWithin(history: History, scopeKey: Key): readonly Item[] {
   const key = keyToText(scopeKey);
   return history.computed(activeIncidents).filter(({ ancestorKeys }) => listIn(ancestorKeys).includes(key));
 }
 
-/** Deleting the history of a called instance does not undo that its callers have had an incident. */
+/** Whether a scope has ever had an incident. Incidents of called instances count even after their history was deleted. */
 export function hadIncidentWithin(history: History, scopeKey: Key): boolean {
   return history
     .eventsOf('INCIDENT')

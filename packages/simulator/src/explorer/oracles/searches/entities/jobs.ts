@@ -1,4 +1,4 @@
-/** Jobs. */
+/** The expected jobs, derived from the records. */
 import { keyToText, NO_CATCH_EVENT_FOUND, type RecordOf } from '@grevy/protocol';
 import type { Json } from '../../../product.js';
 import type { Entity } from '../entity.js';
@@ -19,7 +19,7 @@ export function jobLifeCycles(history: History): readonly Group<JobEvent>[] {
   return history.lifeCyclesOf('JOB').filter(([{ value }]) => !history.isDeleted(value.processInstanceKey));
 }
 
-/** An error that nothing catches leaves the job open, with an incident. */
+/** Returns the event that ended a job, if any. An uncaught error does not end the job, but raises an incident. */
 export function endOf(events: readonly JobEvent[]): JobEvent | undefined {
   return events.findLast(
     ({ intent, value }) =>
@@ -66,13 +66,13 @@ function jobOf(history: History, events: Group<JobEvent>): Item {
   };
 }
 
-/** A migration or an update does not end a backoff. */
+/** Whether the job waits for a retry backoff. A migration or an update does not end the backoff. */
 function isBackingOff(events: Group<JobEvent>): boolean {
   const last = events.findLast(({ intent }) => intent !== 'MIGRATED' && !intent.endsWith('UPDATED'));
   return last?.intent === 'FAILED' && last.value.retries > 0 && last.value.retryBackoff > 0;
 }
 
-/** Activating a job writes no event of the job itself. */
+/** Returns a job's activations. They come from JOB_BATCH events, because an activation writes no JOB event. */
 function activationsOf(history: History, { key }: JobEvent) {
   return history.eventsOf('JOB_BATCH').flatMap(({ value, position, timestamp }) => {
     const job = value.jobs[value.jobKeys.indexOf(key)];
@@ -82,7 +82,10 @@ function activationsOf(history: History, { key }: JobEvent) {
 
 type Phase = 'WAITING' | 'ACTIVATED' | 'BLOCKED' | 'ENDED';
 
-/** The state is the name of the last event, or CREATED for a job that can be activated again (spec 20 §5). */
+/**
+ * Derives a job's state and phase. The state is the intent of the last event, or CREATED once the job is activatable again (spec
+ * 20 §5).
+ */
 function stateOf(history: History, events: Group<JobEvent>) {
   const end = endOf(events);
   const incidents = history

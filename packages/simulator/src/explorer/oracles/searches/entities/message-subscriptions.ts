@@ -10,7 +10,10 @@ import { businessIdAt, definitionKeyAt, instanceFields } from './scopes.js';
 type ElementEvent = RecordOf<'PROCESS_MESSAGE_SUBSCRIPTION'>;
 type StartEvent = RecordOf<'MESSAGE_START_EVENT_SUBSCRIPTION'>;
 
-/** A filter by such a field finds a start event once, and not once for each partition. */
+/**
+ * Returns a condition that ignores the copies of a start event's subscription on other partitions, because a filter on this field
+ * finds it only once.
+ */
 const withoutCopies =
   (field: string): Condition =>
   (item, operand) =>
@@ -52,7 +55,7 @@ function ofElement(history: History, events: Group<ElementEvent>): Item {
   };
 }
 
-/** A message does not change the subscription of a start event. */
+/** Builds the item for a start event's subscription. Correlations are ignored, because they do not change that subscription. */
 function ofStartEvent(history: History, events: Group<StartEvent>): Item {
   const { key, intent, timestamp } = events.findLast((event) => event.intent !== 'CORRELATED') ?? events[0];
   return {

@@ -27,7 +27,7 @@ export const PROCESS_DEFINITIONS: Entity = {
   },
 };
 
-/** @param id the field that all versions have in common */
+/** Whether an item is the latest deployed version in its tenant. `id` names the field that all versions share. */
 export function isLatestVersion(item: Item, deployed: readonly Item[], id: string): boolean {
   const versions = deployed
     .filter((other) => other[id] === item[id] && other['tenantId'] === item['tenantId'])
@@ -41,7 +41,7 @@ export function definitionOf(history: History, processDefinitionKey: Key): Defin
   throw new Error(`No event has created the process definition ${keyToText(processDefinitionKey)}.`);
 }
 
-/** The fields by which other entities name their definition. */
+/** Returns the fields with which other entities refer to their process definition. */
 export function definitionFields(history: History, processDefinitionKey: Key): Item {
   const { item } = definitionOf(history, processDefinitionKey);
   return {
@@ -89,7 +89,7 @@ function definitionsOf(history: History): ReadonlyMap<Key, Definition> {
   );
 }
 
-/** It drains while a partition has begun to delete it and has not finished. */
+/** Returns a definition's state. It is DRAINING while any partition has begun to delete it but has not finished. */
 function stateOf(events: readonly RecordOf<'PROCESS'>[]): string {
   const count = (wanted: string) => events.filter(({ intent }) => intent === wanted).length;
   if (count('DELETING') > count('DELETED')) return 'DRAINING';
@@ -109,7 +109,7 @@ function extensionOf(element: XmlElement, name: string): XmlElement | undefined 
   return element.children.flatMap(({ children }) => children).find(({ localName }) => localName === name);
 }
 
-/** A linked or an embedded form, as opposed to an external one. */
+/** Whether a form is linked or embedded, as opposed to external. */
 function isFormOfGrevy(form: XmlElement | undefined): boolean {
   return (
     form?.attribute('formId') !== undefined || /^camunda-forms:bpmn:/.test(form?.attribute('formKey') ?? '')

@@ -1,4 +1,4 @@
-/** Process instances, with the related entities that their filters ask about. */
+/** The expected process instances, with the related entities that their filters refer to. */
 import { keyToText } from '@grevy/protocol';
 import { type Entity, itemsOf } from '../entity.js';
 import { meetsEach, onOneOf } from '../filter.js';

@@ -1,4 +1,7 @@
-/** RPA scripts, which the API calls resources. Partition 1 has every change of them. */
+/**
+ * The expected RPA scripts, which the API calls resources. They are derived from the events of partition 1, which has all of
+ * their changes.
+ */
 import { keyToText } from '@grevy/protocol';
 import type { Entity } from '../entity.js';
 import { groupsOf, lastOf, textOrNull } from '../item.js';

@@ -9,13 +9,13 @@ type Event = RecordOf<'PROCESS_INSTANCE'>;
 export interface Scope {
   readonly key: Key;
   readonly events: Group<Event>;
-  /** After the last migration. */
+  /** The value of the scope's last event, which reflects any migration. */
   readonly value: ValueOf<'PROCESS_INSTANCE'>;
   readonly state: 'ACTIVE' | 'COMPLETED' | 'TERMINATED';
   readonly end: Event | undefined;
 }
 
-/** Includes the scopes whose history was deleted, because called instances still refer to them. */
+/** Returns all scopes by key. Scopes whose history was deleted are included, because called instances still refer to them. */
 function scopesByKey(history: History): ReadonlyMap<Key, Scope> {
   const scopes = history
     .lifeCyclesOf('PROCESS_INSTANCE')
@@ -47,7 +47,7 @@ export function scopeOf(history: History, key: Key): Scope {
   return scope;
 }
 
-/** The scope itself and all around it, through call activities, up to the root process instance. */
+/** Returns the scope and its ancestors, across call activities, up to the root process instance. */
 export function ancestorsOf(history: History, key: Key): Group<Scope> {
   const scope = scopeOf(history, key);
   const { bpmnElementType, flowScopeKey, parentElementInstanceKey } = scope.value;
@@ -64,7 +64,7 @@ export function lifeCycleFields({ events, state, end }: Scope): Item {
   };
 }
 
-/** The fields by which other entities name their process instance. They are null without one. */
+/** Returns the fields with which other entities refer to their process instance. They are null if there is no instance. */
 export function instanceFields(history: History, key: Key): Item {
   if (key < 0) return { processInstanceKey: null, rootProcessInstanceKey: null, businessId: null, tags: [] };
   const { tags } = scopeOf(history, key).events[0].value;

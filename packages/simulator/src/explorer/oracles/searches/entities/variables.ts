@@ -1,4 +1,4 @@
-/** Variables, and which of them a filter for process instances goes by (docs/reference/search.md, "Values"). */
+/** The expected variables, and the subsets that filters for process instances consider (docs/reference/search.md, "Values"). */
 import { type Key, keyToText, type RecordOf } from '@grevy/protocol';
 import type { Json } from '../../../product.js';
 import { meets } from '../comparison.js';
@@ -19,7 +19,7 @@ interface Variable {
   readonly processInstanceKey: Key;
   readonly tenantId: string;
   readonly everyValue: readonly string[];
-  /** The record of each of these values. */
+  /** The record that wrote each value in `everyValue`. */
   readonly writes: readonly RecordOf<'VARIABLE'>[];
 }
 
@@ -92,12 +92,15 @@ export function variablesAroundTask(
     });
 }
 
-/** `whole` has the fields that differ in the response to a request by key. */
+/**
+ * Returns the value fields of a search result, which may be truncated. `whole` has the full value, as a request by key returns
+ * it.
+ */
 export function valueFields(value: string): Item {
   return { value: value.slice(0, SHOWN_LENGTH), isTruncated: value.length > SHOWN_LENGTH, whole: { value } };
 }
 
-/** Without the inputs that a migration has dropped, and the variables that an edit has removed. */
+/** Returns all variables, except inputs that a migration has dropped and variables that an edit has removed. */
 function variablesOf(history: History): readonly Variable[] {
   const drops = history
     .eventsOf('PROCESS_INSTANCE_MIGRATION')
@@ -158,7 +161,8 @@ export function currentVariables(history: History, processInstanceKey: Key): rea
   const all = ofInstance(history, processInstanceKey);
   const own = all.filter(({ scopeKey }) => scopeKey === processInstanceKey);
   const local = all.filter(({ name, scopeKey }) => {
-    // A modification creates local variables first, and their element is not activated if the instance is terminated meanwhile.
+    // The scope may not exist: a modification creates local variables first, and does not activate their element if the instance
+    // is terminated meanwhile.
     const scope = scopesOf(history).find(({ key }) => key === scopeKey);
     if (scope === undefined || own.some((each) => each.name === name)) return false;
     return scope.state === 'ACTIVE' || wasTerminatedWithInstance(history, scope);
@@ -170,7 +174,7 @@ function wasTerminatedWithInstance(history: History, { state, end, value }: Scop
   const instance = scopeOf(history, value.processInstanceKey);
   const termination = instance.events.find(({ intent }) => intent === 'ELEMENT_TERMINATING');
   if (state !== 'TERMINATED' || end === undefined || termination === undefined) return false;
-  // An instance that still waits for a listener has only the variables that are left.
+  // While a terminating instance still waits for a listener, the variables of its terminated elements do not count.
   if (instance.state === 'ACTIVE') return false;
   if (end.position > termination.position) return true;
   // A modification that leaves no token terminates the elements first, and then the instance.
@@ -180,7 +184,9 @@ function wasTerminatedWithInstance(history: History, { state, end, value }: Scop
   return end.sourceRecordPosition === termination.sourceRecordPosition && !hasGoneOn;
 }
 
-/** Every value that a variable of the instance has had in any scope. Filters are drawn from these. */
+/**
+ * Returns every value that a variable of the instance has had in any scope. Random filters take their operands from these values.
+ */
 export function knownVariables(history: History, processInstanceKey: Key): readonly Item[] {
   return history
     .computed(writtenVariablesOf)

@@ -36,7 +36,10 @@ export const instancesByVersion: Check = async (operation, inspection) => {
   await checkSearch({ operation, requiredFilter, items, rules, hasNoCursors: true }, inspection);
 };
 
-/** A deleted definition is listed as long as instances of it run. */
+/**
+ * Returns the definitions that the statistics list, in order of version. A deleted definition is included while it has running
+ * instances.
+ */
 function versionsOf(history: History): readonly Item[] {
   return itemsOf(PROCESS_DEFINITIONS, history)
     .filter((version) => version['state'] !== 'DELETED' || runningIn([version], history).length > 0)

@@ -10,7 +10,7 @@ import { type Check, expectItems, type Inspection, pick, readItems } from '../in
 import { countDistinct, groupsOf, type Item } from '../item.js';
 import { drawFilter, pathOf } from '../search-check.js';
 
-/** Counts the element instances of one process instance, whichever version they ran in. */
+/** Checks the element counts of one process instance, across all versions that it has run in. */
 export const elementsOfInstance: Check = async (operation, inspection) => {
   const instance = pickInstance(inspection);
   if (instance === undefined) return;
@@ -19,7 +19,7 @@ export const elementsOfInstance: Check = async (operation, inspection) => {
   expectItems(query, await readItems(query, inspection), expected, ['elementId']);
 };
 
-/** Counts the process instances of a definition that have such an element instance. */
+/** Checks the element statistics of a definition, which count for each element the process instances that have reached it. */
 export const elementsOfDefinition: Check = async (operation, inspection) => {
   const { history, random } = inspection;
   const definition = pickInstance(inspection) ?? pick(itemsOf(PROCESS_DEFINITIONS, history), inspection);
@@ -34,7 +34,7 @@ export const elementsOfDefinition: Check = async (operation, inspection) => {
   }
 };
 
-/** A migrated instance is preferred, because its history spans several definitions. */
+/** Picks a random instance. Migrated instances are preferred, because their history spans several definitions. */
 function pickInstance(inspection: Inspection): Item | undefined {
   const { history, random } = inspection;
   const instances = itemsOf(PROCESS_INSTANCES, history);
@@ -49,7 +49,10 @@ function elementsIn(instances: readonly Item[], history: History): readonly Item
   return itemsOf(ELEMENT_INSTANCES, history).filter(({ processInstanceKey }) => keys.has(processInstanceKey));
 }
 
-/** A multi-instance activity counts by its inner instances. Its body counts only with an incident of its own. */
+/**
+ * Computes the counts for each element. A multi-instance activity is counted by its inner instances, and its body only if the
+ * body itself has an incident.
+ */
 function statisticsOf(elements: readonly Item[], counted: string): readonly Item[] {
   const shown = elements.filter(
     ({ type, incidentKey }) => type !== 'MULTI_INSTANCE_BODY' || incidentKey !== null,
@@ -86,7 +89,10 @@ export const flowsOfDefinition: Check = async (operation, inspection) => {
   expectItems(query, await readItems(query, inspection), expected, ['sequenceFlowId']);
 };
 
-/** A migration deletes the flow of a token that waits at a join, and takes the flow of the target instead. */
+/**
+ * Counts how often each flow was taken. Deleted flows are subtracted, because a migration moves a token that waits at a join to
+ * the target's flow.
+ */
 export function takenFlows(
   history: History,
   field: 'processInstanceKey' | 'processDefinitionKey',

@@ -33,7 +33,7 @@ function counted(incidents: Group<Item>): Item {
   };
 }
 
-/** Causes are a heuristic, so the groups of each element and error type are added up. */
+/** Checks the incident groups. Their causes are heuristic, so only the totals for each element and error type are compared. */
 export const incidentGroups: Check = async (operation, inspection) => {
   const id = ['processDefinitionKey', 'elementId', 'errorType'];
   const totals = (items: readonly Item[]) =>
@@ -50,7 +50,7 @@ export const incidentGroups: Check = async (operation, inspection) => {
   );
 };
 
-/** Deleting the history of an instance does not change the trend. */
+/** Checks the number of incidents that were created in each hour. Deleting an instance's history does not change it. */
 export const incidentsByHour: Check = async (operation, inspection) => {
   const created = inspection.history.eventsOf('INCIDENT').filter(({ intent }) => intent === 'CREATED');
   const definition =

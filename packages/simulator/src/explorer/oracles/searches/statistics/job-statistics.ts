@@ -35,7 +35,7 @@ const STATUS_OF: Readonly<Record<string, string>> = {
   ERROR_THROWN: 'failed',
 };
 
-/** Draws a period and a job type, and gives the counted events of the jobs of that period. */
+/** Chooses a random period and job type, and returns the counted events of the jobs that were created in that period. */
 function drawSelection(inspection: Inspection) {
   const { history, product } = inspection;
   const jobs = itemsOf(JOBS, history);
@@ -94,7 +94,7 @@ export const allJobs: Check = async (operation, inspection) => {
   expectFields(query, itemIn(await read(query, inspection)), expected);
 };
 
-/** @param id the fields by which the events are grouped */
+/** Returns the check of a job statistic that groups the events by the fields in `id`. */
 function jobsBy(id: Group<string>, isCounted: (event: Item) => boolean = () => true): Check {
   return (operation, inspection) => {
     const { period, jobType, events, ofType } = drawSelection(inspection);
@@ -115,7 +115,7 @@ export const jobsByError = jobsBy(
   ({ status, errorCode, errorMessage }) => status === 'failed' && (errorCode !== '' || errorMessage !== ''),
 );
 
-/** Compares the counts. The other fields describe the workers that poll, which no record shows. */
+/** Checks the counts of open jobs by type. The fields about polling workers are not checked, because no record shows them. */
 export const openJobsByType: Check = async (operation, inspection) => {
   const suspended = itemsOf(PROCESS_INSTANCES, inspection.history).filter(
     ({ state }) => state === 'SUSPENDED',
@@ -138,7 +138,7 @@ export const openJobsByType: Check = async (operation, inspection) => {
   expectCounts({ operation }, actual, expected, ['type'], ['waiting', 'activated', 'failed']);
 };
 
-/** Compares the workers that have jobs. No record shows the idle ones. */
+/** Checks the number of active jobs of each worker. Idle workers are not checked, because no record shows them. */
 export const activeJobsByWorker: Check = async (operation, inspection) => {
   const active = itemsOf(JOBS, inspection.history).filter(({ phase }) => phase === 'ACTIVATED');
   const expected = groupsOf(active, (job) => withFields(job, ['type', 'worker'])).map((jobs) => ({

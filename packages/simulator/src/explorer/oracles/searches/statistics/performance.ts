@@ -1,4 +1,4 @@
-/** The counts and the exact durations in the statistics of performance. Percentiles are estimates, and are not compared. */
+/** Checks the counts and the exact durations in the performance statistics. Percentiles are estimates, and are not compared. */
 import { ELEMENT_INSTANCES } from '../entities/element-instances.js';
 import { PROCESS_DEFINITIONS } from '../entities/process-definitions.js';
 import { PROCESS_INSTANCES } from '../entities/process-instances.js';
@@ -23,7 +23,7 @@ const LISTED_SLOW_INSTANCES = 10;
 const LISTED_BUSY_INSTANCES = 10;
 const BUSY_PERIOD_MS = 5 * 60_000;
 
-/** Deleting the history of an instance does not change these counts. */
+/** Checks the counts of finished instances in the last 24 hours. Deleting an instance's history does not change them. */
 export const finishedInstances: Check = async (operation, inspection) => {
   const ends = inspection.history
     .eventsOf('PROCESS_INSTANCE')
@@ -45,7 +45,10 @@ export const finishedInstances: Check = async (operation, inspection) => {
   expectCounts({ operation }, actual, expected, ['processDefinitionId', 'tenantId'], ['finished', 'byHour']);
 };
 
-/** No scenario has more elements than the query reads. */
+/**
+ * Checks the list of busiest instances. The counts are exact, because no scenario exceeds the number of elements that the query
+ * reads.
+ */
 export const busiestInstances: Check = async (operation, inspection) => {
   const { history, product } = inspection;
   const recent = ELEMENT_INSTANCES.itemsOf(history).filter(
@@ -101,7 +104,10 @@ export const throughput: Check = async (operation, inspection) => {
   expectCounts(query, itemsIn(response['intervals']), intervals, ['from'], THROUGHPUT);
 };
 
-/** A path is a set of sequence flows. A scenario has too few instances for a sample. */
+/**
+ * Checks the number of instances for each path, which is a set of sequence flows. The counts are exact, because a scenario has
+ * too few instances to be sampled.
+ */
 export const paths: Check = async (operation, inspection) => {
   const period = drawHours(inspection);
   const selection = await select(operation, PROCESS_INSTANCES, period, inspection);
@@ -184,7 +190,7 @@ async function select(operation: string, entity: Entity, period: Period | undefi
   return { query, items, response: itemIn(await read(query, inspection)) };
 }
 
-/** A multi-instance activity counts by its inner instances. */
+/** Counts the finished and waiting instances of each element. A multi-instance activity is counted by its inner instances. */
 function elementCounts(elements: readonly Item[]) {
   const counted = elements.filter(({ type }) => type !== 'MULTI_INSTANCE_BODY');
   return groupsOf(counted, ({ elementId }) => elementId).map((group) => {
@@ -197,7 +203,7 @@ function completedIn(instances: readonly Item[], { includes }: Period): readonly
   return instances.filter((each) => each['state'] === 'COMPLETED' && includes(epochMsOf(each, 'endDate')));
 }
 
-/** @returns NaN if the item has no such date, which no period includes */
+/** Returns a date field in epoch milliseconds. A missing date gives NaN, which lies in no period. */
 function epochMsOf(item: Item, field: string): number {
   return Date.parse(textIn(item[field]));
 }

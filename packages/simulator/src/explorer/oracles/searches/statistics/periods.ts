@@ -1,4 +1,4 @@
-/** The periods that statistics are asked for. */
+/** Generates the periods for which statistics are requested. */
 import { type Inspection, pick } from '../inspection.js';
 
 export const MINUTE_MS = 60_000;
@@ -14,7 +14,7 @@ export function startOfHour(epochMs: number): number {
   return Math.floor(epochMs / HOUR_MS) * HOUR_MS;
 }
 
-/** Whole hours, from that of one event to that of another. The period is at most 30 days long. */
+/** Generates a period of whole hours between the times of two random events. It is at most 30 days long. */
 export function drawHours(inspection: Inspection): Period {
   const hour = () =>
     startOfHour(pick(inspection.history.events, inspection)?.timestamp ?? inspection.product.nowMs);

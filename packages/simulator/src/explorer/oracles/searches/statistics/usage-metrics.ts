@@ -1,4 +1,6 @@
-/** Started process instances, evaluated decisions and assignees. Deleting their history does not change the usage. */
+/**
+ * Checks the usage metrics: started process instances, evaluated decisions and assignees. Deleting history does not change them.
+ */
 import type { History } from '../history.js';
 import { type Check, expectFields, type Inspection, pick, read } from '../inspection.js';
 import { countDistinct, groupsOf, type Item, itemIn } from '../item.js';
@@ -18,7 +20,10 @@ export const usageMetrics: Check = async (operation, inspection) => {
   });
 };
 
-/** Usage is stored by the hour. It is exact within an hour only while no history is deleted, and not for assignees. */
+/**
+ * Generates a period. It may begin within an hour only while no history was deleted, because usage is otherwise only known by
+ * whole hours.
+ */
 function drawPeriod(usages: readonly Item[], inspection: Inspection): readonly [number, number] {
   const { from, to } = drawHours(inspection).query;
   const endMs = Date.parse(to) + 1;
