@@ -1,4 +1,7 @@
-/** The whole product as the explorer uses it: through its APIs, with its faults, and with the facts that oracles compare. */
+/**
+ * The interface through which the explorer drives a whole Grevy installation: API calls, injected faults, and the state that
+ * oracles check.
+ */
 import type { ReplayedBatch } from '@grevy/broker';
 import type { EngineEnvironment, EngineState } from '@grevy/engine';
 import type { AnyRecord } from '@grevy/protocol';
@@ -16,7 +19,7 @@ export interface Installation {
   /** Whether callers sign in, and need authorizations. */
   readonly hasAuthorizations: boolean;
   readonly hasTenants: boolean;
-  /** 4 MB by default. */
+  /** The maximum message size, which is 4 MB by default. */
   readonly maxMessageBytes?: number;
   readonly maxLoopSteps?: number;
   /** Further settings, as environment variables. */
@@ -29,7 +32,7 @@ interface RequestHeaders {
 
 export interface RestRequest extends RequestHeaders {
   readonly api: 'rest';
-  /** The row of the table of operations, such as `POST /jobs/{jobKey}/completion`. */
+  /** The method and path template of the operation, such as `POST /jobs/{jobKey}/completion`. */
   readonly operation: string;
   /** The values of the parameters in the path. */
   readonly path?: Readonly<Record<string, string>>;
@@ -43,7 +46,7 @@ export interface GrpcRequest extends RequestHeaders {
   readonly api: 'grpc';
   /** The name of the RPC, such as `CompleteJob`. */
   readonly operation: string;
-  /** The request message. 64-bit numbers are strings, and bytes are their text. */
+  /** The request message. 64-bit numbers are given as strings, and bytes fields as plain text. */
   readonly body: Json;
 }
 
@@ -53,7 +56,7 @@ export interface Response {
   /** The HTTP status, or the name of the gRPC status. */
   readonly status: number | string;
   readonly isSuccess: boolean;
-  /** The parsed body or message, the text of another body, or the error. A streaming RPC gives a list of messages. */
+  /** The parsed JSON body or gRPC message, the text of any other body, or the error. A streaming RPC gives a list of messages. */
   readonly body: Json;
 }
 
@@ -62,7 +65,10 @@ export type Disturbance =
   | { readonly kind: 'failover'; readonly partitionId: number }
   | { readonly kind: 'add-partition' };
 
-/** A model loops without waiting for anything. The default budget would stop it only after far more records than the oracles can read. */
+/**
+ * Thrown when a model loops without waiting. The default loop budget would stop it only after far more records than the oracles
+ * can check.
+ */
 export class EndlessScenario extends Error {
   constructor() {
     super('The scenario writes records without end.');
@@ -75,20 +81,20 @@ export interface LoggedError {
 }
 
 /**
- * Every method that returns a promise ends at a resting point: no command is under way, nothing is due, and the read model has
- * every record. The wall clock moves only in `advance`, so no timer fires between two calls.
+ * A simulated installation. Every asynchronous method returns at a resting point, where no command is in flight, nothing is due,
+ * and the read model has every record. The wall clock moves only in `advance`, so no timer fires between two calls.
  */
 export interface Product {
   readonly installation: Installation;
-  /** Including the partitions that were added. */
+  /** The IDs of all partitions, including those that were added during the scenario. */
   readonly partitionIds: readonly number[];
-  /** The committed records of all partitions, each partition in its order. The list only grows. */
+  /** The committed records of all partitions, in log order within each partition. The list only grows. */
   readonly records: readonly AnyRecord[];
   readonly nowMs: number;
   /** The errors that brokers, gateways and the read model have logged. The list only grows. */
   readonly loggedErrors: readonly LoggedError[];
   /**
-   * A stream that does not end by itself is cancelled at the resting point.
+   * Sends a request. A stream that does not end by itself is cancelled once the product is idle.
    * @param caller a username, which is also the password; ignored without authorizations
    */
   call(caller: string, request: Request): Promise<Response>;
@@ -97,8 +103,8 @@ export interface Product {
   /** The state of the partition's leader, for reading only. */
   stateOf(partitionId: number): EngineState;
   /**
-   * The state that the log gives, for reading only. Steps are drawn from this one, because reading the leader's state fills its
-   * cache and so causes checkpoints. A scenario would then run differently when it is repeated without being drawn.
+   * Returns the read-only state that results from replaying the log. Step generators use it because reading the leader's state
+   * fills its cache and causes checkpoints, so that a repeated scenario would run differently from the generated one.
    */
   replayedStateOf(partitionId: number): EngineState;
   environmentOf(partitionId: number): EngineEnvironment;

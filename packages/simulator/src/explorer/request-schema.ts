@@ -19,14 +19,14 @@ export interface JsonSchema {
 
 const components: Components = new Map();
 
-/** @param operation such as `POST /jobs/search` */
+/** Returns the JSON schema of the request body of an operation, such as `POST /jobs/search`. */
 export function bodySchemaOf(operation: string): JsonSchema {
   const found = OPERATIONS.find(({ method, path }) => `${method} ${path}` === operation);
   if (found === undefined) throw new Error(`There is no operation ${operation}.`);
   return resolved(found.body.shape(components));
 }
 
-/** The parameters of a path or a query as the properties of one object. */
+/** Returns an object schema whose properties are the given path or query parameters. */
 export function schemaOfParameters(parameters: Fields): JsonSchema {
   const entries = Object.entries(parameters);
   return {
@@ -41,7 +41,7 @@ export function resolved(schema: JsonSchema | undefined): JsonSchema {
   return (name === undefined ? schema : components.get(name)) ?? {};
 }
 
-/** The schema is empty if there is no such property. */
+/** Returns the schema of a property, or an empty schema if there is no such property. */
 export function propertyOf(schema: JsonSchema, name: string): JsonSchema {
   return resolved(schema.properties?.[name]);
 }

@@ -9,8 +9,8 @@ export interface ScenarioFile {
 
 export type Action =
   /**
-   * Keys change when a scenario is shrunk, so a request names them by placeholders. `$7.job.0` is the key of the first job
-   * among the records of step 7. A step with a placeholder that stands for nothing is left out.
+   * An API call. Its request names keys by placeholders, because keys change when a scenario is shrunk: `$7.job.0` is the first
+   * job in the records of step 7. A step with an unknown placeholder is skipped.
    */
   | { readonly kind: 'call'; readonly caller: string; readonly request: Request }
   | {
@@ -23,7 +23,7 @@ export type Action =
   | { readonly kind: 'advance'; readonly durationMs: number }
   | Disturbance;
 
-/** The oracles inspect the product. They also do so after the last step. */
+/** A step in which the oracles inspect the product. They also do so after the last step. */
 export interface Inspection {
   readonly kind: 'inspect';
 }
@@ -32,13 +32,16 @@ export interface Inspection {
 export const READERS = ['records', 'searches', 'export'] as const;
 export type Reader = (typeof READERS)[number];
 
-/** The state is imported into a new installation, which then has to go on as the product does (`round-trip/`). */
+/** A step that imports the state into a new installation, which then has to continue like the original (`round-trip/`). */
 export interface RoundTripStep {
   readonly kind: 'round-trip';
   readonly reader: Reader;
 }
 
-/** The ID of a step stays the same when other steps are removed, and so do the random choices of the oracles in that step. */
+/**
+ * A step of a scenario. Its ID stays the same when other steps are removed, which keeps the oracles' random choices in that step
+ * stable.
+ */
 export type Step = (Action | Inspection | RoundTripStep) & { readonly id: number };
 
 export interface Scenario {

@@ -107,7 +107,10 @@ export function instancesWithDeferredSteps(product: Product): readonly Key[] {
     );
 }
 
-/** A lock in another process would let a second instance start for its key, and keep the first process from starting. */
+/**
+ * Checks that each start message lock belongs to the process in which its instance runs. A misplaced lock would allow a second
+ * instance of one process, and block the other process.
+ */
 export function checkStartLocks(product: Product): void {
   const instances = rowsOf(product, (state) => state.elementInstances);
   for (const lock of rowsOf(product, (state) => state.messageStartEventSubscriptions.locks)) {
@@ -120,7 +123,7 @@ export function checkStartLocks(product: Product): void {
   }
 }
 
-/** Checks the state at a moment at which no instance runs. */
+/** Checks that no instance has left state behind. It must be called while no instance is running. */
 export function checkNothingIsLeft(product: Product): void {
   for (const partitionId of product.partitionIds) {
     for (const [table, rows] of product.stateOf(partitionId).tables.dump()) {

@@ -1,10 +1,10 @@
-/** Everything that the partitions have committed. It is read as it is written, because the logs are compacted. */
+/** Collects all records that the partitions commit. They are read as they are written, because the logs get compacted. */
 import type { ReplayedBatch } from '@grevy/broker';
 import { decodeRecords, LOG_START, type PartitionLog } from '@grevy/log';
 import { JobVariableReader, type AnyRecord } from '@grevy/protocol';
 
 export class CommittedLogs {
-  /** Of all partitions, each in its order. */
+  /** The records of all partitions, in log order within each partition. */
   readonly records: AnyRecord[] = [];
   readonly #batches = new Map<number, ReplayedBatch[]>();
   readonly #positions = new Map<number, number>();
@@ -15,7 +15,7 @@ export class CommittedLogs {
     return this.#batches.get(partitionId) ?? [];
   }
 
-  /** Of the last record that has been read. */
+  /** Returns the position of the last record that has been read from a partition. */
   positionOf(partitionId: number): number {
     return this.#positions.get(partitionId) ?? 0;
   }

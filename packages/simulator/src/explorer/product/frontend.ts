@@ -1,4 +1,4 @@
-/** The gateway and the REST API of a simulated broker. They are those of a server, without its ports. */
+/** The gateway and the REST API of a simulated broker. They are the real server's components, but listen on no ports. */
 import { createHash } from 'node:crypto';
 import type { Logger, PasswordHashing, SecretSource } from '@grevy/gateway';
 import type { ReadModel } from '@grevy/read-model';
@@ -22,20 +22,20 @@ export interface FrontendOptions {
 }
 
 export interface Frontend {
-  /** @param username undefined sends no credentials */
+  /** Sends a request as the given user, or without credentials if `username` is undefined. */
   send(request: Request, username: string | undefined, reader?: MessageReader): OpenCall;
   close(): Promise<void>;
 }
 
 export const SESSION_SECRET = '0-the-secret-of-an-explored-installation';
 
-/** scrypt would take most of a run, and ends at a moment that no seed decides. */
+/** A fast replacement for scrypt, which would take most of a run's time and complete at nondeterministic times. */
 const FAST_HASHING: PasswordHashing = {
   hash: async (password) => digestOf(password),
   verify: async (password, passwordHash) => digestOf(password) === passwordHash,
 };
 
-/** Files would be read at a moment that no seed decides. */
+/** An in-memory source of secrets, because reading files would make the timing nondeterministic. */
 const SECRETS: SecretSource = {
   read: async (name, tenantId) =>
     name === SECRET_NAME
@@ -52,7 +52,7 @@ export async function openFrontend(options: FrontendOptions): Promise<Frontend> 
     process: runtime,
     broker: { bus },
   } = started;
-  // The audit log names each uploaded document, so the seed has to decide the ids.
+  // Document IDs come from the seeded generator, because they appear in the audit log and a run must be reproducible.
   const newDocumentId = (): string => `document-${runtime.random()}`;
   const { defaultStoreId } = settings.documents;
   const store = new DocumentStore(defaultStoreId, options.documents, runtime, undefined, newDocumentId);
@@ -72,7 +72,7 @@ export async function openFrontend(options: FrontendOptions): Promise<Frontend> 
     runtime,
   };
   const server = await assemble(
-    // The broker has been started with its cluster, and is stopped with it.
+    // There is nothing to start or close here, because the simulated cluster starts and stops the broker.
     { start: async () => running, close: () => Promise.resolve() },
     portlessFrontend(gatewayOptions, settings.rest, logger),
   );

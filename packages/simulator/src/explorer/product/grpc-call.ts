@@ -1,4 +1,4 @@
-/** Sends a request to the gateway's gRPC methods as protobuf bytes, so that a field that is left out is absent as on the wire. */
+/** Sends a request to the gateway's gRPC methods as protobuf bytes, so that omitted fields behave as they do on the wire. */
 import { GrpcError, type GuardedMethod, type ResponseStream, statusName } from '@grevy/gateway';
 import { GATEWAY_CONTRACT } from '@grevy/protocol/gateway-messages/contract';
 import protobuf from 'protobufjs';
@@ -8,7 +8,7 @@ import { CLIENT_ADDRESS, type MessageReader, type OpenCall } from './open-call.j
 const SERVICE = protobuf.Root.fromJSON(GATEWAY_CONTRACT)
   .resolveAll()
   .lookupService('gateway_protocol.Gateway');
-/** Only the client ends this call. */
+/** The only streaming RPC that never ends unless the client cancels it. */
 const ENDLESS_RPC = 'StreamActivatedJobs';
 
 export function sendGrpc(
@@ -36,7 +36,9 @@ export function sendGrpc(
   return { ended: serve().catch(failure), cancel: () => call.cancel() };
 }
 
-/** The library would read a string as Base64 where bytes are expected. */
+/**
+ * Converts a JSON body to a message. Strings for bytes fields become buffers first, because protobufjs would read them as Base64.
+ */
 function messageOf(type: protobuf.Type, body: Json): Record<string, unknown> {
   const converted = (field: protobuf.Field | undefined, value: Json): unknown => {
     if (value === null || field === undefined || field.map) return value;
@@ -84,7 +86,7 @@ class MemoryCall implements ResponseStream {
   }
 
   addTrailers(): void {
-    // Trailers carry the warnings of a deployment, which no oracle judges.
+    // Trailers are dropped, because no oracle checks the deployment warnings that they carry.
   }
 
   onCancelled(listener: () => void): void {

@@ -1,4 +1,7 @@
-/** The brokers of an installation, each with what a server has around it. The first one also has the gateway and the REST API. */
+/**
+ * The brokers of a simulated installation, each with the other components of a server. The first broker also runs the gateway and
+ * the REST API.
+ */
 import { type ExporterSpec, type Partition, PartitionHost } from '@grevy/broker';
 import type { Logger } from '@grevy/gateway';
 import type { AnyRecord, Runtime } from '@grevy/protocol';
@@ -28,16 +31,19 @@ export interface RunningServer extends StartedBroker {
 
 const SERVING_NODE_ID = 0;
 const CHECKPOINT_PERIODS_MS = [1000, 5000, 60_000];
-/** With the small budget, most of the state is read back from the checkpoints. */
+/** The state cache budgets to choose from. With the small budget, most of the state is evicted and read back from checkpoints. */
 const STATE_BUDGETS_BYTES = [8 * 1024, 1 << 26, 1 << 26];
 
 export class InstalledBrokers {
   readonly simulated: SimulatedBrokers;
   readonly #settings: ProductSettings;
   readonly #placement: SimulatedPlacement;
-  /** By node ID. */
+  /** The running servers by node ID. */
   readonly #servers = new Map<number, RunningServer>();
-  /** A single broker has one for all partitions, under the ID 0. In a cluster, the replicas of a partition share one. */
+  /**
+   * The read models. A single broker has one for all partitions, under the ID 0. A cluster has one for each partition, which its
+   * replicas share.
+   */
   readonly #readModels = new Map<number, MemoryReadModel>();
   readonly #documents = new MemoryStorage();
   #frontend: Frontend | undefined;
@@ -75,7 +81,7 @@ export class InstalledBrokers {
     return [...this.#servers.values()];
   }
 
-  /** Undefined while its broker is down or starting. */
+  /** The gateway and the REST API, or undefined while their broker is down or starting. */
   get frontend(): Frontend | undefined {
     return this.#frontend;
   }
@@ -110,7 +116,7 @@ export class InstalledBrokers {
     this.#readModelOf(record.partitionId).apply(record);
   }
 
-  /** A broker that is not killed transfers its leadership and takes a last checkpoint. */
+  /** Stops a server. Unless it is killed, its broker first transfers its leadership and takes a last checkpoint. */
   async stop({ nodeId, broker, coordinator, process }: RunningServer, isKilled: boolean): Promise<void> {
     const frontend = nodeId === SERVING_NODE_ID ? this.#frontend : undefined;
     if (frontend !== undefined) this.#frontend = undefined;

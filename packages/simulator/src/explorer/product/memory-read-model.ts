@@ -1,4 +1,4 @@
-/** One file of the read model, in memory and in this thread. The projection and the queries are those of a server. */
+/** A read model whose database is in memory and in this thread. It uses the real server's projection and queries. */
 import type { AnyRecord, Runtime } from '@grevy/protocol';
 import {
   type Change,
@@ -20,11 +20,11 @@ export class MemoryReadModel extends RequestingReadModel implements ReadModel {
   readonly #handler = new RequestHandler(IN_MEMORY, () => keepingStatements(this.#database));
   readonly #projections = new Map<number, Projection>();
   readonly #listeners = new Set<(change: Change) => void>();
-  /** Each is called after a record was applied. */
+  /** The callbacks of waiting readers, which are called after a record was applied. */
   readonly #waiting = new Set<() => void>();
   #isWritePlanned = false;
 
-  /** @param onError is told when the projection fails */
+  /** @param onError is called when the projection fails */
   constructor(
     private readonly runtime: Runtime,
     private readonly onError: (error: unknown) => void,
@@ -34,7 +34,7 @@ export class MemoryReadModel extends RequestingReadModel implements ReadModel {
 
   apply(record: AnyRecord): void {
     this.#attempt(() => this.#projectionOf(record.partitionId).apply(record));
-    // A server writes whole batches of the log, so readers are served after the last record of this one.
+    // Waiting readers are notified only after the current log batch, because a real server also applies whole batches.
     if (this.#waiting.size > 0) this.runtime.defer(() => [...this.#waiting].forEach((check) => check()));
     if (this.#isWritePlanned) return;
     this.#isWritePlanned = true;
@@ -54,7 +54,7 @@ export class MemoryReadModel extends RequestingReadModel implements ReadModel {
     }
   }
 
-  /** As after a restart, the projections know only what the file has. */
+  /** Simulates a restart: writes the pending changes and drops the projections, so that only the database's content remains. */
   reopen(): void {
     this.write();
     this.#projections.clear();

@@ -4,16 +4,19 @@ import type { Json, Response } from '../product.js';
 export interface OpenCall {
   /** Resolves with the whole response, or with undefined for a stream that only the client ends. */
   readonly ended: Promise<Response | undefined>;
-  /** Ends such a stream. @returns what has arrived */
+  /** Cancels an endless stream, and returns the response that has arrived so far. */
   cancel(): Response;
 }
 
 /** Takes the messages of a streaming RPC as they arrive. */
 export interface MessageReader {
   readonly unreadBytes: number;
-  /** Resolves when the client's connection has the message, or to false if the call has ended before. */
+  /** Resolves to true when the client's connection has received the message, or to false if the call ended first. */
   receive(message: Json, bytes: number): Promise<boolean>;
 }
 
-/** From the range that RFC 5737 reserves for examples: the server takes the explorer for a client on another machine. */
+/**
+ * The explorer's IP address. It is from the documentation range of RFC 5737, so the server treats the explorer as a remote
+ * client.
+ */
 export const CLIENT_ADDRESS = '192.0.2.1';

@@ -1,4 +1,4 @@
-/** The settings of an installation, given as an operator gives them and read by the server's own configuration. */
+/** Builds the settings of an installation from environment variables, with the server's own configuration loader. */
 import { loadConfiguration, type LoadedConfiguration } from '@grevy/server/configuration';
 import { SMALL_BATCH_COMMANDS } from '../limits.js';
 import { ADMINISTRATOR, type Installation } from '../product.js';
@@ -25,7 +25,7 @@ function environmentOf({
     GREVY_DATA_EPHEMERAL: 'true',
     GREVY_MONITOR_ENABLED: 'false',
     GREVY_SECRETS_ALLOWUNPROTECTEDAPI: 'true',
-    // A resting point waits for these checks.
+    // These intervals are short, because the explorer waits for the checks before it considers the product idle.
     ZEEBE_BROKER_EXPERIMENTAL_ENGINE_MESSAGES_TTLCHECKERINTERVAL: '100ms',
     ZEEBE_BROKER_EXPERIMENTAL_ENGINE_JOBS_TIMEOUTCHECKERPOLLINGINTERVAL: '100ms',
     ...(maxMessageBytes !== undefined && { ZEEBE_BROKER_NETWORK_MAXMESSAGESIZE: `${maxMessageBytes}B` }),
@@ -42,7 +42,7 @@ function environmentOf({
       CAMUNDA_SECURITY_INITIALIZATION_USERS_0_USERNAME: ADMINISTRATOR,
       CAMUNDA_SECURITY_INITIALIZATION_USERS_0_PASSWORD: ADMINISTRATOR,
       CAMUNDA_SECURITY_INITIALIZATION_DEFAULTROLES_ADMIN_USERS_0: ADMINISTRATOR,
-      // Every password is its username.
+      // The minimum length is lowered, because every password equals its short username.
       GREVY_SECURITY_MINPASSWORDLENGTH: '1',
     }),
   };

@@ -1,12 +1,12 @@
 /**
- * The time of an explored product. The monotonic clock runs while the explorer waits, but the wall clock moves only when it is
- * set forward. So an hour passes without the cost of its heartbeats, and no timer of a process fires while an oracle reads.
+ * The virtual time of an explored product. The monotonic clock runs while the explorer waits, but the wall clock moves only when
+ * it is set forward. An hour can therefore pass without simulating its heartbeats, and no BPMN timer fires while an oracle reads.
  */
 import type { Runtime, Timer } from '@grevy/protocol';
 import { SYSTEM_RUNTIME, VirtualRuntime } from '@grevy/runtime';
 
 const START_MS = Date.UTC(2026, 0, 5, 9);
-/** Before a longer pause is skipped, the event loop gets a turn, in which the streams of `node:http` come to an end. */
+/** Before a pause longer than this is skipped, the real event loop gets a turn, so that the streams of `node:http` can finish. */
 const SHORT_PAUSE_MS = 5;
 const FILE_REQUESTS = new Set(['FSReqPromise', 'CloseReq']);
 
@@ -44,12 +44,12 @@ export class ProductTime implements Runtime {
     this.#wallClockMs += Math.ceil(durationMs);
   }
 
-  /** Runs callbacks until the condition is met. @returns false if it is not met within the time */
+  /** Runs the scheduled callbacks until the condition is met. Returns false on a timeout. */
   async runUntil(isMet: () => boolean, timeoutMs: number): Promise<boolean> {
     const deadlineMs = this.monotonicMs() + timeoutMs;
     for (;;) {
       await new Promise((resolve) => process.nextTick(resolve));
-      // The product imports some modules at their first use. How long the disk takes must not decide what happens meanwhile.
+      // Virtual time stands still while modules are lazily imported, so that the speed of the disk cannot affect the run.
       while (isReadingFiles()) await turnOfEventLoop();
       this.checkLimits();
       if (isMet()) return true;
@@ -67,7 +67,7 @@ export class ProductTime implements Runtime {
     await this.runUntil(() => isOver, Infinity);
   }
 
-  /** Runs callbacks until the promise has settled. @param timedOut makes the error for one that does not settle in time */
+  /** Runs the scheduled callbacks until the promise settles. On a timeout, it throws the error that `timedOut` creates. */
   async await<T>(promise: Promise<T>, timeoutMs: number, timedOut: () => Error): Promise<T> {
     let isSettled = false;
     const settle = () => (isSettled = true);

@@ -5,7 +5,7 @@ import { Engine, type EngineEnvironment, EngineState } from '@grevy/engine';
 export class ReplayedStates {
   readonly #replays = new Map<number, Replay>();
 
-  /** @param batches the whole log of the partition; only those that are new since the last call are applied */
+  /** Returns the state after replaying a partition's whole log. Only the batches that are new since the last call are applied. */
   after(batches: readonly ReplayedBatch[], environment: EngineEnvironment): EngineState {
     const { partitionId } = environment;
     const replay =

@@ -33,7 +33,7 @@ export function sendRest(
   };
 }
 
-/** As much of a socket as `node:http` and the API use. */
+/** An in-memory socket with only the members that `node:http` and the REST API use. */
 class MemoryConnection extends Duplex {
   readonly remoteAddress = CLIENT_ADDRESS;
   readonly #chunks: Buffer[] = [];
@@ -47,7 +47,7 @@ class MemoryConnection extends Duplex {
   }
 
   override _read(): void {
-    // The request is pushed as a whole.
+    // There is nothing to read on demand, because the whole request is pushed at once.
   }
 
   override _write(chunk: Buffer, _encoding: string, done: () => void): void {
@@ -106,7 +106,7 @@ function isExportedLines(head: string): boolean {
   return /^content-disposition: attachment; filename="[\w-]+\.jsonl"/im.test(head);
 }
 
-/** As a list, the rows of an export are judged like the items of a search. */
+/** Parses an export in JSON Lines into a list, so that its rows can be checked like the items of a search. */
 function linesIn(text: string): Json {
   return text
     .split('\n')
@@ -114,7 +114,7 @@ function linesIn(text: string): Json {
     .map((line) => JSON.parse(line) as Json);
 }
 
-/** RFC 9112 §7.1 */
+/** Decodes a body with chunked transfer coding (RFC 9112 §7.1). */
 function joinedChunks(content: Buffer): Buffer {
   const chunks: Buffer[] = [];
   for (let start = 0; start < content.length;) {

@@ -1,19 +1,19 @@
-/** Whether a partition has anything left to do at the present time of the wall clock. */
+/** Determines whether a partition is idle, which means that it has nothing left to do at the current wall-clock time. */
 import type { Partition } from '@grevy/broker';
 import { drainedDefinitions, jobQueueDueDate, pendingSubscriptions, SCHEDULED_KINDS } from '@grevy/engine';
 import { isKey } from '@grevy/protocol';
 
 export interface PartitionView {
   readonly leader: Partition | undefined;
-  /** Of the last record that the explorer has read from the log. */
+  /** The position of the last record that the explorer has read from the log. */
   readonly readPosition: number;
   readonly partitionIds: readonly number[];
-  /** Of the last command from this partition that another one has on its log. */
+  /** Returns the sequence number of the last command from this partition that the receiver has in its log. */
   readonly lastSequenceAt: (receiver: number) => number | undefined;
   readonly nowMs: number;
 }
 
-/** @returns undefined for a partition at rest */
+/** Describes the work that a partition still has to do, or returns undefined if it is idle. */
 export function pendingWork(view: PartitionView): string | undefined {
   const { leader, readPosition, partitionIds, lastSequenceAt, nowMs } = view;
   if (leader === undefined) return 'there is no leader';
@@ -30,10 +30,11 @@ export function pendingWork(view: PartitionView): string | undefined {
   if (drainedDefinitions(state).length > 0) return 'a definition has drained';
   for (const [, queue] of state.jobPolicies.queues.entries())
     if (jobQueueDueDate(leader.engine.state, queue, nowMs) <= nowMs) return 'a job queue has work';
-  // A hold postpones due work until the release, after which the next resting point demands it.
+  // A hold postpones due work, so that work only counts as pending after the release.
   if (state.imports.isOnHold) return undefined;
   for (const [intent, { findDue, workOf }] of Object.entries(SCHEDULED_KINDS)) {
-    // Work that rests although it could take effect counts as pending, so a lost wake-up is a finding.
+    // Due work that the leader has set aside is only ignored while it is really blocked, so that a lost wake-up becomes a
+    // finding.
     const mayRest = (key: number) =>
       leader.isResting(key) && isKey(key) && workOf(state, key)?.isBlocked === true;
     if (findDue(state, nowMs, 1, mayRest).commands.length > 0) return `a command ${intent} is due`;

@@ -1,4 +1,7 @@
-/** The whole product in one thread under one seed. docs/contributing/explorer.md says what is real and what is simulated. */
+/**
+ * Runs the whole product in one thread, deterministically from one seed. docs/contributing/explorer.md says what is real and what
+ * is simulated.
+ */
 import { inspect } from 'node:util';
 import type { Partition, ReplayedBatch } from '@grevy/broker';
 import type { EngineEnvironment, EngineState } from '@grevy/engine';
@@ -31,9 +34,12 @@ import { ProductTime } from './product-time.js';
 import { ReplayedStates } from './replayed-states.js';
 import { pendingWork } from './resting-point.js';
 
-/** Longer than a message between two brokers takes, so none is on its way after such a silence. */
+/** After this long without a new record, no message between brokers is in flight any more. */
 const SILENCE_MS = 8;
-/** Longer than the gateway takes to poll the identity data, and a new leader to write what it writes by itself. */
+/**
+ * The wait after a start, which is long enough for the gateway to poll the identity data and for a new leader to write its own
+ * records.
+ */
 const SILENCE_AFTER_START_MS = 1200;
 
 export async function startProduct(installation: Installation, seed: number): Promise<Product> {
@@ -48,7 +54,7 @@ class SimulatedProduct implements Product {
   readonly #brokers: InstalledBrokers;
   readonly #logs = new CommittedLogs((record) => this.#brokers.project(record));
   readonly #replayed = new ReplayedStates();
-  /** How many records there were at the last resting point. */
+  /** The number of records when the product was last found idle. */
   #restingCount = 0;
 
   constructor(
@@ -99,7 +105,7 @@ class SimulatedProduct implements Product {
 
   async advance(durationMs: number): Promise<void> {
     this.#time.setForward(durationMs);
-    // Left alone, a partition notices only after some seconds that the wall clock has moved.
+    // An empty write wakes each partition, which would otherwise take several seconds to notice that the wall clock has moved.
     for (const partitionId of this.partitionIds) this.#brokers.leaderOf(partitionId)?.write([]);
     await this.#rest(0);
   }
@@ -157,7 +163,7 @@ class SimulatedProduct implements Product {
     return leader;
   }
 
-  /** The brokers that keep running take over the partitions before the others start again. */
+  /** Restarts servers. Any brokers that keep running take over the partitions before the stopped ones start again. */
   async #restart(servers: readonly RunningServer[], isKilled: boolean): Promise<void> {
     const brokers = this.#brokers;
     const stopped = Promise.all(servers.map((server) => brokers.stop(server, isKilled)));
@@ -175,7 +181,8 @@ class SimulatedProduct implements Product {
       configuration.newest.partitions.length === partitionCount && !isChanging(configuration.newest);
     const deadlineMs = this.#time.monotonicMs() + REST_TIMEOUT_MS;
     let refusal: unknown;
-    // The coordinator refuses while a replica catches up, and some requests to the simulated configuration store fail.
+    // The request is retried, because the coordinator refuses while a replica catches up, and the simulated configuration store
+    // fails at random.
     while (!isAdded()) {
       if (this.#time.monotonicMs() > deadlineMs)
         throw new Violation('a partition is added', inspect(refusal));
@@ -191,7 +198,7 @@ class SimulatedProduct implements Product {
     if (!(await this.#time.runUntil(isMet, REST_TIMEOUT_MS))) throw new Violation(rule, 'not in time');
   }
 
-  /** @param silenceMs the least time to wait for records, even if none has been written */
+  /** Waits until the product is idle. It waits for at least `silenceMs`, even if no record has been written. */
   async #rest(silenceMs: number): Promise<void> {
     const deadlineMs = this.#time.monotonicMs() + REST_TIMEOUT_MS;
     if (silenceMs > 0) await this.#time.runFor(silenceMs);

@@ -1,4 +1,4 @@
-/** Reads a bundle from an explored product, in each of the ways that users have. */
+/** Reads an import bundle from an explored product, in each way that users can: from records, from searches, or by an export. */
 import {
   type Bundle,
   bundleInMemory,
@@ -43,7 +43,8 @@ export async function readBundle(product: Product, reader: Reader): Promise<Bund
     (await readWhole(recorded, 'resources')).filter(isSearchable),
     (await readWhole(searched, 'resources')).filter(isSearchable),
   );
-  // Searches show no messages and only some resources, so these come from the records. Both sides can then go on alike.
+  // Messages and resources are taken from the records, because searches lack the former and some of the latter. The imported copy
+  // can then continue like the source.
   const isUnsearchable = (name: string) => name === 'resources' || name === 'messages';
   const rejected = (await readWhole(searched, 'hierarchies')).filter(({ entries }) => entries.length === 0);
   const rejectedKeys = new Set(rejected.map(({ rootKey }) => rootKey));
@@ -76,7 +77,10 @@ export function exportedRecords(product: Product): readonly AnyRecord[] {
   });
 }
 
-/** A definition that was deleted with its history is in no search, so the highest version of its id may be unknown. */
+/**
+ * Returns a filter that drops the deleted versions of processes whose history was deleted, because searches cannot show those
+ * versions.
+ */
 function notErasedIn({ records }: Product): (entry: ResourceEntry) => boolean {
   const erasedKeys = new Set(
     records.flatMap(({ valueType, intent, value }) =>

@@ -11,7 +11,10 @@ export interface Rows<Row> {
   entries(): Iterable<readonly [number, Row]>;
 }
 
-/** The tables whose rows belong to instances. Every other table, also a new one, is compared byte by byte. */
+/**
+ * The tables whose rows belong to instances and are compared field by field. Every other table, including any new one, is
+ * compared byte by byte.
+ */
 export const INSTANCE_TABLES: Readonly<Record<string, (state: EngineState) => Rows<object>>> = {
   'element-instances': (state) => state.elementInstances,
   'runtime-instructions': (state) => state.runtimeInstructions,
@@ -37,21 +40,31 @@ export const INSTANCE_TABLES: Readonly<Record<string, (state: EngineState) => Ro
   'compensation-subscriptions': (state) => state.compensationSubscriptions.table,
 };
 
-/** These are about one installation, and are emptied on both sides. The verification of the import compares identity data. */
+/**
+ * Matches the tables that are specific to an installation, and are emptied on both sides. Identity data is compared by the
+ * import's own verification.
+ */
 const UNMOVED_TABLES =
   /^(identity-.*|initial-entries|group-names.*|sign-outs|webhook-claims|idempotency-keys|batch-operation.*|history-deletion.*|deleted-resources|banned-instances|import-.*|inbox|outbox-.*|pending-distributions|lowest-key|compaction-point|cluster-variables-last-change)$/;
 
-/** These have the keys of the commands that filled them, or the numbers of versions that only the first partition needs. */
+/**
+ * Matches the tables that are not compared. They hold the keys of the commands that filled them, or version numbers that only the
+ * first partition needs.
+ */
 const UNCOMPARED_TABLES = /^(cluster-variables|scaling|feature-level|(process|form|resource)-versions)$/;
 
-/** Fields that may differ. They are not made equal, so the continuation shows that nothing depends on them. */
+/**
+ * The fields that may differ after an import. They are left different, so that continuing both sides proves that nothing depends
+ * on them.
+ */
 const INERT_FIELDS: Readonly<Record<string, readonly string[]>> = {
-  // The import takes the order of waiting tokens from the bundle, and a long list is logged whole once more.
+  // The import takes the order of waiting tokens from the bundle, and writes a long list to the log in full again, which changes
+  // its base position.
   'element-instances': ['takenSequenceFlows.order', 'awaitedScopes', 'value.loopCardinality'],
   variables: ['basePosition'],
-  // An import does not keep this.
+  // An import does not keep this field.
   suspensions: ['includesCalledInstances'],
-  // The last message of a subscription that does not interrupt.
+  // These fields only remember the last message of a non-interrupting subscription.
   'message-subscriptions': ['value.messageKey', 'value.variables', 'value.offeredTo'],
   'process-message-subscriptions': ['value.messageKey', 'value.variables'],
 };
@@ -62,7 +75,7 @@ export function clearUnmovedTables(state: EngineState): void {
   );
 }
 
-/** @param keys of the element instances and jobs that are left out */
+/** Removes the rows of the instances that are not compared. `keys` has the keys of their element instances and jobs. */
 export function removeRowsOf(state: EngineState, keys: ReadonlySet<number>): void {
   for (const tableOf of Object.values(INSTANCE_TABLES)) {
     const table = tableOf(state);
@@ -81,7 +94,10 @@ export function removeRowsOf(state: EngineState, keys: ReadonlySet<number>): voi
   for (const key of keys) state.businessIds.delete(key as Key);
 }
 
-/** The import gives new keys to the subscriptions and timers whose keys it does not know. They get the old ones back. */
+/**
+ * Gives the twin's subscriptions and timers their source keys back, because the import issues new keys where it does not know the
+ * old ones.
+ */
 export function restoreKeys(source: EngineState, twin: EngineState, tableNames: readonly string[]): void {
   for (const [name, tableOf] of Object.entries(INSTANCE_TABLES)) {
     if (!tableNames.includes(name)) continue;
@@ -101,7 +117,7 @@ export function restoreKeys(source: EngineState, twin: EngineState, tableNames: 
   }
 }
 
-/** @param moment is a part of the rule */
+/** Throws a `Violation` if the two states differ. `moment` says when they were compared, and becomes part of the rule's name. */
 export function compareStates(source: EngineState, twin: EngineState, moment: string): void {
   const twinTables = twin.tables.dump();
   for (const [name, rows] of source.tables.dump()) {
@@ -146,7 +162,10 @@ function differenceOf(table: string, own: object, other: object): string | undef
   return name && `${name} differs`;
 }
 
-/** By paths such as `value.retries`. A long list keeps its text behind a getter. */
+/**
+ * Flattens a row into a map by paths such as `value.retries`. A variable's fields are read explicitly, because the value of a
+ * long list is a getter.
+ */
 function flattened(
   row: object,
   prefix = '',

@@ -1,6 +1,6 @@
 /**
- * Lets a partition and its imported twin go on side by side. Both get the commands that the source's log has after the resting
- * point, at the same times and with the same key counter, so no race between partitions can make their records differ.
+ * Continues a partition and its imported twin side by side. Both process the commands that the source's log has after the import,
+ * with the same times and key counter, so no race between partitions can make their records differ.
  */
 import { Engine, type EngineEnvironment, type EngineState, NO_JOB_STREAMS } from '@grevy/engine';
 import { type AnyRecord, LATEST_RECORD_FORMAT, recordToJsonIn } from '@grevy/protocol';
@@ -8,7 +8,10 @@ import { seededRandom } from '@grevy/runtime';
 import { Violation } from '../oracle.js';
 import { compareStates } from './compared-tables.js';
 
-/** A later export, and the copy for an added partition, which has the keys of cluster variables. */
+/**
+ * The value types whose commands are skipped: a later export, and the copy for an added partition, which contains the keys of
+ * cluster variables.
+ */
 const UNFOLLOWED: readonly string[] = ['IMPORT', 'SCALE'];
 
 export class Continuation {
@@ -23,7 +26,10 @@ export class Continuation {
     twin.keys.restore(source.keys.counter);
   }
 
-  /** @param records those of the source's partition since the resting point */
+  /**
+   * Processes the commands among the source partition's later records on both sides, and throws a `Violation` if the results
+   * differ.
+   */
   follow(records: readonly AnyRecord[]): void {
     for (const command of records) {
       if (

@@ -1,6 +1,6 @@
 /**
- * Whatever is called exact in the bundle of a damaged source goes on alike (ADR 217). The twin shows that for the whole bundle, so an
- * exact instance must have the same entries as there, and must not go on to use a resource or a message that its bundle lacks.
+ * Checks bundles that were read from incomplete sources (ADR 217). An instance that such a bundle reports as exact must have the
+ * same entries as in the complete bundle, and must not later use a resource or a message that its bundle lacks.
  */
 import { keyOfResource } from '@grevy/engine';
 import {
@@ -33,11 +33,11 @@ const DAMAGES_OF_RECORDS = 12;
 
 export interface DamagedReading {
   readonly exactCount: number;
-  /** @param later the records of the source since the reading @throws Violation */
+  /** Throws a `Violation` if the source's later records show that an exact instance needs something that the bundle lacks. */
   conclude(later: readonly AnyRecord[]): void;
 }
 
-/** @throws Violation */
+/** Reads bundles from randomly damaged sources, and throws a `Violation` if one wrongly reports an instance as exact. */
 export async function readDamaged(
   product: Product,
   reader: Reader,
@@ -57,7 +57,7 @@ export async function readDamaged(
   while (readings.length < DAMAGES_OF_RECORDS) {
     const damage = drawDamage(records, random);
     const reading = readRecords(sourceOf(records, damage), { runningInstances });
-    // As `grevy import read` does without --tasklist.
+    // The assignees are added as `grevy import read` does without `--tasklist`.
     const bundle = await bundleInMemory(withAssignees(reading, undefined));
     readings.push(await judge(bundle, whole, damage.name, product));
   }
@@ -116,7 +116,10 @@ async function judge(
   };
 }
 
-/** Without the documented losses, which no model reveals, or which cannot change how an instance goes on. */
+/**
+ * Returns the entries without the data that is documented as lost, either because no model reveals the loss or because it cannot
+ * affect the instance.
+ */
 function comparable(
   entries: readonly InstanceEntry[],
   { source }: Bundle,
@@ -135,7 +138,7 @@ function comparable(
       return [{ type, value: { ...value, state, value: { ...value.value, worker: '', deadline: -1 } } }];
     }
     if (type === 'EVENT_TRIGGER' && lacks('PROCESS_EVENT') && value.variables === '{}') return [];
-    // A parallel activity has handed out all of its items.
+    // A parallel multi-instance activity no longer needs its collection, because it has already started all items.
     if (type === 'INPUT_COLLECTION' && lacks('MULTI_INSTANCE') && isParallel(value.scopeKey)) return [];
     if (type !== 'ELEMENT_INSTANCE') return [entry];
     const unrevealed = {
@@ -166,7 +169,10 @@ function keyOfShared(entry: ImportEntry): readonly Key[] {
   return isFile(entry) ? [keyOfResource(entry)] : entry.type === 'BUFFERED_MESSAGE' ? [entry.value.key] : [];
 }
 
-/** An operator may move an instance anywhere, and a later deployment may need anything, so no verdict covers these. */
+/**
+ * Yields each later use of a lost resource or message by an exact instance. Uses after a modification, a migration, a deployment
+ * or a deletion are ignored, because the import cannot foresee them.
+ */
 function* usesOf(
   lostKeys: ReadonlySet<unknown>,
   instanceKeys: Set<Key>,
@@ -175,7 +181,7 @@ function* usesOf(
   for (const { valueType, recordType, intent, value } of later) {
     if (valueType === 'DEPLOYMENT' || valueType === 'RESOURCE_DELETION') return;
     if (!('processInstanceKey' in value) || valueType === 'MESSAGE_SUBSCRIPTION') continue;
-    // The other records of a subscription repeat the key of a message that it has received earlier.
+    // Only CORRELATED uses a message. The other records of a subscription merely repeat the key of an earlier message.
     if (valueType === 'PROCESS_MESSAGE_SUBSCRIPTION' && intent !== 'CORRELATED') continue;
     if (valueType === 'PROCESS_INSTANCE_MODIFICATION' || valueType === 'PROCESS_INSTANCE_MIGRATION')
       instanceKeys.delete(value.processInstanceKey);

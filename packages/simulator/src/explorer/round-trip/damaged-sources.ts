@@ -1,4 +1,7 @@
-/** The records and searches of a product, as a real source shows them: without some value types, its beginning or a page. */
+/**
+ * Simulates the gaps of a real import source: records without some value types or without their beginning, and missing pages of
+ * records or searches.
+ */
 import { MergedSource, type RecordSource, ServerConnection } from '@grevy/import';
 import { type AnyRecord, keyToText, LATEST_RECORD_FORMAT, makeKey, recordToJsonIn } from '@grevy/protocol';
 
@@ -8,7 +11,7 @@ const PAGE_ITEMS = 10;
 
 export interface RecordDamage {
   readonly name: string;
-  /** The exporter does not number the records that it leaves out. */
+  /** Whether the exporter filters out a record. Such a record gets no sequence number, so it leaves no gap. */
   readonly isLeftOut?: (record: AnyRecord) => boolean;
   readonly isDeleted?: (record: AnyRecord) => boolean;
   readonly isNumbered: boolean;
@@ -36,7 +39,7 @@ export function drawDamage(records: readonly AnyRecord[], random: () => number):
       record.partitionId === partitionId ? record.position < position : record.timestamp < timestamp;
     return { name: `nothing before position ${position} of partition ${partitionId}`, isNumbered, isDeleted };
   }
-  // Only the sequence number of a later record of the same type can show that a page is missing.
+  // Records are only deleted if a later record has the same type, because only its sequence number can reveal the gap.
   const end = position + Math.ceil(random() * MAX_PAGE_RECORDS);
   const laterTypes = new Set(
     records
@@ -54,7 +57,7 @@ export function drawDamage(records: readonly AnyRecord[], random: () => number):
   };
 }
 
-/** @param records the events as an exporter of the newest format gets them */
+/** Builds an import source from events in the newest record format, optionally with damage. */
 export function sourceOf(records: readonly AnyRecord[], damage?: RecordDamage): RecordSource {
   const counts = new Map<string, number>();
   const texts = records.flatMap((record) => {
@@ -79,7 +82,7 @@ export function sourceOf(records: readonly AnyRecord[], damage?: RecordDamage): 
   ]);
 }
 
-/** Returns short pages, and now and then the page after the one that was requested. */
+/** Wraps a connection so that searches return short pages, and occasionally skip a page. */
 export function withLostPages({ transport }: ServerConnection, random: () => number): ServerConnection {
   const lossRate = random() * 0.2;
   return new ServerConnection({

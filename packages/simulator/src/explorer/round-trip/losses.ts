@@ -1,4 +1,6 @@
-/** What a reader is known not to see. The source's state forgets it too, so that everything else can be compared exactly. */
+/**
+ * Removes from the source's state the data that each reader is known to lose, so that everything else can be compared exactly.
+ */
 import type { EngineState } from '@grevy/engine';
 import {
   EMPTY_DOCUMENT,
@@ -13,7 +15,7 @@ import {
 import type { Reader } from '../scenario.js';
 import { restoreKeys, type Rows } from './compared-tables.js';
 
-/** The import opens these anew. */
+/** The tables of the subscriptions that the import opens again, with new keys. */
 const REOPENED = [
   'message-subscriptions',
   'message-start-event-subscriptions',
@@ -24,7 +26,8 @@ const REOPENED = [
 export function forgetLosses(reader: Reader, source: EngineState, twin: EngineState): void {
   for (const state of [source, twin]) normalizeGlobalListeners(state);
   forgetDeletedChecksums(source, twin);
-  // The import takes the trigger of a start event for an interruption. A start event gets no second one in any case.
+  // The import treats the trigger of a start event as an interruption. That is harmless, because a start event is never triggered
+  // twice.
   take(source.elementInstances, twin.elementInstances, (row, { eventScope: { interrupted } }) =>
     row.value.bpmnElementType === 'START_EVENT'
       ? { ...row, eventScope: { ...row.eventScope, interrupted } }
@@ -36,10 +39,11 @@ export function forgetLosses(reader: Reader, source: EngineState, twin: EngineSt
       ? row
       : { ...row, calledChildInstanceKey: NO_KEY },
   );
-  // A subscription needs these only while it is opened, and the import opens it with the messages' marks as they are.
+  // A subscription needs its former processes only while it is being opened, and the import keeps the messages' correlation marks
+  // unchanged.
   changeSubscriptions(source, { formerProcesses: [] });
   if (reader !== 'export') forgetUnexported(source, twin);
-  // The reader reports the lost kind of a cluster variable if its value names a secret.
+  // Exported records lack the kind of a cluster variable. The reader reports that loss if the value names a secret.
   if (reader === 'records')
     for (const { key, value } of [...source.clusterVariables.all()])
       source.clusterVariables.table.put(key, { ...value, kind: 'JSON' });
@@ -47,14 +51,20 @@ export function forgetLosses(reader: Reader, source: EngineState, twin: EngineSt
   restoreKeys(source, twin, reader === 'searches' ? [...REOPENED, 'timers'] : REOPENED);
 }
 
-/** The twin has got its listeners through commands of its own, with other keys and with the event types in any order. */
+/**
+ * Normalizes the global listeners, because the twin created them with its own commands, so their keys and the order of their
+ * event types differ.
+ */
 function normalizeGlobalListeners({ globalListeners }: EngineState): void {
   globalListeners.change(NO_KEY, '', undefined);
   for (const listener of globalListeners.all)
     globalListeners.change(NO_KEY, listener.id, { ...listener, eventTypes: listener.eventTypes.toSorted() });
 }
 
-/** After the deletion of the latest version, the source takes the file of the previous one for a new version. The twin does not. */
+/**
+ * Copies the twin's checksum where the source's latest version was deleted. The source then deploys the previous version's file
+ * as a new version, while the twin treats it as a duplicate.
+ */
 function forgetDeletedChecksums(source: EngineState, twin: EngineState): void {
   for (const [id, versions] of [...source.processVersions.entries()]) {
     const latestChecksum = twin.processVersions.get(id)?.latestChecksum;
@@ -63,10 +73,13 @@ function forgetDeletedChecksums(source: EngineState, twin: EngineState): void {
   }
 }
 
-/** Records do not show who has acted (ADR 137), the tokens of leases, or for which inbound elements a message is (ADR 160). */
+/**
+ * Removes the data that exported records do not show: actors (ADR 137), lease tokens, and the inbound elements that a message is
+ * for (ADR 160).
+ */
 function forgetUnexported(source: EngineState, twin: EngineState): void {
   source.taskCompletions.clear();
-  // No record format has the events that note what a migration has left behind.
+  // No record format shows the events that record what a migration has kept from earlier definitions.
   take(source.elementInstances, twin.elementInstances, (row) => ({
     ...row,
     formerProcesses: [],
@@ -77,8 +90,8 @@ function forgetUnexported(source: EngineState, twin: EngineState): void {
     ...row,
     value: { ...row.value, inbound: NO_INBOUND_EVENT, publishedBy: '' },
   }));
-  // A sequential body goes by its collection, which may have changed, and not by the number that it began with. A terminating
-  // body starts nothing more.
+  // The cardinality is irrelevant for a sequential body, which follows its current collection, and for a terminating body, which
+  // starts no more items.
   take(source.elementInstances, twin.elementInstances, (row, { loopCardinality }) => {
     const element = source.modelElement(row.value);
     return 'loop' in element && (element.loop.isSequential || row.state === 'ELEMENT_TERMINATING')
@@ -89,7 +102,7 @@ function forgetUnexported(source: EngineState, twin: EngineState): void {
   take(source.elementInstances, twin.elementInstances, (row) => ({
     ...row,
     value: { ...row.value, startedBy: '' },
-    // The import reports a lost error with the finding `caught-error`.
+    // The caught error is lost, which the import reports with the finding `caught-error`.
     eventScope: {
       ...row.eventScope,
       triggers: row.eventScope.triggers.map((trigger) => ({ ...trigger, caughtError: EMPTY_DOCUMENT })),
@@ -101,22 +114,26 @@ function forgetUnexported(source: EngineState, twin: EngineState): void {
   }));
 }
 
-/** Searches show neither runtime instructions nor the events that elements hold, and they show dates in one format. */
+/**
+ * Removes the data that searches do not show, such as runtime instructions and pending event triggers, and normalizes the format
+ * of dates.
+ */
 function forgetUnsearchable(source: EngineState, twin: EngineState): void {
   source.runtimeInstructions.clear();
   // The import evaluates an input collection again.
   take(source.inputCollections, twin.inputCollections, (_, other) => other);
-  // After an uncaught error, a migration restores the job's element id, which otherwise returns with the resolution.
+  // After an uncaught error, the source's job has its element ID back early if it was migrated. Otherwise that happens when the
+  // incident is resolved.
   take(source.jobs, twin.jobs, (row) =>
     row.state === 'ERROR_THROWN' ? { ...row, value: { ...row.value, elementId: NO_CATCH_EVENT_FOUND } } : row,
   );
-  // A job that is in doubt waits for its last deadline.
+  // If searches cannot tell whether a job is activated, the import treats it as activated until its last deadline.
   take(source.jobs, twin.jobs, (row, { state }) =>
     row.state === 'ACTIVATABLE' && state === 'ACTIVATED' ? { ...row, state } : row,
   );
   take(source.elementInstances, twin.elementInstances, (row, { value, eventScope }) => ({
     ...row,
-    // An element that a modification has activated does not name the caller of its process.
+    // In the source, an element that a modification has activated lacks the keys of its process's caller.
     value:
       row.value.bpmnElementType === 'PROCESS'
         ? row.value
@@ -125,7 +142,7 @@ function forgetUnsearchable(source: EngineState, twin: EngineState): void {
             parentProcessInstanceKey: value.parentProcessInstanceKey,
             parentElementInstanceKey: value.parentElementInstanceKey,
           },
-    // An event sub-process that a modification has activated is taken for an interruption.
+    // The import treats an event sub-process that a modification has activated as an interruption.
     eventScope: { ...row.eventScope, interrupted: row.eventScope.interrupted || eventScope.interrupted },
   }));
   changeSubscriptions(source, { messageKey: NO_KEY, variables: EMPTY_DOCUMENT });
@@ -133,11 +150,11 @@ function forgetUnsearchable(source: EngineState, twin: EngineState): void {
     ...row,
     value: { ...row.value, businessIdAssignmentKey: NO_KEY },
     conditionalTriggers: 0,
-    // A modification inside an event sub-process has cleared the interruption.
+    // In the source, a modification inside an event sub-process may have cleared the interruption.
     interruptingElementId: row.interruptingElementId || other.interruptingElementId,
     // After a modification, the source may count fewer tokens than wait at its joins.
     activeSequenceFlows: Math.max(row.activeSequenceFlows, other.activeSequenceFlows),
-    // The resolution of an incident repeats all listeners.
+    // The count of started listeners is irrelevant during an incident, because its resolution repeats all listeners.
     startedListeners:
       source.incidentOfElement(row.key) === undefined ? row.startedListeners : other.startedListeners,
     eventScope:
@@ -156,7 +173,7 @@ function forgetUnsearchable(source: EngineState, twin: EngineState): void {
     ...row,
     value: withDatesOf(row.value, other.value),
   }));
-  // Searches show the attributes of every job-based task, also of one that has only those of its headers.
+  // The twin stores attributes for every job-based task, while the source may only have them in the job's headers.
   for (const [key, other] of twin.userTasks.jobAttributes.entries()) {
     const own =
       source.userTasks.jobAttributes.get(key) ??
@@ -169,7 +186,7 @@ function forgetUnsearchable(source: EngineState, twin: EngineState): void {
   }));
 }
 
-/** On the side of the instance and on that of the message. */
+/** Overwrites fields in all message subscriptions, both on the instance's partition and on the message's partition. */
 function changeSubscriptions(state: EngineState, fields: object): void {
   for (const table of [
     state.processMessageSubscriptions.table,
@@ -185,7 +202,7 @@ function withDatesOf<Task extends UserTaskAttributes>(task: Task, other: UserTas
   return { ...task, dueDate: dateOf('dueDate'), followUpDate: dateOf('followUpDate') };
 }
 
-/** Changes the rows of the source that the twin has too. */
+/** Replaces each source row that also exists in the twin with the result of `changed`. */
 function take<Row>(source: Rows<Row>, twin: Rows<Row>, changed: (row: Row, other: Row) => Row): void {
   for (const [key, row] of [...source.entries()]) {
     const other = twin.get(key);

@@ -1,6 +1,6 @@
 /**
- * The round trip of an import (spec 37 §9): a bundle is read at a resting point and imported into a new installation, the twin.
- * The twin must then have the state of the source, and go on as the source does.
+ * The round trip of an import (spec 37 §9): a bundle is read from the idle product and imported into a new installation, the
+ * twin. The twin must then have the same state as the source, and continue in the same way.
  */
 import {
   allFindingsOf,
@@ -29,38 +29,42 @@ import { type DamagedReading, readDamaged } from './damaged-readings.js';
 import { forgetLosses } from './losses.js';
 import { connectionTo } from './product-connection.js';
 
-/** At a resting point, only searches may fail to show an instance. Any reader may reject one with a suspension. */
+/** The rejections that each reader may report for an idle product. In addition, any reader may reject a suspended instance. */
 const EXPECTED_REJECTIONS: Readonly<Record<Reader, readonly string[]>> = {
   records: [],
   export: [],
   searches: ['unsearchable-state', 'unknown-due-date'],
 };
 
-/** These say that a source may not show something. The bundle of the twin has it all the same, so the instances are compared. */
+/**
+ * The kinds of findings that only warn that a source might not show something. The explorer's bundle has that data anyway, so
+ * such instances are still compared.
+ */
 const DOUBTS: readonly string[] = ['unseen-state', 'unseen-messages', 'missing-resource', 'not-in-searches'];
 
 /** How many root instances a round trip has compared, and how many it has left out because of a finding. */
 export interface RoundTripCounts {
   readonly compared: number;
   readonly inexact: number;
-  /** The instances that were called exact in the bundles of damaged sources. */
+  /** The number of instances that bundles from damaged sources reported as exact. */
   readonly damaged: number;
 }
 
 export interface RoundTrip {
   readonly counts: RoundTripCounts;
-  /** Call it when the scenario has ended. @throws Violation */
+  /** Checks that the twin continues like the source, and otherwise throws a `Violation`. Call it when the scenario has ended. */
   conclude(): void;
 }
 
-/** @throws Violation */
+/** Imports the source's state into a twin, and throws a `Violation` if their states differ. */
 export async function beginRoundTrip(
   source: Product,
   reader: Reader,
   seed: number,
   random: () => number,
 ): Promise<RoundTrip> {
-  // A bundle cannot say that a definition is being deleted: an export does not begin, and the readers report it.
+  // The round trip is skipped while a definition is being deleted, because a bundle cannot express that: an export does not
+  // start, and the other readers report a finding.
   if (hasUnfinishedDeletion(source))
     return {
       counts: { compared: 0, damaged: 0, inexact: new Set(rootsOfElements(source).values()).size },
@@ -84,7 +88,7 @@ export async function beginRoundTrip(
   }
 }
 
-/** As a user who accepts what is derived and skips what is rejected. */
+/** Imports a bundle like a user who accepts all derived values and skips all rejected instances. Returns the findings. */
 async function importInto(
   twin: Product,
   bundle: Bundle,
@@ -193,10 +197,10 @@ function copyOfState(product: Product, partitionId: number, leftOut: ReadonlySet
   return state;
 }
 
-/** The key of its root process instance for each element instance. */
+/** Maps the key of each element instance to the key of its root process instance. */
 function rootsOfElements(product: Product): ReadonlyMap<Key, Key> {
   const roots = new Map<Key, Key>();
-  // An element instance is younger than its scope and its caller.
+  // In key order, an element instance always comes after its scope and its caller.
   for (const { key, value } of rowsOf(product, (state) => state.elementInstances).sort(
     (a, b) => a.key - b.key,
   ))

@@ -33,13 +33,13 @@ function formatValue(value: unknown, indent: string): string {
   return [open, ...items.map((item) => `${inner}${item},`), indent + close].join('\n');
 }
 
-/** In a literal, a plain `__proto__` would set the prototype. */
+/** Formats a property name. `__proto__` needs brackets, because in an object literal it would otherwise set the prototype. */
 function formatName(name: string): string {
   if (name === '__proto__') return `['${name}']`;
   return /^[a-z_]\w*$/i.test(name) ? name : formatString(name);
 }
 
-/** A text of several lines, such as a model, keeps its lines. */
+/** Formats a string literal. A multi-line text, such as a model, becomes a template literal that keeps its line breaks. */
 function formatString(text: string): string {
   const escaped = (line: string) => JSON.stringify(line).slice(1, -1).replaceAll('\\"', '"');
   if (!text.includes('\n')) return `'${escaped(text).replaceAll("'", "\\'")}'`;

@@ -6,7 +6,7 @@ import { simplerInstallations, simplerSteps } from './simplifications.js';
 
 export type Repeat = (scenario: Scenario) => Promise<Exploration>;
 
-/** @returns the smallest failing exploration that was found within `MAX_SHRINKING_RUNS` */
+/** Shrinks a failing scenario, and returns the smallest failing exploration that it finds within `MAX_SHRINKING_RUNS`. */
 export async function shrink(failed: Exploration, repeat: Repeat): Promise<Exploration> {
   const shrinking = new Shrinking(failed, repeat);
   await shrinking.removeReadsAndRejections();
@@ -27,7 +27,9 @@ class Shrinking {
     private readonly repeat: Repeat,
   ) {}
 
-  /** Most steps change nothing, so one run often removes most of a scenario. */
+  /**
+   * Tries to remove all steps that wrote no event. Most steps are like that, so this single run often removes most of a scenario.
+   */
   async removeReadsAndRejections(): Promise<void> {
     const { effectiveSteps } = this.smallest;
     const last = this.#steps.at(-1);
@@ -41,7 +43,10 @@ class Shrinking {
     await this.#attemptEach(changes, (installation) => ({ installation }));
   }
 
-  /** Removes ever shorter runs of steps. It begins at the end, because later steps depend on earlier ones. */
+  /**
+   * Tries to remove chunks of steps, halving the chunk size each round. It begins at the end, because later steps depend on
+   * earlier ones.
+   */
   async removeSteps(): Promise<void> {
     for (let length = this.#steps.length; length > 1;) {
       length = Math.ceil(length / 2);
@@ -69,7 +74,10 @@ class Shrinking {
     return this.smallest.scenario.steps;
   }
 
-  /** After a success, the new variants are tried from the same index on, since those before it would mostly fail again. */
+  /**
+   * Tries each variant in turn. After a success it continues at the same index of the new variants, because the earlier ones
+   * would mostly fail again.
+   */
   async #attemptEach<Variant>(
     variantsOf: () => Iterable<Variant>,
     changeOf: (variant: Variant) => Partial<Scenario>,
@@ -81,7 +89,7 @@ class Shrinking {
     }
   }
 
-  /** @returns whether the changed scenario has become the smallest one */
+  /** Runs the scenario with a change, and keeps the change if the same rule is still broken. Returns whether it was kept. */
   async #attempt(change: Partial<Scenario>): Promise<boolean> {
     if (this.#tried.size >= MAX_SHRINKING_RUNS) return false;
     const scenario = { ...this.smallest.scenario, ...change };

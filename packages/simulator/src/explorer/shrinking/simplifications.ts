@@ -1,4 +1,6 @@
-/** The variants of an installation or a step that are simpler in one respect. Those that save the most come first. */
+/**
+ * Generates the variants of an installation or a step that are simpler in one respect. The biggest simplifications come first.
+ */
 import { isInModelLanguage } from '../deployment-request.js';
 import { shrinkModel } from '../models/shrink-model.js';
 import { ADMINISTRATOR, type Installation, type Json, type Request } from '../product.js';
@@ -31,7 +33,7 @@ function* simplerFiles(files: readonly ScenarioFile[]): Generator<readonly Scena
   }
 }
 
-/** Each lacks one item or property, at any depth. */
+/** Yields the variants of a JSON value that each lack one item or property, at any depth. */
 function* smallerValues(value: Json): Generator<Json> {
   if (typeof value !== 'object' || value === null) return;
   const entries = Object.entries(value);

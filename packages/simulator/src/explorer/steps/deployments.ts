@@ -6,7 +6,7 @@ import type { Action } from '../scenario.js';
 import type { Situation } from './situation.js';
 
 export class Deployments {
-  /** The processes of this scenario. Each may call those behind it. */
+  /** The IDs of the scenario's processes. Each may call the processes that follow it in the list. */
   readonly processIds: readonly string[];
   readonly #newestTexts = new Map<string, string>();
 
@@ -14,12 +14,12 @@ export class Deployments {
     this.processIds = PROCESS_IDS.slice(0, situation.dice.oneOf([1, 2, 2, 3]));
   }
 
-  /** Deploys a new version of the process, together with whatever it needs for a binding to its deployment. */
+  /** Generates the deployment of a new version of a process, including the files that it needs for the binding `deployment`. */
   draw(caller: string, processId: string, tenantId: string): Action {
     const { dice } = this.situation;
     const callableIds = this.processIds.slice(this.processIds.indexOf(processId) + 1);
     const newest = this.#newestTexts.get(processId);
-    // Under another name, an unchanged file gets a new version even without a binding.
+    // A process with a start timer is sometimes deployed unchanged under another file name, which creates a new version.
     const isRenamed = newest !== undefined && /startEvent.* time/.test(newest) && dice.chance(0.4);
     const text =
       newest === undefined

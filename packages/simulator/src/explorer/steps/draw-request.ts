@@ -1,4 +1,4 @@
-/** Draws a request from the schema of its operation. An intention decides the fields that have to fit together. */
+/** Generates a random request from the schema of its operation. The fields that must be consistent come from an `Intention`. */
 import type { Json, Request, RestRequest } from '../product.js';
 import { type JsonSchema, propertyOf, resolved } from '../request-schema.js';
 import { drawFieldValue } from './field-values.js';
@@ -10,7 +10,10 @@ type JsonObject = Readonly<Record<string, Json>>;
 
 /** How often an optional field is present, if the seed enables the field. */
 const SHARE_OF_OPTIONAL_FIELDS = 0.3;
-/** An object with more properties is a filter, which matches nothing if it has many conditions. */
+/**
+ * Objects with more properties than this are filters, which get fewer optional fields because many conditions would match
+ * nothing.
+ */
 const MANY_PROPERTIES = 8;
 
 export function drawRequest(situation: Situation, operation: DrawnOperation, fields: Fields): Request {
@@ -43,7 +46,7 @@ function drawObject(situation: Situation, schema: JsonSchema, fields: Fields): J
   );
 }
 
-/** Prefers an alternative whose required fields are decided. */
+/** Picks one alternative of a `oneOf` schema, preferring those whose required fields are all given in `fields`. */
 function alternativeOf({ dice }: Situation, { oneOf = [] }: JsonSchema, fields: Fields): JsonSchema {
   const alternatives = oneOf.map(resolved);
   const fitting = alternatives.filter(({ required }) =>
@@ -52,7 +55,10 @@ function alternativeOf({ dice }: Situation, { oneOf = [] }: JsonSchema, fields: 
   return dice.anyOf(fitting) ?? dice.oneOf(alternatives);
 }
 
-/** A decided value is converted to the form that the schema asks for, since REST and gRPC differ in it. */
+/**
+ * Generates the value of a field. A given value is converted to the form that the schema requires, which differs between REST and
+ * gRPC.
+ */
 function drawValue(
   situation: Situation,
   schema: JsonSchema,
@@ -64,11 +70,11 @@ function drawValue(
     const items = isList(decided) ? decided : dice.times(1, 2, () => undefined);
     return items.map((item) => drawValue(situation, resolved(schema.items), name, item));
   }
-  // The first alternative of a filter's field is the plain value. The oracle of searches draws the operators.
+  // A filter field uses its first alternative, the plain value. Operators are exercised by the search oracle.
   const plain = resolved(schema.oneOf?.[0]);
   if (schema.oneOf !== undefined && plain.properties === undefined)
     return drawValue(situation, plain, name, decided);
-  // gRPC wraps a list that may be absent in a message.
+  // gRPC wraps an optional list in a message.
   if (isList(decided) && schema.properties !== undefined)
     return drawObject(situation, schema, { values: decided });
   if (schema.properties !== undefined || schema.oneOf !== undefined)
@@ -105,7 +111,7 @@ function textsOf(values: JsonObject): Record<string, string> {
   return Object.fromEntries(Object.entries(values).map(([name, value]) => [name, textOf(value)]));
 }
 
-/** A list is sent as several parts of one name. */
+/** Converts a body to multipart form parts. A list becomes several parts with the same name. */
 function partsOf(body: JsonObject): NonNullable<RestRequest['parts']> {
   return Object.entries(body).flatMap(([name, value]) =>
     (isList(value) ? value : [value]).map((item) => ({

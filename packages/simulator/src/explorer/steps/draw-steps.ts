@@ -16,17 +16,20 @@ import { Situation } from './situation.js';
 import { withWrongKey } from './wrong-keys.js';
 
 export interface StepSource {
-  /** The step before has been run, and `keys` knows its keys. @returns undefined at the end of the scenario */
+  /**
+   * Returns the next action, or undefined at the end of the scenario. The previous step must have run, so that its keys are
+   * known.
+   */
   next(): Action | undefined;
 }
 
-/** @returns undefined if the step does not fit the situation */
+/** Generates an action, or returns undefined if the current state allows no action of this kind. */
 type Draw = () => Action | undefined;
 
 const FEWEST_STEPS = 50;
 const MOST_STEPS = 150;
 const SHARE_OF_WRONG_KEYS = 0.08;
-/** An opening may create one entity of each of these kinds, so that the operations on such an entity can succeed. */
+/** Matches the creating operations that a scenario may begin with, so that later operations on such entities can succeed. */
 const CREATIONS =
   /^POST \/(documents|mapping-rules|global-task-listeners|cluster-variables\/(global|tenants\/.*))$/;
 const STARTS = /^(POST \/process-instances|CreateProcessInstance(WithResult)?)$/;

@@ -11,7 +11,7 @@ type JsonObject = Readonly<Record<string, Json>>;
 
 const SHARE_OF_FILLED_REQUESTS = 0.3;
 const FILLERS = ['a', 'a.', '*a', 'a ', '9', '\\', 'ä'];
-/** The placeholder of a key, the JSON text of gRPC, and a number. */
+/** Matches the strings that must not be padded: key placeholders, the JSON text of gRPC fields, and numbers. */
 const NO_FREE_TEXT = /^[${\d]/;
 
 export function withFieldAtMaximum(action: Action, dice: Dice): Action {
@@ -23,7 +23,7 @@ export function withFieldAtMaximum(action: Action, dice: Dice): Action {
   return body === undefined ? action : { ...action, request: { ...request, body } };
 }
 
-/** A copy of the value for each field in it that can be filled. */
+/** Returns one copy of the value for each field that can be filled, with that field at its maximum size. */
 function filledValues(value: Json, schema: JsonSchema, filler: string): Json[] {
   const { type, oneOf, items, maxLength = MAX_TEXT_LENGTH, maxItems = MAX_LIST_ITEMS } = schema;
   if (isObject(value)) return filledObjects(value, schema, filler);

@@ -1,4 +1,4 @@
-/** The values of request fields by their names, for the fields that no intention decides. */
+/** Generates plausible values for request fields from their names. It covers the fields that no `Intention` sets. */
 import type { KeyKind } from '../keys.js';
 import {
   BUSINESS_IDS,
@@ -43,7 +43,7 @@ const elementId: Value = (situation) => {
   return definition === undefined ? 'unknown' : dice.oneOf(situation.modelOf(definition).elements).id;
 };
 
-/** The first pattern that matches the name of a field has its value, or the value of each item if the field is a list. */
+/** The value generators by field name. The first matching pattern wins, and generates each item if the field is a list. */
 const VALUES: readonly (readonly [RegExp, Value])[] = [
   [/[pP]rocessInstanceKeys?$/, keyOf('processInstance')],
   [/[pP]rocessDefinitionKey$/, keyOf('processDefinition')],
@@ -97,7 +97,7 @@ const VALUES: readonly (readonly [RegExp, Value])[] = [
   [/^position$/, ({ dice, product }) => dice.anyOf(product.records)?.position ?? 1],
 ];
 
-/** Undefined if the name says nothing about the value. */
+/** Generates a value for a field, or returns undefined if no pattern matches its name. */
 export function drawFieldValue(situation: Situation, name: string): Json | undefined {
   return VALUES.find(([pattern]) => pattern.test(name))?.[1](situation);
 }

@@ -10,7 +10,9 @@ export type Grant = { readonly resourceType: ResourceType; readonly permissionTy
   { readonly resourceId: string } | { readonly resourcePropertyName: string }
 );
 
-/** How often each type is drawn. Most operations need a permission on a process. */
+/**
+ * The weight with which each resource type is chosen. Processes dominate, because most operations need a permission on a process.
+ */
 const WEIGHTS: Readonly<Record<ResourceType, number>> = {
   PROCESS_DEFINITION: 24,
   USER_TASK: 7,

@@ -1,11 +1,17 @@
-/** The users, groups, roles and tenants of every scenario. There are few of them, so that models and authorizations often name the same. */
+/**
+ * The users, groups, roles and tenants of every scenario. There are few of them, so that models and authorizations often refer to
+ * the same ones.
+ */
 import { DEFAULT_TENANT_ID } from '@grevy/protocol';
 import type { Installation } from '../product.js';
 
 /** The callers besides the administrator. Models use them as assignees and candidate users. */
 export const USERNAMES = ['ann', 'bob', 'cy', 'dee'] as const;
 
-/** The name of the second group is the ID of the first, which must not give its members the tasks of the first. */
+/**
+ * The groups. The second group's name equals the first group's ID, to test that this does not give its members the first group's
+ * tasks.
+ */
 export const GROUPS = [
   { groupId: 'sales', name: 'Sales' },
   { groupId: 'support', name: 'sales' },

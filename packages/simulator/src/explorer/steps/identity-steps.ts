@@ -1,4 +1,7 @@
-/** Draws who exists and what they may do: the opening of a scenario, later changes, and the caller of a request. */
+/**
+ * Generates the identity data of a scenario (the initial users, memberships and permissions, and later changes), and picks the
+ * caller of each request.
+ */
 import { READY_ROLE_IDS } from '@grevy/identity';
 import { ADMINISTRATOR, type Installation, type Json } from '../product.js';
 import type { Action } from '../scenario.js';
@@ -17,7 +20,7 @@ type Member = 'users' | 'groups' | 'roles';
 
 const PARAMETERS = { users: 'username', groups: 'groupId', roles: 'roleId', tenants: 'tenantId' } as const;
 const GROUP_IDS = GROUPS.map(({ groupId }) => groupId);
-/** `admin` is left out, since its members would pass every check. */
+/** The default roles that users may get. `admin` is left out, because its members would pass every check. */
 const DEFAULT_ROLE_IDS = [
   'task-worker',
   'task-worker',
@@ -26,7 +29,7 @@ const DEFAULT_ROLE_IDS = [
   'rpa',
   'app-integrations',
 ];
-/** The administrator's calls move a scenario forward, while most calls of the others are denied. */
+/** The share of calls that the administrator makes. They move a scenario forward, while most calls of other users are denied. */
 const SHARE_OF_ADMINISTRATOR = 0.5;
 
 export class IdentitySteps {
@@ -40,7 +43,10 @@ export class IdentitySteps {
     this.#resourceIds = resourceIds;
   }
 
-  /** These come before the first deployment, which may name a tenant or a group. */
+  /**
+   * Returns the actions that create the initial identity data. They precede the first deployment, which may refer to a tenant or
+   * a group.
+   */
   opening(): readonly Action[] {
     const { hasAuthorizations, hasTenants } = this.#installation;
     const groups = GROUPS.map((group) => call('POST /groups', {}, group));
@@ -61,7 +67,7 @@ export class IdentitySteps {
     ];
   }
 
-  /** The product may reject it, for example because the member is one already. */
+  /** Generates a random change of the identity data. The product may reject it, for example if a membership already exists. */
   change(): Action {
     const groupId = this.#oneOf(GROUP_IDS);
     const roleId = this.#oneOf(ROLE_IDS);
@@ -117,7 +123,7 @@ export class IdentitySteps {
     );
   }
 
-  /** @param path below that of the ready roles */
+  /** Generates a request that grants a ready role or, with the path `/revocation`, revokes it. */
   #readyRole(path: string): Action {
     const role = this.#oneOf(READY_ROLE_IDS);
     const processIds = this.#resourceIds.PROCESS_DEFINITION ?? [];
@@ -126,7 +132,7 @@ export class IdentitySteps {
     return call(`POST /grevy/ready-roles${path}`, {}, { role, ...this.#owner(), ...scopes });
   }
 
-  /** The new password is the username again. */
+  /** Generates a password change. The new password is again the username, so that later calls still authenticate. */
   #passwordChange(): Action {
     const caller = this.caller();
     const body = { currentPassword: this.#random() < 0.7 ? caller : 'wrong', newPassword: caller };
@@ -150,7 +156,10 @@ export class IdentitySteps {
   }
 }
 
-/** The user is named after the role, has it for all processes, and is in every tenant. */
+/**
+ * Returns the actions that create a user who is named after a ready role, has that role for all processes, and is in every
+ * tenant.
+ */
 export function userWithReadyRole(role: string, installation: Installation): readonly Action[] {
   return [
     creationOfUser(role),
@@ -176,7 +185,7 @@ function membership(
   });
 }
 
-/** A request of the administrator. */
+/** Builds a REST call by the administrator. */
 export function call(operation: string, path: Readonly<Record<string, string>>, body?: Json): Action {
   const request = {
     api: 'rest' as const,

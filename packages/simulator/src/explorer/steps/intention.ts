@@ -1,11 +1,14 @@
-/** An intention is something that a client wants to achieve. Requests of random fields alone would rarely succeed. */
+/**
+ * An intention is a goal of a client, such as completing a job. It sets the fields that must fit the current state, because
+ * purely random requests would rarely succeed.
+ */
 import type { Situation } from './situation.js';
 
 export type Decided = null | boolean | number | string | readonly Decided[] | Fields;
 
 /**
- * Fields of a request by name, in the spellings of both APIs; each operation takes those that its schema has. A field that is
- * undefined is left out of the request, and one that is not mentioned is drawn from the schema.
+ * The fields of a request by name, in the spellings of both APIs. Each operation uses those that its schema has. An undefined
+ * field is omitted from the request, and a field that is not listed gets a random value.
  */
 export interface Fields {
   readonly [name: string]: Decided | undefined;
@@ -14,10 +17,10 @@ export interface Fields {
 export interface Intention {
   /** Matches the names of the operations that serve the intention. */
   readonly operations: RegExp;
-  /** With 0, the operations are drawn only as often as any other operation. */
+  /** The weight with which the intention is chosen. With 0, it only applies when one of its operations is picked at random. */
   readonly weight: number;
-  /** Whether every seed enables it, because instances would not advance otherwise. */
+  /** Whether every seed enables the intention, because instances would otherwise make no progress. */
   readonly isEssential?: true;
-  /** @returns undefined if nothing in the situation fits */
+  /** Generates the fields of a request, or returns undefined if the current state offers no target. */
   draw(situation: Situation): Fields | undefined;
 }

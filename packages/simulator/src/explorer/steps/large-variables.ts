@@ -3,7 +3,10 @@ import { CORRELATION_KEYS, MESSAGE_NAMES } from '../models/names.js';
 import { ADMINISTRATOR, type Json } from '../product.js';
 import type { Action } from '../scenario.js';
 
-/** Just below the shares of a batch at which one, two, three or five copies of a value fit. */
+/**
+ * The sizes of the padding, as shares of the message size. They are just small enough for five, three, two or one copies to fit
+ * into a batch.
+ */
 const SHARES = [0, 0.19, 0.32, 0.48, 0.97];
 
 export function withLargeVariables(action: Action, maxMessageBytes: number, random: () => number): Action {
@@ -19,7 +22,10 @@ export function withLargeVariables(action: Action, maxMessageBytes: number, rand
   return JSON.parse(JSON.stringify(action), pad) as Action;
 }
 
-/** A message is accepted at its largest while nothing waits for it, so a scenario begins with these. */
+/**
+ * Returns actions that publish large buffered messages. A scenario begins with them, because such a large message is only
+ * accepted while nothing waits for it.
+ */
 export function largeBufferedMessages(maxMessageBytes: number): Action[] {
   return MESSAGE_NAMES.flatMap((name) =>
     CORRELATION_KEYS.map((correlationKey): Action => {

@@ -1,4 +1,7 @@
-/** The end of a scenario: a new user with one ready role tries each optional field of some operations by itself. */
+/**
+ * Generates the last steps of a scenario, in which a new user with one ready role sends some operations once for each optional
+ * field.
+ */
 import { READY_ROLE_IDS, TASK_LIST_ROLES } from '@grevy/identity';
 import { DEFAULT_TENANT_ID } from '@grevy/protocol';
 import { FORM_ID } from '../models/names.js';
@@ -13,19 +16,22 @@ import { INTENTIONS } from './intentions/intentions.js';
 import { DRAWN_OPERATIONS, type DrawnOperation } from './operations.js';
 import type { Situation } from './situation.js';
 
-/** The changes that the permissions of requesters and clerks reach. Each scenario tries one operation of each pattern. */
+/**
+ * Patterns for the changes that the permissions of requesters and clerks cover. Each scenario tries one operation of each
+ * pattern.
+ */
 const TRIED = [
   /^POST \/process-instances$|^CreateProcessInstance/,
   /\{userTaskKey\}\/(assign|group-assignment)|^PATCH \/user-tasks/,
   /\{userTaskKey\}\/completion|^CompleteJob$|\{jobKey\}\/completion$/,
   /^POST \/(documents(\/batch)?$|messages|signals|conditionals|grevy\/timers)|^(BroadcastSignal|EvaluateConditional)$/,
-  // The other roles reach any operation.
+  // This pattern picks any operation, for the other ready roles.
   /./,
 ];
 
-/** These name the subject of a request, so every attempt keeps them. */
+/** Matches the fields that identify the target of a request, which every attempt keeps. */
 const SUBJECT = /Key$|^(bpmnProcessId|processDefinitionId|version|tenantId|assignee|requestTimeout)$/;
-/** The fields within these are tried one by one too. */
+/** The nested objects whose fields are also tried one by one. */
 const WRAPPERS = ['request', 'changeset', 'metadata'];
 
 export function* readyRoleSteps(situation: Situation): Generator<Action, undefined> {
@@ -51,7 +57,7 @@ export function* readyRoleSteps(situation: Situation): Generator<Action, undefin
   }
 }
 
-/** Few scenarios end with an open task. */
+/** Starts an instance with two open user tasks, because few scenarios still have an open task at their end. */
 function* openTasks({ dice }: Situation, caller: string): Generator<Action, undefined> {
   const text = `process review
   start: startEvent
@@ -76,7 +82,7 @@ function optionalFieldsOf(schema: JsonSchema): readonly string[] {
   });
 }
 
-/** A field that is null is present, with a value that is drawn from its schema. */
+/** Returns the fields with `tried` as the only optional one. A null value makes the field present with a random value. */
 function withOnly(tried: string | undefined, schemas: readonly JsonSchema[], intended: Fields): Fields {
   const fields = { ...intended };
   for (const schema of schemas) {

@@ -1,4 +1,7 @@
-/** Models that never wait: a known runaway at the start, and drawn models whose loops have lost their waiting tasks. */
+/**
+ * Provides models that loop without waiting: a known runaway model that starts a scenario, and generated models whose waiting
+ * tasks are replaced with scripts.
+ */
 import { RUNAWAY_MODELS } from '../../runaway-models.js';
 import { replayedRowsOf } from '../engine-rows.js';
 import { MAX_RESUMED_STOPS } from '../limits.js';

@@ -1,4 +1,4 @@
-/** What runs in the product when a step is drawn. The drawing reads the engine's state, so that most requests fit it. */
+/** The current state of the product as step generators see it. They read the engine's state so that most requests are valid. */
 import type { ExecutableProcess } from '@grevy/bpmn';
 import type { Key, ValueOf } from '@grevy/protocol';
 import type { Dice } from '../dice.js';
@@ -7,7 +7,7 @@ import { replayedRowsOf } from '../engine-rows.js';
 import type { Product } from '../product.js';
 import { tenantIdsOf } from './identity-names.js';
 
-/** Has the form of a key of the first partition, whose counter never gets that far. */
+/** A well-formed key of the first partition that no scenario ever issues. */
 export const UNKNOWN_KEY = '2251799899999999';
 
 export interface ElementInstance {
@@ -37,7 +37,7 @@ export class Situation {
     return [...new Map(rows.map(({ key, value }) => [key, value])).values()];
   }
 
-  /** Without the process instance itself. */
+  /** Returns the active element instances of a process instance, without the process instance itself. */
   elementInstancesOf({ key }: ElementInstance): readonly ElementInstance[] {
     return this.elementInstances.filter((each) => each.value.processInstanceKey === key && each.key !== key);
   }
@@ -59,7 +59,7 @@ export class Situation {
     return this.placeholder(value.bpmnElementType === 'PROCESS' ? 'processInstance' : 'elementInstance', key);
   }
 
-  /** The entity may have ended or been deleted. */
+  /** Returns the placeholder of a random key of these kinds. Its entity may have ended or been deleted. */
   anyKey(...kinds: readonly KeyKind[]): string {
     return this.dice.anyOf(kinds.flatMap((kind) => this.keys.ofKind(kind)))?.placeholder ?? UNKNOWN_KEY;
   }

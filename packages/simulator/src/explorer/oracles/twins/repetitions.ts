@@ -72,7 +72,10 @@ function isStuckAtListener(records: readonly AnyRecord[]): boolean {
   return (has('PROCESS_INSTANCE', 'CANCEL') || isUpdatePending) && has('INCIDENT', 'CREATED');
 }
 
-/** The listener's incident may also be older than the first cancellation, if an event has interrupted its element. */
+/**
+ * Whether a cancellation is blocked by a listener's incident. That incident may predate the cancellation, if an event has
+ * interrupted its element.
+ */
 function cancelsStuckInstance(records: readonly AnyRecord[], product: Product): boolean {
   const cancel = records.find(
     ({ valueType, intent }) => valueType === 'PROCESS_INSTANCE' && intent === 'CANCEL',

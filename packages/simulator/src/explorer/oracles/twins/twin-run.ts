@@ -11,22 +11,28 @@ import { Outcome } from './outcome.js';
 export interface Variation {
   readonly rule: string;
   readonly installation: Installation;
-  /** @param records what the request has written when it was sent once */
+  /** Whether the twin gets the request twice. `records` are the records that the request wrote in the original run. */
   isSentTwice(request: Request, records: readonly AnyRecord[]): boolean;
-  /** Whether the product had a choice in the last step that the manual leaves open. If the twin chose otherwise, its run ends. */
+  /** Whether the manual allows several outcomes for the last step. If so, a difference ends the twin's run without a finding. */
   hadChoice(outcome: Outcome): boolean;
 }
 
 const KEY_OR_TOKEN = /\w{16,}(-\w+-\w+)?/g;
 const TWIN_SEED = 1;
 const LISTED_DIFFERENCES = 6;
-/** These name a position in the log, which has no counterpart in the twin. The key of an audit entry is one. */
+/**
+ * The reads whose request contains a log position, which has no counterpart in the twin. The key of an audit entry is such a
+ * position.
+ */
 const READS_BY_POSITION = [
   'GET /audit-logs/{auditLogKey}',
   'GET /grevy/process-instances/{processInstanceKey}/moment',
 ];
 
-/** After a timeout of one millisecond, the command may still be on its way, so the outcomes cannot be compared any more. */
+/**
+ * Whether a request has hit a timeout of one millisecond. Its command may still be in flight, so the outcomes can no longer be
+ * compared.
+ */
 function hasTimedOutAtOnce(action: Action, response: Response | undefined): boolean {
   const isTimeout = response?.status === 504 || response?.status === 'DEADLINE_EXCEEDED';
   return isTimeout && action.kind === 'call' && Number(itemIn(action.request.body)['requestTimeout']) === 1;
@@ -83,7 +89,10 @@ export class TwinRun implements Oracle {
     await this.#twin?.product.close();
   }
 
-  /** The twin is not disturbed, because restarts, failovers and added partitions must not change the outcome either. */
+  /**
+   * Repeats an action on the twin. Restarts, failovers and added partitions are left out, because they must not change the
+   * outcome either.
+   */
   async #repeat(twin: Outcome, action: Action): Promise<Response | undefined> {
     const { product } = twin;
     const durationMs = action.kind === 'advance' ? action.durationMs : 0;

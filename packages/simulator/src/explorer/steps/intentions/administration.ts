@@ -1,4 +1,4 @@
-/** What concerns no single instance: resources, decisions, global listeners, cluster variables and identities. */
+/** The intentions that concern no single instance: resources, decisions, global listeners, cluster variables and identities. */
 import { modelToXml } from '../../../model-language.js';
 import { drawProcess } from '../../models/draw-process.js';
 import {
@@ -13,7 +13,7 @@ import { USERNAMES } from '../identity-names.js';
 import type { Fields, Intention } from '../intention.js';
 import type { Situation } from '../situation.js';
 
-/** Nothing runs in this tenant, so deleting it takes no instance away from the administrator. */
+/** The tenant that scenarios create and delete. Nothing runs in it, so its deletion hides no instance from the administrator. */
 const SPARE_TENANT_ID = 'spare';
 
 export const ADMINISTRATION_INTENTIONS: readonly Intention[] = [
@@ -79,7 +79,7 @@ function document(): Fields {
   };
 }
 
-/** A caller's password is its username. */
+/** Generates a user whose password equals the username, as for all callers. */
 function user({ dice }: Situation): Fields {
   const username = dice.oneOf(USERNAMES);
   return { username, password: username };

@@ -5,10 +5,10 @@ import { replayedRowsOf } from '../../engine-rows.js';
 import type { Fields, Intention } from '../intention.js';
 import type { ElementInstance, Situation } from '../situation.js';
 
-/** Few instances at a time get more steps each. */
+/** The number of running instances is limited, so that each instance gets more steps. */
 const MAX_RUNNING_INSTANCES = 6;
 const MAX_CROWDED_INSTANCES = 30;
-/** In virtual time. A request that waits for the result of an instance ends after it. */
+/** The timeout, in virtual time, of a request that waits for the result of an instance. */
 export const REQUEST_TIMEOUT_MS = 200;
 
 export const INSTANCE_INTENTIONS: readonly Intention[] = [
@@ -51,7 +51,7 @@ export function startableIds({ elements }: ExecutableProcess): readonly string[]
     .map(({ id }) => id);
 }
 
-/** A filter that often matches the instance, and some others. */
+/** Generates a filter that often matches the given instance, and possibly other instances. */
 export function drawFilter(situation: Situation, instance: ElementInstance): Fields {
   const { dice } = situation;
   const name = dice.oneOf(VARIABLE_NAMES);
@@ -76,7 +76,9 @@ export function drawAdHocElements(situation: Situation, { value }: ElementInstan
   return situation.dice.someOf(ids, 0.7).map((elementId) => ({ elementId }));
 }
 
-/** @param endsAtOnce starts the instance at an end event, so that there is a result to wait for */
+/**
+ * Generates a request that creates an instance. `endsAtOnce` starts it at an end event, so that there is a result to wait for.
+ */
 function create(situation: Situation, endsAtOnce = false): Fields | undefined {
   const { dice, definitions, processInstances } = situation;
   const startable = definitions.filter((each) => situation.modelOf(each).noneStartEvent !== undefined);
@@ -155,7 +157,10 @@ function editVariables(situation: Situation): Fields | undefined {
   return fields && { ...fields, ...drawChanges(situation) };
 }
 
-/** A round trip through exported records keeps a removed variable as null, so a crowded scenario removes none. */
+/**
+ * Generates new variables or edits. Scenarios for round trips remove no whole variable, because exported records show it as null
+ * instead.
+ */
 function drawChanges({ dice, isCrowded }: Situation): Fields {
   if (dice.chance(0.4)) return { variables: drawVariables(dice, 0.5), edits: undefined };
   const edits = dice.times(1, 2, () => {

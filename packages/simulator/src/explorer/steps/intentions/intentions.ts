@@ -1,4 +1,4 @@
-/** All intentions. An operation without one is drawn from its schema alone. */
+/** The list of all intentions. The request of an operation without an intention is generated from its schema alone. */
 import type { Intention } from '../intention.js';
 import { ADMINISTRATION_INTENTIONS } from './administration.js';
 import { EVENT_INTENTIONS } from './events.js';

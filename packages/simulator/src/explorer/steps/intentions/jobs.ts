@@ -53,7 +53,7 @@ function onJob(draw: (situation: Situation, job: Job) => Fields, states = /ACTIV
   };
 }
 
-/** Most requests about a leased job have its token. */
+/** Adds the lease token to most requests for a leased job. */
 function drawLease({ dice }: Situation, { leaseToken }: Job): Fields {
   const hasToken = leaseToken !== '' && dice.chance(0.7);
   return hasToken ? { jobLeaseToken: leaseToken } : {};
@@ -159,7 +159,7 @@ function setPolicy({ dice }: Situation, { type, tenantId, bpmnProcessId, element
     jobType: type,
     processDefinitionId: depth > 0 ? bpmnProcessId : undefined,
     elementId: depth > 1 ? elementId : undefined,
-    // A constant backoff has no jitter, which would differ with the keys of a twin.
+    // The backoff is constant, because a growing one has jitter that depends on keys, which differ in a twin run.
     backoff: dice.chance(0.5) ? { initialDelayMs: 5000, factor: 2, maxDelayMs: 5000 } : undefined,
     maxTimeouts: dice.chance(0.5) ? 1 : undefined,
     paused: dice.chance(0.1),

@@ -33,7 +33,7 @@ function migrate(situation: Situation): Fields | undefined {
     filter: drawFilter(situation, instance),
     ...plan,
     migrationPlan: plan,
-    // A drawn fingerprint is always outdated.
+    // The fingerprint is omitted, because a random one would always be rejected as outdated.
     fingerprint: undefined,
     replaceFormElementIds: someIds(({ elementType }) => elementType === 'USER_TASK'),
     recreateJobElementIds: someIds((element) => 'job' in element),
@@ -41,7 +41,10 @@ function migrate(situation: Situation): Fields | undefined {
   };
 }
 
-/** Maps each active element, and none, some or all of the others, to an element of the same type; usually the one with its ID. */
+/**
+ * Generates mapping instructions for all active elements and a random share of the others. Each target has the same type, and
+ * usually the same ID.
+ */
 function drawMappings(situation: Situation, instance: ElementInstance, target: ExecutableProcess): Fields[] {
   const { dice } = situation;
   const activeIds = situation.elementInstancesOf(instance).map(({ value }) => value.elementId);

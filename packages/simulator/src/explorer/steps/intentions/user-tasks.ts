@@ -38,7 +38,7 @@ export const USER_TASK_INTENTIONS: readonly Intention[] = [
   { operations: /^(CompleteJob|FailJob|ThrowError)$|^(POST|PATCH) \/jobs\/\{/, weight: 2, draw: asJob },
 ];
 
-/** For an update, or for the corrections of a listener. */
+/** Generates changes of a task's attributes, for an update or for the corrections of a listener. */
 export function drawTaskChanges(situation: Situation): Fields {
   const { dice } = situation;
   const some = <Value>(value: Value) => (dice.chance(0.4) ? value : undefined);
@@ -54,7 +54,7 @@ export function drawTaskChanges(situation: Situation): Fields {
 
 function drawTaskKey(situation: Situation): string | undefined {
   const { dice, product } = situation;
-  // A task whose listeners run rejects most requests.
+  // Tasks with running listeners are rarely chosen, because they reject most requests.
   const isBusyIncluded = dice.chance(0.15);
   const native = replayedRowsOf(product, (state) => state.userTasks.native).filter(
     ({ state }) => state === 'CREATED' || isBusyIncluded,
