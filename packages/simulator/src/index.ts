@@ -1,4 +1,4 @@
-/** `@grevy/simulator`: the parts of a cluster in one thread under a seed, with faults. */
+/** `@grevy/simulator`: deterministic simulations that run the parts of a cluster in one thread from a seed, and inject faults. */
 export { SimulatedProcess } from './simulated-process.js';
 export {
   NO_FAULTS,

@@ -1,6 +1,6 @@
 /**
- * Faults that last until the cluster has adapted to them (ADR 35). Besides the oracle of readiness, this must hold after 30 s:
- * leaders stay, and every broker and gateway that the fault spares is ready and serves every command.
+ * Injects faults that last until the cluster has adapted to them (ADR 35). Besides the readiness oracle, it checks that after 30
+ * s the leaders are stable, and that every unaffected broker and gateway is ready and serves every command.
  */
 import type { Runtime } from '@grevy/protocol';
 import { READY_WINDOW_MS, ReadinessOracle, type EntryPoint } from './readiness-oracle.js';
@@ -22,14 +22,14 @@ export interface FaultyCluster {
 
 interface Targets extends FaultyCluster {
   readonly nodeId: number;
-  /** The process of that broker, of another one, and of a gateway. */
+  /** The process of the broker `nodeId`. `other` is the process of another broker. */
   readonly broker: SimulatedProcess;
   readonly other: SimulatedProcess;
   readonly gateway: SimulatedProcess;
   readonly all: readonly SimulatedProcess[];
 }
 
-/** Each returns the processes that cannot be expected to serve. */
+/** The faults by name. Each function injects its fault, and returns the processes that cannot be expected to serve during it. */
 const FAULTS = {
   'cut link': ({ network, broker, other }) => {
     network.cut(broker, other);
@@ -82,7 +82,10 @@ const FAULTS = {
 export type LastingFault = keyof typeof FAULTS;
 export const LASTING_FAULTS = Object.keys(FAULTS) as readonly LastingFault[];
 
-/** Injects a fault into a calm cluster, and repairs it afterwards. @throws {Error} what did not hold */
+/**
+ * Injects a fault into a healthy cluster, checks how the cluster copes, and then removes the fault.
+ * @throws {Error} if a check fails
+ */
 export async function endureFault(
   cluster: FaultyCluster,
   fault: LastingFault,

@@ -1,8 +1,7 @@
 /**
- * Jobs under a policy, with a polling and a streaming worker, and an operator who cancels, suspends and migrates their instances.
- *
- * What must hold: the logs never show more active jobs or activations than the policy allows; every job ends; and afterwards all
- * slots can be in use at once.
+ * A workload of jobs under a job policy, with a polling worker, a streaming worker, and an operator who cancels, suspends and
+ * migrates the instances. It checks that the logs never show more active jobs or activations than the policy allows, that every
+ * job ends, and that afterwards the whole `maxActive` limit can still be used.
  */
 import type { GrevyClient } from '@grevy/client';
 import { givenKey, type Caller, type GatewayServices } from '@grevy/gateway';
@@ -34,7 +33,7 @@ export class LimitedJobs {
   #targetKey = '';
   #keepsJobs = false;
 
-  /** @param records of all partitions; the list grows */
+  /** @param records the growing list of the records of all partitions */
   constructor(
     private readonly client: GrevyClient,
     private readonly services: GatewayServices,
@@ -44,7 +43,7 @@ export class LimitedJobs {
     this.#maxActive = process.random() < 0.5 ? 1 : 2;
   }
 
-  /** In a calm cluster. */
+  /** Deploys the models, sets the policies and opens the workers. It must be called while no faults are injected. */
   async start(): Promise<void> {
     const { client, process } = this;
     const { deployments } = await client.deployResource({ resources: [modelOf('migrated'), modelOf(TYPE)] });
@@ -76,7 +75,7 @@ export class LimitedJobs {
     }
   }
 
-  /** Calls may fail: the logs say which of them happened. */
+  /** Creates and disturbs instances while `goesOn` returns true. Failed calls are ignored, because only the logs are checked. */
   async workWhile(goesOn: () => boolean): Promise<void> {
     while (goesOn()) {
       await Promise.allSettled([1, 2, 3].map(() => this.#createAndDisturb()));
@@ -84,9 +83,12 @@ export class LimitedJobs {
     }
   }
 
-  /** In a calm cluster. @throws {Error} what did not hold */
+  /**
+   * Runs the final checks. It must be called after the faults have ended.
+   * @throws {Error} if a check fails
+   */
   async conclude(): Promise<void> {
-    // A resumption may have been lost.
+    // All open instances are resumed again, because an earlier resumption may have been lost.
     await Promise.allSettled([...this.#readLogs().open.values()].map((key) => this.#resume(keyToText(key))));
     await this.#until('A limited job does not end.', () => this.#readLogs().open.size === 0);
     this.#keepsJobs = true;
@@ -129,7 +131,10 @@ export class LimitedJobs {
     }
   }
 
-  /** All brokers have one clock, so timestamps order the records of different partitions. */
+  /**
+   * Checks the limits against the logs, and returns the open and the active jobs. All brokers share one clock, so timestamps
+   * order the records of different partitions.
+   */
   #readLogs(): { readonly open: ReadonlyMap<Key, Key>; readonly active: ReadonlySet<Key> } {
     const open = new Map<Key, Key>();
     const active = new Set<Key>();

@@ -1,4 +1,7 @@
-/** A broker that does nothing but follow and lead one log, restless enough to be in everybody's way. */
+/**
+ * A minimal broker that only follows and leads one log. It keeps trying to become the leader, to cause as many conflicts as
+ * possible.
+ */
 import { LOG_START, LogError, StreamLog, type LogCursor, type LogWriter } from '@grevy/log';
 import type { Runtime } from '@grevy/protocol';
 import type { LogHistory } from './log-history.js';
@@ -11,12 +14,12 @@ const MOST_APPENDS_AT_ONCE = 20;
 
 export interface LogBrokerOptions {
   readonly nodeId: number;
-  /** Tells the starts of a broker apart. */
+  /** A number that distinguishes this start of the broker from its other starts. */
   readonly start: number;
   readonly stream: SimulatedStream;
   readonly runtime: Runtime;
   readonly history: LogHistory;
-  /** Where its checkpoint stands. */
+  /** The cursor of the broker's checkpoint, from which it starts to read. */
   readonly cursor?: LogCursor;
 }
 
@@ -24,7 +27,7 @@ export class LogBroker {
   readonly process: SimulatedProcess;
   readonly connection: SimulatedConnection;
   readonly log: StreamLog;
-  /** Behind what it has read. */
+  /** The cursor after the last batch that the broker has read. */
   cursor: LogCursor;
   readonly #options: LogBrokerOptions;
   #appended = 0;
@@ -41,7 +44,7 @@ export class LogBroker {
     return `${this.#options.nodeId}/${this.#options.start}`;
   }
 
-  /** Follows for a while, then tries to lead, and so on; it never ends by itself. */
+  /** Alternates forever between following the log for a random time and trying to lead it. */
   async run(): Promise<never> {
     for (;;) {
       await this.follow(this.process.random() * LONGEST_FOLLOWING_MS);
@@ -59,12 +62,12 @@ export class LogBroker {
       }
     } catch (error) {
       if (!(error instanceof LogError && error.code === 'TRIMMED')) throw error;
-      // A broker would take a snapshot of another one.
+      // The log was compacted. A real broker would fetch a snapshot, but this one just skips to the start of the log.
       this.cursor = await this.log.find('start');
     }
   }
 
-  /** @returns whether it was the leader */
+  /** Tries to become the leader and to append batches. Returns whether it became the leader. */
   async lead(mostAppends: number): Promise<boolean> {
     const leader = { nodeId: this.#options.nodeId, member: this.#member, version: '1.0.0' };
     const leadership = await this.log.lead(this.cursor, leader, LEAD_TIMEOUT_MS);

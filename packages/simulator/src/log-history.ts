@@ -1,4 +1,6 @@
-/** What brokers have read of one log and heard of their appends, and whether that fits together. */
+/**
+ * Records the batches that brokers have read from one log and the outcomes of their appends, and checks that they are consistent.
+ */
 import type { AppendOutcome, FollowedBatch } from '@grevy/log';
 
 interface ReadBatch {
@@ -21,12 +23,15 @@ export class LogHistory {
     return this.#outcomes.size - this.#durable.length;
   }
 
-  /** Leaders that the log has had. */
+  /** The number of leader epochs that the log has had. */
   get epochCount(): number {
     return this.#members.size;
   }
 
-  /** @throws {Error} when another reader has seen another batch there, or an epoch has two leaders */
+  /**
+   * Records a batch that a broker has read.
+   * @throws {Error} if another broker has read a different batch with this number, or an epoch has two leaders
+   */
   read({ batchNumber, cursor, epoch, payload, leader }: FollowedBatch): void {
     const hash = Buffer.from(cursor.hash).toString('hex');
     const known = this.#batches.get(batchNumber);
@@ -46,8 +51,8 @@ export class LogHistory {
   }
 
   /**
-   * Compares what was said of appends with the whole log.
-   * @throws {Error} that names the first append which was lost, doubled, or is there although it was fenced
+   * Compares the reported outcomes of all appends with the whole log.
+   * @throws {Error} if an append was lost or duplicated, or is in the log although it was fenced
    */
   check(): void {
     const places = new Map<string, number>();

@@ -1,8 +1,7 @@
 /**
- * Three brokers take a log out of each other's hands, while its stream and they themselves fail in every way.
- *
- * What must hold: nothing that was confirmed is lost, nothing is there twice, nothing that was fenced is there, all read the
- * same, and when the faults end somebody can lead.
+ * Simulates three brokers that compete for the leadership of one log, while they and the log's stream fail at random. It checks
+ * that no confirmed append is lost or duplicated, that no fenced append is stored, that all brokers read the same batches, and
+ * that a broker can lead once the faults end.
  */
 import type { Runtime } from '@grevy/protocol';
 import { drive, VirtualRuntime } from '@grevy/runtime';
@@ -20,7 +19,10 @@ export interface LogSimulationResult {
   readonly epochs: number;
 }
 
-/** @throws {Error} what did not hold; the same seed gives the same run */
+/**
+ * Runs the simulation. The same seed always gives the same run.
+ * @throws {Error} if an invariant is violated
+ */
 export async function simulateLog(seed: number): Promise<LogSimulationResult> {
   const runtime = new VirtualRuntime({ seed });
   const history = new LogHistory();
@@ -89,7 +91,7 @@ class LogCluster {
         broker.process.kill();
         this.#start(nodeId, this.runtime.random() < 0.8 ? broker : undefined);
       },
-      // What this one has read is in the history.
+      // Compacting up to this broker's cursor is safe for the checks, because `LogHistory` has recorded everything before it.
       () => void broker.log.compactBefore(broker.cursor.position).catch(this.#fail),
     ];
     faults[Math.floor(this.#upTo(faults.length))]?.();

@@ -1,6 +1,6 @@
 /**
- * `npm run simulate`: runs many seeds, prints those that fail, and ends with 1 if there are any. With `--cluster` it is whole
- * clusters with their engines and clients, with `--scaling` changes of such clusters, otherwise the log that they share.
+ * `npm run simulate`: runs many seeds, prints the failing ones, and exits with code 1 if there are any. It simulates a shared log
+ * by default, whole clusters with `--cluster`, and changes of a cluster's configuration with `--scaling`.
  */
 import { availableParallelism } from 'node:os';
 import { parseArgs } from 'node:util';

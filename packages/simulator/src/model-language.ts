@@ -34,12 +34,18 @@ export interface ModelFlow {
 
 type Node = ModelElement | ModelFlow;
 
-/** Translates one or more processes. @throws Error with the line that cannot be read */
+/**
+ * Translates the text of one or more processes to BPMN XML.
+ * @throws Error if a line cannot be parsed
+ */
 export function modelToXml(text: string): string {
   return new XmlWriter(parseModel(text)).write();
 }
 
-/** @returns the processes of the text @throws Error with the line that cannot be read */
+/**
+ * Parses the text of one or more processes.
+ * @throws Error if a line cannot be parsed
+ */
 export function parseModel(text: string): ModelElement[] {
   const processes: ModelElement[] = [];
   const scopes: ModelElement[] = [];
@@ -139,7 +145,7 @@ class XmlWriter {
     ].join('\n');
   }
 
-  /** `process p platform=8.9` */
+  /** Returns the XML attributes for the platform version, which a model sets as in `process p platform=8.9`. */
   #platformVersion(): string[] {
     const version = this.processes[0]?.attributes.get('platform');
     const namespace = 'xmlns:modeler="http://camunda.org/schema/modeler/1.0"';
@@ -228,7 +234,7 @@ class XmlWriter {
       ['versionTag', get('versionTag')],
     ] as const;
     const bindingOf = (target: string) => (attributes.has(target) ? binding : []);
-    // `links.script=bot`: the link name and the id of a resource.
+    // A linked resource is written as `links.script=bot`, with the link name and the ID of the resource.
     const links = prefixed('links.');
     if (links.length > 0) {
       parts.push('<zeebe:linkedResources>');
@@ -304,7 +310,7 @@ class XmlWriter {
       ['dueDate', get('dueDate')],
       ['followUpDate', get('followUpDate')],
     ]);
-    // `native=true`; `taskListeners` is written like `listeners`.
+    // `native=true` makes a native user task. `taskListeners` has the same syntax as `listeners`.
     if (attributes.has('native')) parts.push('<zeebe:userTask />');
     tag('priorityDefinition', [['priority', get('priority')]]);
     if (attributes.has('taskListeners')) {
@@ -354,7 +360,8 @@ class XmlWriter {
     const link = attributes.get('link');
     if (link !== undefined) this.#open(`<bpmn:linkEventDefinition id="${id}-link" name="${escape(link)}" />`);
     if (attributes.has('terminate')) this.#open(`<bpmn:terminateEventDefinition id="${id}-terminate" />`);
-    // `compensatedBy=undo` on a boundary event; `compensate=*` or `compensate=<activity>` on a throw event.
+    // Compensation is written as `compensatedBy=undo` on a boundary event, and as `compensate=*` or `compensate=<activity>` on a
+    // throw event.
     const compensated = attributes.has('compensatedBy') ? '*' : attributes.get('compensate');
     if (compensated !== undefined) {
       const reference = compensated === '*' ? '' : ` activityRef="${compensated}"`;
@@ -373,7 +380,10 @@ class XmlWriter {
     }
   }
 
-  /** A value of `*` is an event definition without a reference: it catches everything. */
+  /**
+   * Writes a signal, error or escalation definition. The value `*` gives a definition without a reference, which catches
+   * everything.
+   */
   #reference(
     id: string,
     value: string | undefined,

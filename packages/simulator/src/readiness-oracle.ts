@@ -1,4 +1,4 @@
-/** The oracle of readiness: a broker or gateway that has said "ready" for 30 s has served commands of every partition in that time. */
+/** Checks that a broker or gateway which has reported ready for 30 s has served a command for every partition in that time. */
 import { NO_KEY, VALUE_TYPES, type Bus, type Runtime } from '@grevy/protocol';
 
 export const READY_WINDOW_MS = 30_000;
@@ -11,7 +11,7 @@ export interface EntryPoint {
 }
 
 export class ReadinessOracle {
-  /** When the last command was answered, by partition. */
+  /** For each partition, the time at which it last responded to a command. */
   readonly #servedMs: Map<number, number>;
   #readySinceMs: number;
 
@@ -25,9 +25,9 @@ export class ReadinessOracle {
   }
 
   /**
-   * Sends each partition a command, which is rejected on the log.
-   * @returns the time of the slowest response; infinite if a command has failed
-   * @throws when the entry point has been ready without serving
+   * Sends each partition a harmless command that the engine rejects.
+   * @returns the duration of the slowest response, or Infinity if a command failed
+   * @throws if the broker or gateway has reported ready for too long without serving
    */
   async check(): Promise<number> {
     const { entryPoint, runtime } = this;

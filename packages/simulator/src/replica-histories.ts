@@ -1,22 +1,23 @@
 /**
- * Whether the replicas of a partition come to the same history. Each projects the log into a read model of its own. The
- * first does so in one go, like a read model that is refilled. The others write where their brokers took checkpoints, forget
- * their cached rows each time, and are restarted at the middle one.
+ * Checks that the replicas of a partition build the same read model from the log. The first replica projects the log in one pass,
+ * like a rebuilt read model. The others write and drop their caches at each checkpoint of their broker, and are restarted at the
+ * middle checkpoint.
  */
 import { keyToText, type AnyRecord } from '@grevy/protocol';
 import { openDatabase, Projection, type Database } from '@grevy/read-model';
 
 /**
- * Who has set a variable is unknown when a projection is interrupted between the command and its event. The two tables of the
- * sweep are working notes, which each replica writes on its own schedule.
+ * The tables that may differ between replicas. A variable's author is lost if a projection is interrupted between the command and
+ * its event, and each replica fills the two sweep tables on its own schedule.
  */
 const UNCOMPARED_TABLES = ['actors', 'partitions', 'sweepMarks', 'sweepReferences'];
 const UNCOMPARED_COLUMNS = ['releasedMs', 'actor', 'job'];
 
 /**
- * @param interruptions for each replica, the ascending positions at which it has written
- * @returns how many deleted instances it has found to be gone
- * @throws {Error} that names what differs first, or what should be gone
+ * Builds and compares the read models of a partition's replicas, and returns the number of deleted instances that it verified as
+ * gone.
+ * @param interruptions for each replica, the ascending positions at which it writes its changes
+ * @throws {Error} if the read models differ, or if deleted history remains
  */
 export function compareHistories(
   partitionId: number,
@@ -79,7 +80,10 @@ function hasHistoryOf(database: Database, processInstanceKey: number): boolean {
   return database.prepare(rows).get(processInstanceKey) !== undefined;
 }
 
-/** The rows of each table as text. A counter that has gone back to zero is like one that was never written. */
+/**
+ * Returns the rows of each table as text. Counters with the value zero are omitted, because they equal counters that were never
+ * written.
+ */
 export function tablesOf(database: Database): ReadonlyMap<string, string> {
   const names = database
     .prepare<{ name: string }>("SELECT name FROM sqlite_schema WHERE type = 'table'")

@@ -2,12 +2,12 @@
 import type { Checkpoints } from '@grevy/store';
 
 export class ReplicaStates {
-  /** Pairs of replicas that were at the same position. */
+  /** The number of times that two replicas were compared at the same position. */
   compared = 0;
 
   /**
-   * Compares the newest checkpoint of a replica with those of the others that stand at its position.
-   * @throws {Error} that names what differs first
+   * Compares a replica's newest checkpoint with the checkpoints of the other replicas that are at the same position.
+   * @throws {Error} if the states differ
    */
   compare(partitionId: number, one: Checkpoints, others: readonly Checkpoints[]): void {
     for (const other of others) {
@@ -22,7 +22,7 @@ export class ReplicaStates {
   }
 }
 
-/** Undefined when there is none. */
+/** Describes the first difference between two checkpoints, or returns undefined if they are equal. */
 function differenceOf(one: Checkpoints, other: Checkpoints): string | undefined {
   const [counters, otherCounters] = [one, other].map(({ metadata }) => Buffer.from(metadata).toString());
   if (counters !== otherCounters) return `${counters} and ${otherCounters}`;

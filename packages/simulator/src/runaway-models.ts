@@ -1,4 +1,7 @@
-/** Each way in which a model can feed itself without waiting. The process `runaway` starts it, with the variables `n: 0` and `parts: [1, 2]`. */
+/**
+ * One model for each way in which a process can loop without waiting. Each is started as the process `runaway`, with the
+ * variables `n: 0` and `parts: [1, 2]`.
+ */
 
 const startedBy = (catching: string, throwing: string, successors: number): string => `process runaway
   start: startEvent

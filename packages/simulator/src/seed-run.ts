@@ -1,4 +1,4 @@
-/** Runs many seeds in some threads at once. */
+/** Runs many seeds in several threads in parallel. */
 import type { SeedOutcome, SeedTask, SimulationName } from './seed-thread.js';
 import { TaskThread } from './task-thread.js';
 
@@ -11,7 +11,7 @@ export interface SeedRun {
   readonly onOutcome: (outcome: SeedOutcome) => void;
 }
 
-/** @throws when a thread ends by itself */
+/** Runs the seeds, and rejects if a thread crashes or exits. */
 export async function runSeeds({ simulation, first, count, threads, onOutcome }: SeedRun): Promise<void> {
   let next = first;
   const runThread = async (): Promise<void> => {

@@ -12,7 +12,7 @@ export interface SeedTask {
   readonly seed: number;
 }
 
-/** Either what happened, by its name, or why the seed has failed. */
+/** The result of a seed: either the simulation's counters by name, or the reason why it failed. */
 export type SeedOutcome = { readonly seed: number } & (
   { readonly counts: Readonly<Record<string, number>> } | { readonly problem: string }
 );

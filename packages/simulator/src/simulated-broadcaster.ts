@@ -5,7 +5,7 @@
 import type { GrevyClient } from '@grevy/client';
 import type { SimulatedProcess } from './simulated-process.js';
 
-/** The name of the messages that the listeners wait for. */
+/** The name of the messages that instances of the process `listener` wait for. */
 export const NOTE = 'note';
 
 export const definitions = (content: string) =>
@@ -22,7 +22,7 @@ export const oneTask = (processId: string, jobType: string) =>
     <bpmn:serviceTask id="call"><bpmn:extensionElements><zeebe:taskDefinition type="${jobType}" /></bpmn:extensionElements></bpmn:serviceTask>
   </bpmn:process>`);
 
-/** Waits for ever at a job that nobody takes, and gets any number of notes and alarms meanwhile. */
+/** A process that waits forever at a job that no worker takes, and meanwhile receives any number of messages and signals. */
 export const LISTENER = {
   name: 'listener.bpmn',
   content: definitions(`
@@ -53,7 +53,7 @@ export class SimulatedBroadcaster {
     private readonly process: SimulatedProcess,
   ) {}
 
-  /** Must succeed, so it is called before the faults begin. */
+  /** Starts the instances of the process `listener`. This must succeed, so it is called before the faults begin. */
   async startListeners(): Promise<void> {
     for (let number = 0; number < LISTENERS; number += 1) {
       const variables = { id: `${this.name}-${number}` };
@@ -61,7 +61,7 @@ export class SimulatedBroadcaster {
     }
   }
 
-  /** Sends in bursts without waiting for the answers, which a late partition does not give. */
+  /** Sends bursts of commands until the given time. It does not wait for responses, because a paused partition sends none. */
   async sendUntil(untilMs: number): Promise<void> {
     while (this.process.monotonicMs() < untilMs) {
       void this.sendBurst();
@@ -69,7 +69,10 @@ export class SimulatedBroadcaster {
     }
   }
 
-  /** Calls may fail: the logs say which of them happened. */
+  /**
+   * Sends two messages and either a signal or a deployment with its deletion. Failed calls are ignored, because only the logs are
+   * checked.
+   */
   async sendBurst(): Promise<void> {
     const correlationKey = `${this.name}-${Math.floor(this.process.random() * LISTENERS)}`;
     const note = { name: NOTE, correlationKey, timeToLive: DAY_MS };

@@ -1,4 +1,7 @@
-/** The brokers of a cluster with their engines, each in a process that may be lost; what they share outlives them. */
+/**
+ * The brokers of a simulated cluster with their engines. Each runs in a simulated process that can be killed, while logs,
+ * snapshots and disks survive.
+ */
 import { Broker, type BrokerOptions, type PartitionLinks } from '@grevy/broker';
 import { clusteredBroker, type JoinedCluster, type PartitionMetadata } from '@grevy/cluster';
 import { StreamLog } from '@grevy/log';
@@ -21,9 +24,9 @@ import { NO_FAULTS, SimulatedStream } from './simulated-stream.js';
 export interface ClusterSize {
   readonly brokers: number;
   readonly partitions: number;
-  /** With what the cluster begins if it is to change. By default every broker has every partition. */
+  /** The initial dimensions of a cluster that is going to be scaled. By default, every broker has every partition. */
   readonly first?: ClusterDimensions;
-  /** Replaces the settings of the simulation. */
+  /** Broker settings that override the simulation's defaults. */
   readonly settings?: Partial<Pick<BrokerOptions, 'version' | 'partitions' | 'exporters'>>;
 }
 
@@ -37,41 +40,44 @@ export interface StartedBroker {
 
 const VERSION = '8.3.13';
 const ELECTION_TIMEOUT_MS = 2500;
-/** The log is compacted so often that brokers come back to one that no longer has what they need. */
+/** The partition settings. They compact the log so often that a restarted broker may find that the records it needs are gone. */
 const PARTITION_SETTINGS = {
   engine: { zone: 'UTC' },
   checkpoints: { periodMs: 10_000 },
   log: { segmentBytes: 16 * 1024 },
 };
-/** One broker reads most of its state back from its checkpoints, and must come to the same state as the others. */
+/**
+ * The settings of one broker, whose tiny cache makes it read most state back from checkpoints. It must still reach the same state
+ * as the others.
+ */
 const LITTLE_MEMORY = { ...PARTITION_SETTINGS, state: { budgetBytes: 8 * 1024 } };
 
-/** The share of the commands between partitions that arrive once more, and how much later at most. */
+/** The share of commands between partitions that are delivered a second time, after a delay of up to `LATEST_REPETITION_MS`. */
 const REPEATED_COMMANDS = 0.1;
 const LATEST_REPETITION_MS = 60_000;
 
 export class SimulatedBrokers {
-  /** Of each partition, the first one at 0. */
+  /** The log stream of each partition. Partition 1 has the index 0. */
   readonly streams: readonly SimulatedStream[];
   readonly configuration: SimulatedConfiguration;
-  /** By node id. */
+  /** The process of each broker, by node ID. */
   readonly processes: SimulatedProcess[] = [];
   /** The latency of the disks that are slow, by node id. */
   readonly syncMs = new Map<number, number>();
-  /** By node id, those that have started. */
+  /** The brokers that have finished starting, by node ID. */
   readonly #brokers: (Broker | undefined)[] = [];
   readonly #snapshots: readonly SimulatedSnapshots[];
-  /** By node id and partition. */
+  /** The disk of each replica, by `<node ID>/<partition ID>`. */
   readonly #disks = new Map<string, SimulatedDisk>();
   /** The positions of the checkpoints that each disk has had. */
   readonly #checkpointPositions = new Map<SimulatedDisk, number[]>();
   readonly #metadata = new Map<string, Uint8Array>();
   readonly #states = new ReplicaStates();
   #starts = 0;
-  /** Replicas that had to begin with a snapshot. */
+  /** The number of replicas that had to start from a snapshot. */
   restored = 0;
 
-  /** @param onError is told what a broker itself calls an error */
+  /** @param onError is called with each error that a broker logs or fails with */
   constructor(
     private readonly size: ClusterSize,
     private readonly runtime: Runtime,
@@ -97,8 +103,8 @@ export class SimulatedBrokers {
   }
 
   /**
-   * Whether some replica is still behind; it has them take checkpoints then. Those that are not behind are compared.
-   * @returns undefined when the newest checkpoints of all replicas of each partition are of the same position
+   * Names a partition whose replicas' newest checkpoints are at different positions, or returns undefined if there is none. In
+   * the first case it also triggers new checkpoints, which are compared as they are written.
    */
   difference(): string | undefined {
     const behind = this.configuration.newest.partitions.find(({ id, replicas }) => {
@@ -110,19 +116,21 @@ export class SimulatedBrokers {
     return `The replicas of partition ${behind.id} do not come to the same position.`;
   }
 
-  /** By node id, where the replicas of a partition have taken checkpoints since their disks were last wiped. */
+  /**
+   * Returns for each node ID the positions at which the partition's replica has taken checkpoints since its disk was last wiped.
+   */
   checkpointPositionsOf(partitionId: number): readonly (readonly number[])[] {
     return this.processes.map(
       (_, nodeId) => this.#checkpointPositions.get(this.#diskOf(nodeId, partitionId)) ?? [],
     );
   }
 
-  /** Has all replicas take a checkpoint at once, so that those that have read the same can be compared. */
+  /** Makes all replicas take a checkpoint now, so that replicas at the same position can be compared. */
   takeCheckpoints(): void {
     this.processes.forEach((process, nodeId) => {
       process.defer(() => {
         for (const partition of this.#brokers[nodeId]?.partitions ?? []) {
-          // Who is just losing the partition takes none.
+          // The checkpoint fails if the broker is just giving up the partition, which is harmless.
           partition.checkpoint().catch(() => undefined);
         }
       });
@@ -134,7 +142,10 @@ export class SimulatedBrokers {
     this.processes[nodeId]?.defer(() => this.#brokers[nodeId]?.rebalance());
   }
 
-  /** A paused partition writes the commands that it gets, but does not process them. A broker that restarts resumes it. */
+  /**
+   * Pauses or resumes a partition. While paused, it appends commands but does not process them. A restart of its broker resumes
+   * it.
+   */
   setPaused(partitionId: number, isPaused: boolean): void {
     const kind = isPaused ? 'pause-processing' : 'resume-processing';
     this.processes.forEach((process, nodeId) => {
@@ -145,7 +156,7 @@ export class SimulatedBrokers {
     });
   }
 
-  /** Undefined while it starts or is down. */
+  /** Returns the broker with this node ID, or undefined while it is starting or down. */
   broker(nodeId: number): Broker | undefined {
     return this.isUp(nodeId) ? this.#brokers[nodeId] : undefined;
   }
@@ -154,7 +165,7 @@ export class SimulatedBrokers {
     return this.processes[nodeId]?.isKilled === false;
   }
 
-  /** As the broker believes. */
+  /** Whether a broker believes that it leads a partition. */
   leads(nodeId: number, partitionId: number): boolean {
     const replica = this.#brokers[nodeId]?.partitions.find((each) => each.partitionId === partitionId);
     return replica?.epoch !== undefined;
@@ -164,12 +175,12 @@ export class SimulatedBrokers {
     return this.#brokers[nodeId]?.partitions.every(({ epoch }) => epoch !== undefined) ?? false;
   }
 
-  /** The machine of a broker that was killed loses its data. */
+  /** Erases the disks of a broker that was killed. */
   wipe(nodeId: number): void {
     this.streams.forEach((_, index) => this.#disks.delete(`${nodeId}/${index + 1}`));
   }
 
-  /** Starts a broker with the data of its machine; one in its place must have been killed. */
+  /** Starts a broker with the data on its disks. Any earlier broker with this node ID must have been killed. */
   start(nodeId: number): void {
     const process = new SimulatedProcess(this.runtime);
     this.processes[nodeId] = process;
@@ -230,13 +241,16 @@ export class SimulatedBrokers {
     );
   }
 
-  /** As a process has it. */
+  /** Connects a process to the log of a partition. */
   log(partitionId: number, process: SimulatedProcess): StreamLog {
     const stream = this.#stream(partitionId).connect(process);
     return new StreamLog({ partitionId, stream, runtime: process });
   }
 
-  /** A broker deletes only what is in a data directory, and these have none. */
+  /**
+   * Deletes the disks of replicas that have moved away. A real broker does that in its data directory, which simulated brokers
+   * lack.
+   */
   #deleteMovedReplicas(configuration: ClusterConfiguration): void {
     for (const name of this.#disks.keys()) {
       const [nodeId = 0, partitionId = 0] = name.split('/').map(Number);

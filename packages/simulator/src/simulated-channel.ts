@@ -1,6 +1,6 @@
 /**
- * Messages between simulated processes, as core NATS brings them: in order from one process to another, at most once, and it
- * is known when nobody listens. The brokers are alerted when a process connects or is killed, unless they are cut off from it.
+ * Simulates core NATS between processes: messages arrive in order for each pair of processes and at most once, and a sender
+ * learns if there is no subscriber. Brokers are notified when a process connects or is killed, unless they are cut off from it.
  */
 import { alertBrokers, type ChannelAnswer, type ClusterChannel, type ReceivedMessage } from '@grevy/cluster';
 import { NO_BYTES, type Runtime } from '@grevy/protocol';
@@ -17,7 +17,7 @@ type Receivers = readonly {
 }[];
 
 interface DeliveryOptions {
-  /** Whether it tells the sender that nobody has got what it had sent. */
+  /** Whether the message is a notification to the sender that its own message had no subscriber. */
   readonly isLost?: boolean;
   readonly answer?: (bytes: Uint8Array, receiver: SimulatedProcess) => void;
 }
@@ -25,13 +25,13 @@ interface DeliveryOptions {
 export class SimulatedNetwork {
   /** Longest time that a message takes. */
   maxDelayMs = 2;
-  /** By subject, with its `>` at the end. */
+  /** The subscriptions by subject. A wildcard subject includes its trailing `>`. */
   readonly #subscriptions = new Map<string, Set<Subscription>>();
-  /** Who has subscribed to a subject, until somebody else does or one of them is gone. */
+  /** Caches the receivers of each subject, until a subscription changes or one of the receivers is killed. */
   readonly #receivers = new Map<string, Receivers>();
-  /** Who does not reach whom. */
+  /** For each process, the processes that its messages do not reach. */
   readonly #cuts = new Map<SimulatedProcess, Set<SimulatedProcess>>();
-  /** When the last message from one to another arrives: later ones do not overtake it. */
+  /** For each sender and receiver, the arrival time of the last message, which later messages must not overtake. */
   readonly #arrivals = new Map<SimulatedProcess, Map<SimulatedProcess, number>>();
 
   constructor(private readonly runtime: Runtime) {}
@@ -45,12 +45,12 @@ export class SimulatedNetwork {
     process.onKill(alert);
     return {
       publish: (subject, bytes, undelivered) => {
-        // A promise may go on for a moment where no timer does.
+        // A killed process may still run pending promise callbacks, but must not send anything.
         if (process.isKilled) return;
         const receivers = this.#receiversOf(subject);
         const isLost = receivers.length === 0 && undelivered !== undefined;
         if (isLost) this.#deliver(process, undelivered, NO_BYTES, this.#receiversOf(undelivered), { isLost });
-        // Who says nothing wants to know only whether somebody is there.
+        // An empty message only probes for subscribers, so it is not delivered.
         else if (undelivered === undefined || bytes.length > 0) {
           this.#deliver(process, subject, bytes, receivers);
         }
@@ -69,7 +69,7 @@ export class SimulatedNetwork {
     };
   }
 
-  /** What one process sends to another gets lost from now on; the other direction is another cut. */
+  /** Drops all further messages from one process to another. The opposite direction is not affected. */
   cut(from: SimulatedProcess, to: SimulatedProcess): void {
     const cuts = this.#cuts.get(from) ?? new Set();
     this.#cuts.set(from, cuts.add(to));
@@ -166,7 +166,7 @@ export class SimulatedNetwork {
   }
 }
 
-/** What a subscription to `a.b.c` may say: that, `a.b.>` or `a.>`. */
+/** Yields the subscription subjects that match a subject. For `a.b.c`, these are `a.b.c`, `a.b.>` and `a.>`. */
 function* wantedSubjects(subject: string): Generator<string> {
   yield subject;
   for (let dot = subject.lastIndexOf('.'); dot > 0; dot = subject.lastIndexOf('.', dot - 1)) {

@@ -1,4 +1,7 @@
-/** A gateway with a client and a worker in one process. They remember what they were told. */
+/**
+ * A gateway with a client and a worker in one simulated process. They record every confirmation, so that it can be checked
+ * against the logs.
+ */
 import { GrevyClient, inProcess } from '@grevy/client';
 import { clusteredGateway, type ClusteredGateway } from '@grevy/cluster';
 import { openGateway, type GatewayServices } from '@grevy/gateway';
@@ -10,7 +13,7 @@ import type { SimulatedNetwork } from './simulated-channel.js';
 import { PARKED, SimulatedOperator } from './simulated-operator.js';
 import { SimulatedProcess } from './simulated-process.js';
 
-/** A job, then a message, whose subscription is on another partition for most instances. */
+/** A process with a job followed by a message catch event, whose subscription is usually on another partition. */
 const ORDER = `<?xml version="1.0" encoding="UTF-8"?>
 <bpmn:definitions xmlns:bpmn="http://www.omg.org/spec/BPMN/20100524/MODEL" xmlns:zeebe="http://camunda.org/schema/zeebe/1.0" targetNamespace="t">
   <bpmn:message id="m" name="paid"><bpmn:extensionElements><zeebe:subscription correlationKey="=id" /></bpmn:extensionElements></bpmn:message>
@@ -25,7 +28,7 @@ const ORDER = `<?xml version="1.0" encoding="UTF-8"?>
   </bpmn:process>
 </bpmn:definitions>`;
 
-/** A timer, which may be due while its partition has no leader, then a job. */
+/** A process with a timer followed by a job. The timer may become due while its partition has no leader. */
 const REMINDER = `<?xml version="1.0" encoding="UTF-8"?>
 <bpmn:definitions xmlns:bpmn="http://www.omg.org/spec/BPMN/20100524/MODEL" xmlns:zeebe="http://camunda.org/schema/zeebe/1.0" targetNamespace="t">
   <bpmn:process id="reminder" isExecutable="true">
@@ -46,7 +49,10 @@ const RESOURCES = [
   PARKED,
 ];
 
-/** Instances that a client creates at once, and the pause after them: what shares batches, and what is alone, fails differently. */
+/**
+ * The most instances that a client creates at once. Bursts and pauses alternate, because batched commands fail differently from
+ * single ones.
+ */
 const MOST_AT_ONCE = 5;
 const LONGEST_PAUSE_MS = 12_000;
 const LONGEST_TIMER_S = 5;
@@ -54,7 +60,7 @@ const DAY_MS = 86_400_000;
 const JOB_TIMEOUT_MS = 10_000;
 const POLL_MS = 5_000;
 
-/** Long enough for the log to refer to it (ADR 244). */
+/** Returns a variable value that is long enough for the log to store repetitions of it as references (ADR 244). */
 const noteOf = (id: string): string => `für ${id}, `.repeat(80);
 
 interface KeyedStart {
@@ -72,7 +78,7 @@ export class SimulatedClients {
   readonly completedJobs: string[] = [];
   readonly broadcaster: SimulatedBroadcaster;
   readonly operator: SimulatedOperator;
-  /** The clients of all gateways, through which a start with a key is repeated. */
+  /** The clients of all gateways. A start with an idempotency key is sent through a random one. */
   peers: readonly SimulatedClients[] = [this];
   readonly #client: GrevyClient;
   readonly #services: GatewayServices;
@@ -117,7 +123,7 @@ export class SimulatedClients {
     });
   }
 
-  /** Something that they were told, and that the logs do not show yet. */
+  /** Describes a wrong response, or a confirmation that the logs do not show yet. Returns undefined if there is none. */
   lossIn({ ended, completed }: ConfirmedEvents): string | undefined {
     if (this.#wrongJob !== undefined) return `Job ${this.#wrongJob} came without the note of its order.`;
     if (this.#wrongResponse !== undefined) return this.#wrongResponse;
@@ -137,7 +143,7 @@ export class SimulatedClients {
     return jobs;
   }
 
-  /** Creates instances, some at once and then none for a while. */
+  /** Creates instances in bursts with random pauses, until the given time. */
   async order(untilMs: number): Promise<void> {
     while (this.process.monotonicMs() < untilMs) {
       await this.orderOnce();
@@ -151,7 +157,9 @@ export class SimulatedClients {
     await Promise.all(ids.map((id) => (this.process.random() < 0.3 ? this.#remind() : this.#order(id))));
   }
 
-  /** Repeats every start that had a key, as if its response had been lost. Most of the instances have ended by now. */
+  /**
+   * Repeats every start that had an idempotency key, as if its response had been lost. Most of the instances have ended by then.
+   */
   async repeatStarts(): Promise<void> {
     await Promise.all(
       this.#keyedStarts.map(async ({ request, response }) => {
@@ -162,7 +170,7 @@ export class SimulatedClients {
     );
   }
 
-  /** Sends the instance its message until that is confirmed. */
+  /** Starts an order, and publishes its message until the publication is confirmed. */
   async #order(id: string): Promise<void> {
     const variables = { id, note: noteOf(id) };
     const key = await (this.process.random() < 0.5
@@ -179,7 +187,7 @@ export class SimulatedClients {
     if (key !== undefined) this.confirmed.push(key);
   }
 
-  /** Undefined when nobody knows whether there is an instance. */
+  /** Starts an instance and returns its key, or undefined if the call failed and the outcome is unknown. */
   #create(bpmnProcessId: string, variables: Record<string, string>): Promise<string | undefined> {
     return this.#client.createProcessInstance({ bpmnProcessId, variables }).then(
       ({ processInstanceKey }) => processInstanceKey,
@@ -187,7 +195,10 @@ export class SimulatedClients {
     );
   }
 
-  /** `ConfirmedEvents` fails if the repetitions start an order twice. */
+  /**
+   * Starts an instance with an idempotency key, retrying until it succeeds. `ConfirmedEvents` detects it if the retries start an
+   * order twice.
+   */
   async #createWithKey(
     bpmnProcessId: string,
     variables: Record<string, string>,
@@ -210,7 +221,7 @@ export class SimulatedClients {
     }
   }
 
-  /** A call that is rejected because an earlier attempt has succeeded counts as done. */
+  /** Retries a call until it succeeds. ALREADY_EXISTS counts as success, because it means that an earlier attempt took effect. */
   async #untilDone(call: () => Promise<unknown>): Promise<void> {
     for (;;) {
       try {

@@ -1,5 +1,6 @@
 /**
- * The checkpoints of a replica on a disk that outlives its process. What a process was writing when it was killed is not there.
+ * A simulated disk with a replica's checkpoints, which survives the replica's process. A checkpoint that was being written when
+ * the process was killed is lost.
  */
 import { deserialize, serialize } from 'node:v8';
 import type { CheckpointCopy, ReplicaDisk } from '@grevy/cluster';
@@ -18,9 +19,9 @@ interface Content {
 type Changes = Parameters<NextCheckpoint['write']>;
 
 export interface SimulatedDiskEvents {
-  /** There is another newest checkpoint. */
+  /** Called when a new checkpoint has been committed. */
   committed(): void;
-  /** A snapshot has taken the place of its checkpoints. */
+  /** Called when a snapshot has replaced the disk's checkpoints. */
   restored(): void;
 }
 
@@ -34,7 +35,7 @@ export class SimulatedDisk {
     return this.#checkpoints;
   }
 
-  /** As the process has it that runs now. */
+  /** Opens the disk for the replica's current process. */
   connect(process: SimulatedProcess): ReplicaDisk {
     const opened = this.#open(process);
     return {
@@ -99,7 +100,7 @@ export class SimulatedDisk {
   }
 }
 
-/** It never is when the process is killed before. */
+/** Waits for the random duration of a write. The promise never resolves if the process is killed first. */
 function written(process: SimulatedProcess): Promise<void> {
   return new Promise((resolve) => {
     process.after(process.random() * LONGEST_WRITE_MS, resolve);

@@ -1,6 +1,6 @@
 /**
- * The client who cancels instances and deletes their history with batch operations. It suspends, resumes and cancels some
- * operations, and goes silent in the middle of others. `BatchOperationEvents` checks in the logs what has become of them.
+ * A client that cancels instances and deletes their history with batch operations. It suspends, resumes and cancels some
+ * operations, and abandons others while creating them. `BatchOperationEvents` checks the results in the logs.
  */
 import type { GrevyClient } from '@grevy/client';
 import { GrpcError, StatusCode, type Caller, type GatewayServices } from '@grevy/gateway';
@@ -21,7 +21,7 @@ import {
 import { definitions } from './simulated-broadcaster.js';
 import type { SimulatedProcess } from './simulated-process.js';
 
-/** Waits for ever at a job that nobody takes. */
+/** A process that waits forever at a job that no worker takes. */
 export const PARKED = {
   name: 'parked.bpmn',
   content: definitions(`
@@ -39,11 +39,14 @@ const RETRY_PAUSE_MS = 500;
 const ABANDONED_SELECTIONS = 0.15;
 const CALLER: Caller = { access: FULL_ACCESS, gone: false };
 
-/** The engine has answered: the operation has ended, or is in another state. */
+/**
+ * The status codes with which the engine rejects a command because the operation has ended or is in another state. They are not
+ * retried.
+ */
 const REJECTIONS: readonly StatusCode[] = [StatusCode.NOT_FOUND, StatusCode.FAILED_PRECONDITION];
 
 export class SimulatedOperator {
-  /** How many items each operation has whose creation was confirmed. */
+  /** The number of items of each batch operation whose creation was confirmed. */
   readonly confirmedOperations = new Map<Key, number>();
 
   constructor(
@@ -52,14 +55,16 @@ export class SimulatedOperator {
     private readonly process: SimulatedProcess,
   ) {}
 
-  /** Calls may fail: the logs say which of them happened. */
+  /**
+   * Runs rounds of cancellations and deletions until the given time. Failed calls are ignored, because only the logs are checked.
+   */
   async workUntil(untilMs: number): Promise<void> {
     while (this.process.monotonicMs() < untilMs) {
       const keys = await this.#park();
       const cancellation = await this.#create('CANCEL_PROCESS_INSTANCE', keys);
       if (cancellation !== undefined) await this.#interfere(cancellation);
       await this.process.sleep(this.process.random() * LONGEST_PAUSE_MS);
-      // Those that still run fail, which is an outcome too.
+      // The deletion of an instance that is still running fails, which also counts as an outcome of its item.
       await Promise.allSettled([
         this.#create('DELETE_PROCESS_INSTANCE', keys.slice(1)),
         ...keys.slice(0, 2).map((resourceKey) => this.#delete(resourceKey)),
@@ -83,7 +88,7 @@ export class SimulatedOperator {
     return deleteProcessInstanceHistory.execute(request, CALLER, this.services);
   }
 
-  /** Undefined unless the creation is confirmed. */
+  /** Creates a batch operation and returns its key, or undefined if the creation was not confirmed. */
   async #create(batchOperationType: BatchOperationType, keys: readonly Key[]): Promise<Key | undefined> {
     const isAbandoned = this.process.random() < ABANDONED_SELECTIONS;
     const request = { plan: { batchOperationType }, items: pagesOf(keys, isAbandoned) };
@@ -101,7 +106,8 @@ export class SimulatedOperator {
       await this.process.sleep(this.process.random() * LONGEST_SUSPENSION_MS);
     }
     await this.#control(key, choice < 0.6 ? 'RESUME' : 'CANCEL');
-    // A suspension whose outcome was unknown may arrive behind the resumption.
+    // The operation is resumed once more later, because a suspension with an unknown outcome may arrive after the first
+    // resumption.
     this.process.after(LONGEST_PAUSE_MS * 2, () => void this.#control(key, 'RESUME'));
   }
 
@@ -119,7 +125,9 @@ export class SimulatedOperator {
   }
 }
 
-/** @param isAbandoned the second page never comes, as if the gateway had died */
+/**
+ * Yields the items of a batch operation in two pages. If `isAbandoned`, the second page never comes, as if the gateway had died.
+ */
 async function* pagesOf(
   keys: readonly Key[],
   isAbandoned: boolean,

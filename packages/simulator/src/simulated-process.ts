@@ -1,4 +1,6 @@
-/** The time of one process, which may hang (as under SIGSTOP) or be killed while everything around it goes on. */
+/**
+ * The clock and timers of one simulated process, which can hang (as under SIGSTOP) or be killed while other processes continue.
+ */
 import type { Runtime, Timer } from '@grevy/protocol';
 
 export class SimulatedProcess implements Runtime {
@@ -36,7 +38,7 @@ export class SimulatedProcess implements Runtime {
     };
   }
 
-  /** Never resolves if the process is killed meanwhile. */
+  /** Waits for a duration. The promise never resolves if the process is killed meanwhile. */
   sleep(durationMs: number): Promise<void> {
     return new Promise((resolve) => {
       this.after(durationMs, resolve);
@@ -55,7 +57,7 @@ export class SimulatedProcess implements Runtime {
     if (this.#state === 'running') this.#state = 'hanging';
   }
 
-  /** What became due meanwhile runs now, in its order. */
+  /** Ends a hang, and runs the callbacks that became due during it in their original order. */
   wakeUp(): void {
     if (this.#state !== 'hanging') return;
     this.#state = 'running';
@@ -66,7 +68,7 @@ export class SimulatedProcess implements Runtime {
     this.#killListeners.push(listener);
   }
 
-  /** Nothing of it runs any more. */
+  /** Kills the process, so that none of its timers fires any more. */
   kill(): void {
     this.#state = 'killed';
     this.#missed = [];

@@ -1,4 +1,6 @@
-/** The snapshots of a partition, which outlive its brokers. They have no leader for a while now and then. */
+/**
+ * A simulated store for a partition's snapshots, which survives the brokers. Some requests fail, as if the store had no leader.
+ */
 import type { SnapshotStore, StoredSnapshot } from '@grevy/cluster';
 import type { SimulatedProcess } from './simulated-process.js';
 
@@ -9,7 +11,7 @@ export class SimulatedSnapshots {
   #newest: StoredSnapshot | undefined;
   #deletedBefore = 0;
 
-  /** As a process has them. */
+  /** Returns a process's connection to the snapshot store. */
   connect(process: SimulatedProcess): SnapshotStore {
     return {
       isOnBrokerDisks: false,

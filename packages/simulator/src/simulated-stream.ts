@@ -1,13 +1,8 @@
 /**
- * A replicated stream with its faults, as NATS JetStream shows them:
- *
- *  - messages take any time, in order for each connection; requests, answers and announcements may get lost;
- *  - the leader orders entries before a majority has them: an election keeps some of those, confirmed to nobody, and drops
- *    the rest;
- *  - there is no leader for a while, and a new one does not know its last entries at first;
- *  - replicas that answer reads may be behind.
- *
- * Invariant: what was confirmed stays, until `loseEnd` breaks the promise.
+ * Simulates a replicated NATS JetStream stream with its faults. Messages are delayed or lost, but stay in order on each
+ * connection. An election keeps only some uncommitted entries, leaves the stream without a leader for a while, and the new leader
+ * does not know its last entries at first. Replicas that serve reads may lag.
+ * Invariant: a confirmed entry is never lost, unless `loseEnd` is called.
  */
 import type { LogSize } from '@grevy/cluster';
 import type { EntryStream, PublishOutcome, StreamEntry } from '@grevy/log';
@@ -15,15 +10,15 @@ import type { Runtime } from '@grevy/protocol';
 import { SimulatedProcess } from './simulated-process.js';
 
 export interface StreamFaults {
-  /** Longest time that a message takes on its way; 0 keeps everything in its order. */
+  /** The maximum delay of a message. With 0, all messages arrive in the order in which they were sent. */
   readonly maxDelayMs: number;
   /** Shares of messages that get lost, from 0 to 1. */
   readonly lostRequests: number;
   readonly lostAnswers: number;
   readonly lostAnnouncements: number;
-  /** Entries that a replica may be behind when it answers a read. */
+  /** The maximum number of entries by which a replica lags when it serves a read. */
   readonly mostBehind: number;
-  /** Oldest entries that a replica may lack when it answers a read: it was empty, and gets them little by little. */
+  /** The maximum number of oldest entries that a replica lacks when it serves a read, as if it were still being refilled. */
   readonly mostMissing?: number;
 }
 
@@ -42,29 +37,29 @@ interface Proposal {
 
 export class SimulatedStream {
   faults: StreamFaults;
-  /** Longest time that messages take which are not those of `faults`, by process. */
+  /** The maximum message delay for individual processes, which overrides `faults.maxDelayMs`. */
   readonly delaysMs = new WeakMap<Runtime, number>();
   /** The processes whose appends and probes get lost. */
   readonly unreachableFrom = new Set<Runtime>();
-  /** The broker on whose machine the stream is led. */
+  /** The node ID of the broker whose machine has the stream's leader. */
   leaderId = 0;
   #first = 1;
   #entries: Uint8Array[] = [];
-  /** Ordered by the leader, and not yet on a majority. */
+  /** The entries that the leader has ordered, but that are not on a majority yet. */
   #proposals: Proposal[] = [];
-  /** Each sync takes up to so much longer, by chance. */
+  /** The maximum random time that is added to each sync. */
   syncJitterMs = 0;
-  /** Counts elections: what an earlier leader was about to do does not happen. */
+  /** The number of elections so far. The pending actions of an earlier term's leader are dropped. */
   #term = 0;
   #hasLeader = true;
-  /** Entries at the end that a new leader does not know yet. */
+  /** The number of entries at the end of the stream that a new leader has not applied yet. */
   #unapplied = 0;
   readonly #listeners = new Set<(entry: StreamEntry) => void>();
 
   constructor(
     private readonly runtime: Runtime,
     faults: StreamFaults = NO_FAULTS,
-    /** The latency of each machine's disk, by node id. Every commit waits for that of the leader. */
+    /** The disk latency of each machine, by node ID. Every commit waits for the leader's disk. */
     private readonly syncMs: ReadonlyMap<number, number> = new Map(),
   ) {
     this.faults = faults;
@@ -80,7 +75,7 @@ export class SimulatedStream {
     return { bytes, firstEntry: this.#first, lastEntry: this.last };
   }
 
-  /** A connection of a process: what comes back waits while the process hangs. */
+  /** Connects a process to the stream. Responses to the process are held back while it hangs. */
   connect(process: Runtime): SimulatedConnection {
     return new SimulatedConnection(this, this.runtime, process);
   }
@@ -89,7 +84,10 @@ export class SimulatedStream {
     return this.#hasLeader && !this.unreachableFrom.has(process);
   }
 
-  /** The leader is gone. The next one is there after so long, and knows the last entries after as long again. */
+  /**
+   * Simulates the loss of the leader. A new leader is elected after `durationMs`, and knows the last entries after the same time
+   * again.
+   */
   elect(durationMs: number): void {
     this.#term += 1;
     const term = this.#term;
@@ -107,12 +105,12 @@ export class SimulatedStream {
     });
   }
 
-  /** Drops confirmed entries, as disks do that did not sync. */
+  /** Drops the last confirmed entries, as happens when disks lose unsynced writes. */
   loseEnd(count: number): void {
     this.#entries.splice(Math.max(0, this.#entries.length - count));
   }
 
-  /** A request reaches the leader. `answer` is called at most once, and not at all when the leader is lost meanwhile. */
+  /** Handles an append at the leader. `answer` is called at most once, and not at all if the leader is lost meanwhile. */
   propose(bytes: Uint8Array, expectedLast: number, answer: (outcome: PublishOutcome) => void): void {
     if (!this.#hasLeader) {
       if (this.runtime.random() < 0.5) answer({ kind: 'unknown', why: 'no leader' });
@@ -131,19 +129,22 @@ export class SimulatedStream {
     });
   }
 
-  /** As the leader has it. */
+  /** Returns an entry as the leader sees it, or undefined if the leader does not have it. */
   entryAt(entry: number): Uint8Array | undefined {
     if (!this.#hasLeader) throw new Error('The stream has no leader.');
     return entry > this.last - this.#unapplied ? undefined : this.#entries[entry - this.#first];
   }
 
-  /** The oldest one, as the leader has it. */
+  /** Returns the oldest entry that the leader has. */
   firstEntry(): StreamEntry | undefined {
     const bytes = this.entryAt(this.#first);
     return bytes && { entry: this.#first, bytes };
   }
 
-  /** The entries from one on, up to so many bytes, that a replica has which lacks so many of the newest, and of the oldest. */
+  /**
+   * Returns about `maxBytes` of entries starting at `from`, as read from a replica that lacks the `behind` newest and the
+   * `missing` oldest entries.
+   */
   entriesFrom(from: number, maxBytes: number, behind: number, missing = 0): readonly StreamEntry[] {
     const found: StreamEntry[] = [];
     let byteLength = 0;
@@ -179,9 +180,9 @@ export class SimulatedStream {
   }
 }
 
-/** What one process has of the stream. */
+/** The connection of one process to a simulated stream. */
 export class SimulatedConnection implements EntryStream {
-  /** When the last message in each direction arrives: later ones do not overtake it. */
+  /** The arrival times of the last request and the last response, which later messages must not overtake. */
   #requestsUntilMs = 0;
   #answersUntilMs = 0;
   readonly #waiting = new Set<(outcome: PublishOutcome) => void>();
@@ -245,7 +246,7 @@ export class SimulatedConnection implements EntryStream {
     this.stream.purgeBefore(entry);
   }
 
-  /** The connection breaks: what waits for an answer gets none. What is on its way arrives all the same. */
+  /** Breaks the connection. Pending appends get an unknown outcome, but requests that are already in flight still arrive. */
   cut(): void {
     for (const settle of [...this.#waiting]) settle({ kind: 'unknown', why: 'the connection is lost' });
   }

@@ -1,13 +1,15 @@
-/** A thread that is sent one task at a time and answers it. It keeps its compiled code from one task to the next. */
+/** A worker thread that runs one task at a time. It is reused between tasks, so that it keeps its compiled code. */
 import { Worker } from 'node:worker_threads';
 import { SYSTEM_RUNTIME } from '@grevy/runtime';
 
-/** Most objects of a simulation live for a moment: with more room for new ones, fewer are moved. */
+/**
+ * The size of V8's young generation. Most objects of a simulation are short-lived, so a large one means that fewer are copied.
+ */
 const YOUNG_GENERATION_MB = 256;
 
 export class TaskThread<Task, Result> {
   #worker: Worker | undefined;
-  /** Of the task that is running. */
+  /** The callbacks that settle the promise of the running task. */
   #pending: { resolve(result: Result): void; reject(error: Error): void } | undefined;
 
   constructor(
@@ -15,7 +17,7 @@ export class TaskThread<Task, Result> {
     private readonly timeoutMs = Infinity,
   ) {}
 
-  /** @throws when the thread crashes or takes too long. The next task then gets a new thread. */
+  /** Runs a task in the thread. It rejects if the thread crashes or takes too long, and the next task then gets a new thread. */
   async run(task: Task): Promise<Result> {
     const timedOut = () => this.#pending?.reject(new Error('The thread does not answer.'));
     const timer = SYSTEM_RUNTIME.after(this.timeoutMs, timedOut);

@@ -1,11 +1,9 @@
 /**
- * Long polls of several tenants, permissions and capacities, some of which leave early, at two gateways and one of 1.6.0 (ADR 28).
- *
- * What must hold under faults: a poll gets only jobs that it may have, and no more than it has asked for. A job is locked only
- * for a poll that has room, and then it reaches that poll or is yielded, unless its gateway has seen a request fail.
- *
- * What must also hold in a calm cluster: a new job goes to the oldest poll that waits for it at a gateway, never to one that has
- * gone, and is activated in the append that creates it. Only a gateway of 1.6.0 needs a second append.
+ * A workload of long polls with different tenants, permissions and capacities, some of which disconnect early, at two current
+ * gateways and one of 1.6.0 (ADR 28).
+ * Under faults, a poll must get only permitted jobs and no more than it asked for, and a locked job must reach its poll or be
+ * yielded unless a request has failed. Without faults, a new job must go to a gateway's oldest waiting poll and, except for
+ * 1.6.0, be activated in the append that creates it.
  */
 import { openGateway, type GatewayServices, type PolledJob } from '@grevy/gateway';
 import {
@@ -29,9 +27,11 @@ const PROCESS_IDS = ['polled-a', 'polled-b'];
 const PARTITION_IDS = [1, 2, 3];
 const TIMEOUT_MS = 10_000;
 const LONGEST_PAUSE_MS = 1500;
-/** In a calm cluster, a step has had all its effects after this time. */
+/** The time within which a step has had all its effects while no faults are injected. */
 const STEP_MS = 200;
-/** By then, the gateways have reconnected, and the leaders no longer avoid those that were slow. */
+/**
+ * The wait after the faults end. By then the gateways have reconnected, and the leaders no longer avoid gateways that were slow.
+ */
 const SETTLING_MS = 5000;
 const LONGEST_WAIT_MS = 150_000;
 const CALM_ROUNDS = 10;
@@ -57,7 +57,7 @@ interface Gateway {
 }
 
 interface Poll {
-  /** The name of its worker, by which the logs know it. */
+  /** The poll's worker name, which identifies it in the logs. */
   readonly name: string;
   readonly gateway: Gateway;
   readonly scope: Scope;
@@ -73,11 +73,14 @@ const modelOf = (id: string) => ({
 });
 
 export class WaitingPolls {
-  /** The jobs that were activated in the append that created them, in a calm cluster. */
+  /** The number of jobs that were activated in the append that created them, counted while no faults are injected. */
   sharedAppends = 0;
   readonly #gateways: readonly Gateway[];
   readonly #polls = new Map<string, Poll>();
-  /** The polls with a failed activation, and the jobs with a failed yield. Their gateways cannot know what the logs have. */
+  /**
+   * The polls whose activation failed, and the jobs whose yield failed. They are exempt from checks, because their gateways
+   * cannot know the outcome.
+   */
   readonly #unknown = new Set<string | Key>();
 
   /** @param process runs the clients, and never fails */
@@ -93,7 +96,7 @@ export class WaitingPolls {
     });
   }
 
-  /** In a calm cluster. */
+  /** Deploys the models. It must be called while no faults are injected. */
   async start(): Promise<void> {
     for (const tenantId of TENANT_IDS) {
       const value = VALUE_TYPES.DEPLOYMENT.value.create({ resources: PROCESS_IDS.map(modelOf), tenantId });
@@ -111,12 +114,15 @@ export class WaitingPolls {
       const poll = this.#open(this.#any(SCOPES));
       await process.sleep(process.random() * LONGEST_PAUSE_MS);
       for (let count = this.#any([0, 1, 1, 3]); count > 0; count--) void this.#createJob();
-      // Such a poll may leave while a job is on its way to it.
+      // Some polls disconnect almost at once, possibly while a job is on its way to them.
       if (process.random() < 0.3) process.after(process.random() * 10, () => poll.leave());
     }
   }
 
-  /** In a calm cluster. @throws {Error} what did not hold */
+  /**
+   * Runs the final checks. It must be called after the faults have ended.
+   * @throws {Error} if a check fails
+   */
   async conclude(): Promise<void> {
     await this.process.sleep(SETTLING_MS);
     for (let round = 0; round < CALM_ROUNDS; round++) {
@@ -136,7 +142,7 @@ export class WaitingPolls {
     }
     for (const poll of polls) if (this.process.random() < 0.2) poll.leave();
     await this.process.sleep(STEP_MS);
-    // The leaders do not know yet that this poll has gone.
+    // This poll disconnects so late that the leaders do not know about it yet when the job is created.
     if (this.process.random() < 0.5) this.#any(polls).leave();
     const open = polls.filter(({ isOpen }) => isOpen);
     const known = this.events.records.length;
@@ -144,7 +150,7 @@ export class WaitingPolls {
     await this.process.sleep(STEP_MS);
     const records = this.events.records.slice(known).filter(isAboutPolledJobs);
     const created = records.find((record) => record.valueType === 'JOB' && record.intent === 'CREATED');
-    // The leadership may still return to its preferred broker.
+    // The round is not checked if a leader has changed, which can still happen while leadership returns to the preferred brokers.
     if (created?.valueType !== 'JOB' || this.events.epochs !== epochs) return;
     const job = `Job ${keyToText(created.key)}`;
     const waiting = open.filter(({ scope }) => mayGet(scope, created.value));
@@ -255,7 +261,10 @@ export class WaitingPolls {
     );
   }
 
-  /** A gateway of 1.6.0 gets the bus of that release, and relies on announcements alone. */
+  /**
+   * Wraps a bus to record failed requests. For a gateway of 1.6.0 it also hides job offers, so that the gateway relies on
+   * announcements alone.
+   */
   #observed(bus: Bus, isOfLastRelease: boolean): Bus {
     return {
       ...(!isOfLastRelease && { offersJobs: true }),

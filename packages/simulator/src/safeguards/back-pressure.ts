@@ -23,7 +23,7 @@ const WITH_DEFAULTS = {
   workerKinds: ['polls'],
 } as const;
 
-/** An instance writes about 20 records and 8 for each item, and ends at once. */
+/** Returns a setup with a slow read model. Each instance writes about 20 records plus 8 for each item, and ends at once. */
 const withSlowHistory = (items: number) => ({
   ...WITH_DEFAULTS,
   model: `process order
@@ -33,7 +33,10 @@ const withSlowHistory = (items: number) => ({
   historyRecordsPerSecond: 4000,
 });
 
-/** An instance writes about 40 records, and one for each variable that its start or one of its two jobs brings. */
+/**
+ * A setup with a slow read model. Each instance writes about 40 records, plus one for each variable from its start or its two
+ * jobs.
+ */
 const WITH_JOBS_AND_SLOW_HISTORY = {
   ...WITH_DEFAULTS,
   model: `process order
@@ -55,11 +58,11 @@ const WORKER_WITH_DATA: WorkerPlan = {
   result: (jobKey) => wideVariables(70, jobKey),
 };
 
-/** A load with a lower lag does not reach the pace of the history, and so tests nothing. */
+/** The least lag that a bulk load must cause. With less, the load has not saturated the read model, and so tests nothing. */
 const MIN_HISTORY_LAG_MS = 500;
 const MAX_HISTORY_LAG_MS = 5000;
 
-/** Fifteen starts a second. */
+/** Runs a well-behaved second workload that starts fifteen instances per second. */
 async function quietNeighbour(trial: Trial, seconds: number): Promise<void> {
   await trial.deploy(QUIET);
   await trial.atPace(15 * seconds, 1000 / 15, () => trial.create('quiet'));
@@ -108,7 +111,7 @@ export const BACK_PRESSURE: Readonly<Record<string, Safeguard>> = {
     },
     settingsWithout: WITH_DEFAULTS.settingsWithout,
     async run(trial) {
-      // With such a disk, the limit admits at most 40 commands a second.
+      // With syncs of 100 ms, the limit of 4 concurrent commands admits at most 40 commands per second.
       trial.product.setSyncs(100, 100);
       trial.flooding.add('order');
       await trial.openWorkers({ capacity: 32, handlerMs: 150, timeoutMs: 60_000 });

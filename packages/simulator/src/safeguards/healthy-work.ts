@@ -1,6 +1,7 @@
 /**
- * The oracle of all safeguards: healthy work ends alike with and without one. It may end later, but with no further incident, no
- * second run, no rejected start unless its process floods the server, and no idle worker beside a job that it may take.
+ * Checks that a safeguard does not harm healthy work. The work may end later than without it, but with no additional incidents,
+ * no jobs that run twice, no rejected starts except for a process that floods the server, and no worker that idles while a job is
+ * available.
  */
 import { seededRandom } from '@grevy/runtime';
 import { Dice } from '../explorer/dice.js';
@@ -11,7 +12,7 @@ import { ONE_TASK, type Safeguard } from './safeguards.js';
 import { Trial } from './trial.js';
 
 const SAMPLE_MS = 100;
-/** Longer than the backoff of a client between two polls. */
+/** The longest time that a worker may idle while a job is available. It exceeds a client's backoff between two polls. */
 const MAX_IDLE_MS = 6000;
 const MAX_TRIAL_MS = 300_000;
 
@@ -23,10 +24,13 @@ interface Outcome {
 
 const HARMS = ['incidents', 'second runs', 'unfinished instances', 'rejected starts'] as const;
 
-/** @throws Violation */
+/**
+ * Runs a workload with its safeguard and, if that shows any harm, also without. Throws a `Violation` if the safeguard makes it
+ * worse.
+ */
 export async function checkHealthyWork(safeguard: Safeguard, kind: WorkerKind, seed: number): Promise<void> {
   const guarded = await outcomeOf(safeguard, kind, seed, true);
-  // No run without the safeguard could be better than a flawless one.
+  // If the guarded run was flawless, the run without the safeguard cannot be better and is skipped.
   if (HARMS.every((harm) => guarded.harm[harm] === 0) && guarded.longestIdleMs <= MAX_IDLE_MS) return;
   const plain = await outcomeOf(safeguard, kind, seed, false);
   for (const harm of HARMS) {
@@ -36,7 +40,8 @@ export async function checkHealthyWork(safeguard: Safeguard, kind: WorkerKind, s
         `${guarded.harm[harm]} instead of ${plain.harm[harm]}`,
       );
   }
-  // Without a policy, new jobs may wait in the stream of a busy worker. That does not excuse a policy (ADR 28).
+  // Idle time in the plain run, where jobs may wait in a busy worker's stream, is tolerated only if the safeguard is not a job
+  // policy (ADR 28).
   if (guarded.longestIdleMs > MAX_IDLE_MS + (guarded.hasPolicy ? 0 : plain.longestIdleMs))
     throw new Violation('no worker is idle beside a job that it may take', `for ${guarded.longestIdleMs} ms`);
 }
@@ -69,7 +74,7 @@ async function outcomeOf(
   }
 }
 
-/** @returns the longest time for which a worker was wasted */
+/** Runs the workload to its end, and returns the longest time for which a worker was idle while a job was available. */
 async function runToEnd(trial: Trial, workload: Promise<void>): Promise<number> {
   const { product, healthy, completed, withIncident } = trial;
   let isStarted = false;
@@ -84,7 +89,7 @@ async function runToEnd(trial: Trial, workload: Promise<void>): Promise<number> 
     longestIdleMs = Math.max(longestIdleMs, idleMs);
   }
   if (!isStarted || healthy.size === 0) throw new Error('The workload has not run to its end.');
-  // A second copy of a job may still wait in a buffer.
+  // This wait lets a duplicate of a job run, if one is still in a worker's buffer.
   await product.time.runFor(MAX_IDLE_MS);
   return longestIdleMs;
 }

@@ -1,4 +1,7 @@
-/** The explorer's product with a wall clock that runs, and without resting points, so that requests overlap and leases end. */
+/**
+ * A simulated installation whose wall clock keeps running and that never waits to become idle, so that requests overlap and job
+ * locks expire.
+ */
 import type { AnyRecord } from '@grevy/protocol';
 import { REST_TIMEOUT_MS } from '../explorer/limits.js';
 import type { Installation, Json, Request, Response } from '../explorer/product.js';
@@ -18,7 +21,7 @@ class RunningTime extends ProductTime {
 export class LiveProduct {
   readonly time: ProductTime;
   readonly brokers: InstalledBrokers;
-  /** Runs only if its rate is limited. */
+  /** A simulated slow read model. It is only attached if `historyRecordsPerSecond` is finite. */
   readonly history: SlowHistory;
   readonly #errors: unknown[] = [];
 
@@ -45,7 +48,7 @@ export class LiveProduct {
     for (const id of ids) logs.follow(brokers.simulated.log(id, new SimulatedProcess(time))).catch(this.fail);
     const isServing = () => brokers.frontend !== undefined && ids.every((id) => brokers.isRouted(id));
     if (!(await time.runUntil(isServing, REST_TIMEOUT_MS))) throw new Error('The brokers do not start.');
-    // A new leader still has to raise the feature level.
+    // This gives the new leaders time to raise the feature level.
     await time.runFor(1200);
   }
 
@@ -67,7 +70,10 @@ export class LiveProduct {
     return (await call.ended) ?? call.cancel();
   }
 
-  /** @throws Error unless the request succeeds */
+  /**
+   * Sends a request and returns the response body.
+   * @throws Error if the request fails
+   */
   async require(request: Request): Promise<Json> {
     const { isSuccess, body } = await this.send(request);
     if (!isSuccess) throw new Error(`${request.operation} has failed: ${JSON.stringify(body)}`);

@@ -7,7 +7,10 @@ import { connectWorker } from './worker-connection.js';
 export const JOB_TYPE = 'charge';
 const RESTART_MS = 500;
 
-/** The first two are Grevy's own worker. The others read their stream without a limit, as foreign clients do. */
+/**
+ * The simulated kinds of workers. The first two use Grevy's own worker. The last two read their stream without a limit, as
+ * third-party clients do.
+ */
 export const WORKER_KINDS = ['polls', 'streams and polls', 'streams and long-polls', 'only streams'] as const;
 export type WorkerKind = (typeof WORKER_KINDS)[number];
 
@@ -21,7 +24,7 @@ export interface WorkerPlan {
   readonly result?: (jobKey: string) => Variables;
 }
 
-/** The variable `fault` of an instance says what its job does to a worker. */
+/** The value of an instance's variable `fault`, which makes its job hang or crash the worker. */
 export type JobFault = 'hangs' | 'crashes';
 
 export interface HandlerRun {
@@ -101,7 +104,10 @@ export class OrdinaryWorker {
   }
 }
 
-/** Queues every job in front of its handlers, and never checks a lease. */
+/**
+ * A worker like those of third-party clients. It queues every job for its handlers, and never checks whether a job's lock has
+ * expired.
+ */
 class ForeignWorker {
   readonly #waiting: ActivatedJob[] = [];
   #running = 0;
@@ -145,7 +151,7 @@ class ForeignWorker {
   }
 }
 
-/** The oracle judges what a failed call leads to. */
+/** Ignores a failed call, because the oracle checks its consequences instead. */
 function ignore(): void {
   return undefined;
 }

@@ -4,19 +4,19 @@ import { JOB_TYPE, type WorkerKind, type WorkerPlan } from './ordinary-worker.js
 import type { Policy, Trial } from './trial.js';
 
 export interface Safeguard {
-  /** Has the process `order`; `ONE_TASK` by default. */
+  /** The model to deploy, which must contain the process `order`. The default is `ONE_TASK`. */
   readonly model?: string;
-  /** Three by default. */
+  /** The number of partitions, which is three by default. */
   readonly partitions?: number;
-  /** Environment variables of the runs with and without the safeguard. */
+  /** The environment variables for the run with the safeguard. `settingsWithout` has those for the run without it. */
   readonly settings?: Readonly<Record<string, string>>;
   readonly settingsWithout?: Readonly<Record<string, string>>;
   readonly needsHistory?: boolean;
-  /** Gives each replica a read model that writes no faster. */
+  /** If set, each replica gets a read model that writes at most this many records per second. */
   readonly historyRecordsPerSecond?: number;
-  /** All by default. One is enough where the delivery of jobs does not matter. */
+  /** The kinds of workers to test, by default all. One kind is enough if the delivery of jobs does not matter. */
   readonly workerKinds?: readonly WorkerKind[];
-  /** Resolves when all work has been started. */
+  /** Runs the workload, and resolves when all of its work has been started. */
   run(trial: Trial, dice: Dice): Promise<void>;
 }
 
@@ -45,7 +45,10 @@ function smallWorkers(dice: Dice): readonly WorkerPlan[] {
   }));
 }
 
-/** The instances arrive no faster than the slowest worker handles them, so only the pause makes a backlog. */
+/**
+ * Returns the workload for a paused job policy. Instances arrive no faster than the slowest worker handles them, so only the
+ * pause causes a backlog.
+ */
 function pause(policy: Policy): Safeguard {
   return {
     async run(trial, dice) {

@@ -9,7 +9,7 @@ interface Controller {
 }
 
 export class SlowHistory {
-  /** The highest age of a record at its write. A workload resets it. */
+  /** The greatest age that a record had when it was written. A workload may reset this value. */
   longestLagMs = 0;
   /** Nothing is written before this monotonic time, as during a backup or a repair. */
   stallsUntilMs = 0;

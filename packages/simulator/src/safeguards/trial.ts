@@ -22,7 +22,7 @@ export interface Policy {
 }
 
 export class Trial {
-  /** These sets have the keys of process instances. */
+  /** The keys of the process instances whose jobs have no injected fault. The next two sets also hold instance keys. */
   readonly healthy = new Set<string>();
   readonly completed = new Set<string>();
   readonly withIncident = new Set<string>();
@@ -47,7 +47,10 @@ export class Trial {
     return this.#policy !== undefined;
   }
 
-  /** Whether a worker is idle beside a job that no handler has begun. Only handlers count for the policy, and buffers do not. */
+  /**
+   * Whether a worker is idle although the policy would let it start a waiting job. Only running handlers count towards the
+   * policy's limits, not buffered jobs.
+   */
   get wastesWorker(): boolean {
     const { paused = false, maxActive = Infinity, rate } = this.#policy ?? {};
     const { runs } = this;
@@ -80,7 +83,7 @@ export class Trial {
     await this.product.require(deploymentRequest({ kind: 'deploy', caller: '', api: 'grpc', files }));
   }
 
-  /** Does nothing in the run without the safeguard. */
+  /** Sets the job policy, but does nothing in the run without the safeguard. */
   async setPolicy(policy: Policy): Promise<void> {
     if (!this.isGuarded) return;
     const body = { jobType: JOB_TYPE, ...policy };
@@ -93,7 +96,9 @@ export class Trial {
     await this.product.sleep(200);
   }
 
-  /** Starts instances of the process `order` at a fixed pace. A start that back-pressure rejects is no accepted work. */
+  /**
+   * Starts instances of the process `order` at a fixed pace. A start that back-pressure rejects does not count as healthy work.
+   */
   start(count: number, intervalMs = 0, variables: Variables = {}): Promise<void> {
     return this.atPace(count, intervalMs, async () => {
       const key = await this.create('order', variables);
@@ -107,7 +112,7 @@ export class Trial {
     );
   }
 
-  /** @returns the key of the instance, or undefined if back-pressure has rejected the start */
+  /** Starts an instance, and returns its key or undefined if back-pressure has rejected the start. */
   async create(bpmnProcessId: string, variables: Variables = {}): Promise<string | undefined> {
     const { status, body } = await this.product.send({
       api: 'grpc',

@@ -5,7 +5,7 @@ import type { MessageReader } from '../explorer/product/open-call.js';
 import type { SimulatedProcess } from '../simulated-process.js';
 import type { LiveProduct } from './live-product.js';
 
-/** The initial window of HTTP/2: so much arrives at a client that does not read. */
+/** The initial HTTP/2 flow-control window: this many bytes reach a client even if it does not read. */
 const WINDOW_BYTES = 65_535;
 const RETRY_MS = 100;
 

@@ -2,8 +2,8 @@
 import { brokerOf, electableBrokers, partitionOf, type ClusterConfiguration } from '@grevy/scaling';
 
 /**
- * @param fewestReplicas that may lead a partition at any time
- * @returns the first one that does not hold
+ * Returns the name of the first invariant that a new configuration breaks, or undefined if all hold.
+ * @param fewestReplicas the minimum number of replicas that must be eligible to lead each partition
  */
 export function brokenInvariant(
   before: ClusterConfiguration,

@@ -1,10 +1,8 @@
 /**
- * One change of a running cluster under one seed, in which the coordinator, the source or the target of a step is killed. The
- * coordinator, the brokers with their engines, and the gateway with its client and worker are the real ones; NATS is a model.
- *
- * What must hold: the change ends with the planned configuration; every version on the way meets its invariants; voters and
- * streams end where the configuration says; every instance and job that was confirmed ends once; every partition takes new
- * instances; and the replicas of each partition come to the same state.
+ * Simulates one configuration change of a running cluster from a seed, during which the coordinator or a step's source or target
+ * broker is killed. Everything is real code except NATS.
+ * It checks that the change ends as planned, that every intermediate configuration is valid, that NATS voters and streams match
+ * the configuration, that all confirmed work ends once, that every partition gets new instances, and that replicas converge.
  */
 import { messageOf } from '@grevy/protocol/message-of';
 import { drive, VirtualRuntime } from '@grevy/runtime';
@@ -34,9 +32,12 @@ const START_MS = 1_700_000_000_000;
 const LONGEST_WAIT_MS = 120_000;
 const POLL_MS = 250;
 const LONGEST_ORDER_PAUSE_MS = 5000;
-/** Both shorter and longer than the others take to notice it. */
+/**
+ * The longest downtime of a broker. Random downtimes up to this are sometimes shorter and sometimes longer than failure detection
+ * takes.
+ */
 const LONGEST_DOWNTIME_MS = 6000;
-/** In this share of the runs the coordinator also hangs for a while, and then goes on with what it believes. */
+/** The share of runs in which the coordinator also hangs for a while, and then continues with an outdated view. */
 const HANGING_COORDINATORS = 0.25;
 
 export interface ScalingSimulationResult {
@@ -49,7 +50,10 @@ export interface ScalingSimulationResult {
   readonly compared: number;
 }
 
-/** @throws {Error} what did not hold; the same seed gives the same run */
+/**
+ * Runs the simulation. The same seed always gives the same run.
+ * @throws {Error} if an invariant is violated
+ */
 export async function simulateScaling(seed: number): Promise<ScalingSimulationResult> {
   const scenario = scenarioOf(seed);
   return new SimulatedChange(seed, scenario).run().catch((error: unknown) => {
@@ -66,7 +70,7 @@ class SimulatedChange {
   readonly #placement: SimulatedPlacement;
   readonly #clients: SimulatedClients;
   readonly #events: ConfirmedEvents;
-  /** By node id. */
+  /** The coordinator of each broker, by node ID. */
   readonly #coordinators = new Map<number, Coordinator>();
   readonly #failed: Promise<never>;
   #fail: (error: unknown) => void = () => undefined;
@@ -117,7 +121,7 @@ class SimulatedChange {
     };
   }
 
-  /** @returns the number of steps */
+  /** Runs the change under load with its crash, checks the result, and returns the number of planned steps. */
   async #change(): Promise<number> {
     const { request, lostBrokerId, after } = this.scenario;
     await this.#clients.deploy();
@@ -161,7 +165,7 @@ class SimulatedChange {
     await this.#until(async () => {
       if (!isNeeded()) return undefined;
       const coordinator = this.#coordinators.get(this.#coordinatorId ?? -1);
-      // A coordinator that is killed does not respond.
+      // The request has a timeout, because a killed coordinator never responds.
       const outcome = coordinator && (await Promise.race([send(coordinator), this.#outside.sleep(1000)]));
       if (outcome === undefined) return 'No coordinator responds.';
       if (isRefusal(outcome)) return outcome.message;
@@ -188,13 +192,16 @@ class SimulatedChange {
     await this.#request((coordinator) => coordinator.change(request, false), isNeeded);
   }
 
-  /** Partitions that are being added cannot be cancelled, so the change may complete instead. */
+  /** Tries to cancel the change. The addition of partitions cannot be cancelled, so the change may complete instead. */
   async #cancel(changeId: number): Promise<void> {
     const isPending = () => this.#brokers.configuration.newest.pendingChange !== undefined;
     await this.#request((coordinator) => coordinator.cancel(changeId), isPending);
   }
 
-  /** A broker can be removed only while it is a member, which it may not be yet, or not any more. */
+  /**
+   * Removes a lost broker by force. That only works while it is a member, so this first waits until it has joined or the change
+   * has ended.
+   */
   async #removeByForce(lost: number, changeId: number): Promise<void> {
     const { configuration } = this.#brokers;
     const stateOfLost = () => configuration.newest.brokers.find(({ id }) => id === lost)?.state;
@@ -204,7 +211,7 @@ class SimulatedChange {
     await this.#request((coordinator) => coordinator.change(request, false), isNeeded);
   }
 
-  /** @returns the id of the broker, once it is killed */
+  /** Kills a broker at the given point of the change, and resolves with its ID. */
   #crashAt({ victim, stepIndex, writes }: Crash, steps: readonly ChangeStep[]): Promise<number> {
     const { configuration, processes } = this.#brokers;
     let versionsInStep = 0;
@@ -214,7 +221,7 @@ class SimulatedChange {
         if (completed === stepIndex) versionsInStep += 1;
         if (this.#crashed !== undefined || (completed <= stepIndex && versionsInStep <= writes)) return;
         const nodeId = (this.#crashed = this.#brokerInRole(victim, steps[stepIndex]));
-        // Either before anybody has heard of this version, or in the middle of what follows from it.
+        // The broker is killed either before any broker learns of this version, or while they are acting on it.
         this.#runtime.after(this.#runtime.random() < 0.5 ? 0 : this.#upTo(2 * POLL_MS), () => {
           processes[nodeId]?.kill();
           resolve(nodeId);
@@ -223,7 +230,10 @@ class SimulatedChange {
     });
   }
 
-  /** Where a step has no source, it is the broker that leads its partition, or another member. */
+  /**
+   * Returns the broker that has a role in a step. If the step has no source, the partition's leader or another member is used
+   * instead.
+   */
   #brokerInRole(role: Crash['victim'], step: ChangeStep | undefined): number {
     const brokers = this.#brokers;
     const { newest } = brokers.configuration;
@@ -293,7 +303,7 @@ class SimulatedChange {
     }
   }
 
-  /** @param problemOf says what does not hold yet */
+  /** Polls until `problemOf` returns undefined, and throws the remaining problem if that takes too long. */
   async #until(problemOf: () => string | undefined | Promise<string | undefined>): Promise<void> {
     const deadlineMs = this.#runtime.monotonicMs() + LONGEST_WAIT_MS;
     for (;;) {

@@ -7,21 +7,27 @@ export interface Scenario {
   /** How many brokers run, including those that wait to be added. */
   readonly started: number;
   readonly request: ChangeRequest;
-  /** Lost for good before the request. */
+  /** A broker that is permanently lost before the change is requested. */
   readonly lostBrokerId?: number;
-  /** What follows the crash: by default a restart. After `loss` the broker is removed by force. */
+  /**
+   * What happens after the crash. By default the broker restarts; `cancel` also cancels the change, and `loss` removes the broker
+   * by force.
+   */
   readonly after?: 'cancel' | 'loss';
 }
 
 export interface Crash {
   readonly victim: 'coordinator' | 'source' | 'target';
   readonly stepIndex: number;
-  /** How many versions that step has stored by then. If it stores fewer, the crash comes at its end. */
+  /**
+   * The number of configuration versions that the step has stored before the crash. If it stores fewer, the crash comes at its
+   * end.
+   */
   readonly writes: number;
 }
 
 const VICTIMS = ['coordinator', 'source', 'target'] as const;
-/** A step stores at most two versions before the one that completes it. */
+/** The number of crash points within a step, which stores at most two versions before the version that completes it. */
 const PHASES = 3;
 
 function cluster(clusterSize: number, partitionsCount: number, replicationFactor: number): ClusterDimensions {
@@ -67,7 +73,7 @@ export function scenarioOf(seed: number): Scenario {
   return pick(SCENARIOS, seed);
 }
 
-/** 1,000 seeds reach every phase of every step of plans with up to 11 steps. */
+/** Returns the crash for a seed. 1,000 consecutive seeds cover every phase of every step in plans with up to 11 steps. */
 export function crashOf(seed: number, steps: readonly ChangeStep[]): Crash {
   const round = Math.floor(seed / SCENARIOS.length);
   const point = Math.floor(round / VICTIMS.length);

@@ -7,7 +7,7 @@ const LATEST_NOTIFICATION_MS = 300;
 const FAILED_REQUESTS = 0.02;
 
 export class SimulatedConfiguration {
-  /** By node id, the version that each broker has on its disk, and who follows it there. */
+  /** For each node ID, the configuration version that the broker has on its disk, and the broker's current process. */
   readonly #brokers = new Map<number, { known: KnownConfiguration; process: SimulatedProcess }>();
   readonly #stored: KnownConfiguration;
 
@@ -19,7 +19,7 @@ export class SimulatedConfiguration {
     return this.#stored.current;
   }
 
-  /** Calls with every version, at the moment when it is stored. */
+  /** Registers a listener that is called with each version at the moment when it is stored. */
   onStored(listener: (configuration: ClusterConfiguration) => void): void {
     this.#stored.onChange(() => listener(this.newest));
   }
@@ -28,7 +28,7 @@ export class SimulatedConfiguration {
     return this.#brokers.get(nodeId)?.known.current ?? this.first;
   }
 
-  /** As a broker has it, which starts with the version that it knew last. */
+  /** Returns a broker's connection to the store. It starts with the version that this broker knew last. */
   connect(nodeId: number, process: SimulatedProcess): ConfigurationStore {
     const known = new KnownConfiguration(this.knownTo(nodeId));
     this.#brokers.set(nodeId, { known, process });

@@ -1,6 +1,6 @@
 /**
- * Which servers vote in JetStream, and which have the streams of each partition. As in NATS, a move takes time, ends even if
- * its target is down, and is carried out for whoever asks, also for a deposed coordinator.
+ * Simulates which servers vote in JetStream, and which hold the streams of each partition. As in NATS, moving a stream takes
+ * time, completes even if the target is down, and is carried out for any caller, even a deposed coordinator.
  */
 import type { Runtime } from '@grevy/protocol';
 import {
@@ -22,11 +22,11 @@ const LONGEST_ELECTION_MS = 200;
 
 export class SimulatedPlacement {
   readonly #voters: Set<number>;
-  /** By partition. The streams of a new one are created where the configuration says. */
+  /** The brokers that hold each partition's streams. A new partition's streams are created where the configuration says. */
   readonly #streams = new Map<number, readonly number[]>();
   readonly #moving = new Set<number>();
 
-  /** @param onError is told of a request that would put data at risk */
+  /** @param onError is called for a request that would put data at risk */
   constructor(
     private readonly brokers: SimulatedBrokers,
     private readonly runtime: Runtime,
@@ -38,7 +38,7 @@ export class SimulatedPlacement {
     configuration.onStored((stored) => this.#createStreams(stored));
   }
 
-  /** As the coordinator in a process has them. */
+  /** Returns the interfaces through which the coordinator in this process manages voters and streams. */
   connect(process: SimulatedProcess): { readonly voters: Voters; readonly streams: StreamPlacement } {
     const request = async (execute: () => Progress) => {
       await process.sleep(process.random() * LONGEST_REQUEST_MS);
