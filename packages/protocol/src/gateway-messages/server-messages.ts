@@ -1,5 +1,5 @@
 /**
- * The messages and calls of the gateway as it sees them itself. Generated from gateway.proto by
+ * The messages and calls of the gateway as the server sees them. Generated from gateway.proto by
  * scripts/generate-gateway-messages.mjs; never edited by hand.
  *
  * A request has every field (proto3 defaults are filled in); 64-bit integers are exact.
@@ -70,9 +70,9 @@ export interface ActivateJobsRequest {
   /** How long the jobs are locked, in milliseconds. */
   readonly timeout: Int64;
   readonly maxJobsToActivate: number;
-  /** Empty: all visible variables. */
+  /** The names of the variables to fetch. An empty list fetches all visible variables. */
   readonly fetchVariable: readonly string[];
-  /** Milliseconds; 0: the default of the gateway; negative: no long polling. */
+  /** The long-polling timeout in milliseconds. 0 selects the gateway's default, and a negative value disables long polling. */
   readonly requestTimeout: Int64;
   readonly tenantIds: readonly string[];
   readonly tenantFilter: TenantFilter;
@@ -93,28 +93,28 @@ export interface ActivatedJob {
   readonly processDefinitionKey: Int64 | number;
   readonly elementId: string;
   readonly elementInstanceKey: Int64 | number;
-  /** A JSON object of strings. */
+  /** The job's headers, as a JSON object of strings. */
   readonly customHeaders: string;
   readonly worker: string;
   readonly retries: number;
   /** Epoch milliseconds at which the lock ends. */
   readonly deadline: Int64 | number;
-  /** A JSON object. */
+  /** The variables, as a JSON object. */
   readonly variables: string;
   readonly tenantId: string;
-  /** Only for the job of a task listener. */
+  /** The user task. It is only set for the job of a task listener. */
   readonly userTask?: UserTaskProperties;
-  /** Since 8.9. */
+  /** Since 8.9. The kind of the job. */
   readonly kind: JobKind;
-  /** Since 8.9. UNSPECIFIED unless the job is that of a listener. */
+  /** Since 8.9. The event that a listener's job handles; UNSPECIFIED for all other jobs. */
   readonly listenerEventType: ListenerEventType;
   /** Since 8.9. The tags of the process instance. */
   readonly tags: readonly string[];
-  /** Since 8.10. Polls get higher priorities first. */
+  /** Since 8.10. Polls get jobs with a higher priority first. */
   readonly priority: number;
-  /** Since 8.10. Empty if the process instance had none when the job was created. */
+  /** Since 8.10. The business id that the process instance had when the job was created; empty if it had none. */
   readonly businessId: string;
-  /** Only if the job was activated with a lease. */
+  /** The lease token. It is only set if the job was activated with a lease. */
   readonly jobLeaseToken?: string;
   /** Since 8.10. Always "default". */
   readonly physicalTenantId: string;
@@ -138,7 +138,7 @@ export interface StreamActivatedJobsRequest {
   readonly worker: string;
   /** How long a pushed job is locked, in milliseconds. */
   readonly timeout: Int64;
-  /** Empty: all visible variables. */
+  /** The names of the variables to fetch. An empty list fetches all visible variables. */
   readonly fetchVariable: readonly string[];
   readonly tenantIds: readonly string[];
   readonly tenantFilter: TenantFilter;
@@ -155,12 +155,12 @@ export type CancelProcessInstanceResponse = Readonly<Record<never, never>>;
 
 export interface CompleteJobRequest {
   readonly jobKey: Int64;
-  /** A JSON object. */
+  /** The variables, as a JSON object. */
   readonly variables: string;
   readonly result?: JobResult;
-  /** Required if the job was activated with a lease. */
+  /** The lease token of the activation. It is required if the job was activated with a lease. */
   readonly jobLeaseToken?: string;
-  /** Is assigned to the process instance of the job. */
+  /** The business id to assign to the process instance of the job. */
   readonly businessId?: string;
 }
 
@@ -168,7 +168,7 @@ export interface JobResult {
   readonly denied?: boolean;
   readonly corrections?: JobResultCorrections;
   readonly deniedReason?: string;
-  /** userTask or adHocSubProcess. */
+  /** The kind of result: "userTask" or "adHocSubProcess". */
   readonly type?: string;
   readonly activateElements: readonly JobResultActivateElement[];
   readonly isCompletionConditionFulfilled?: boolean;
@@ -190,21 +190,21 @@ export interface StringList {
 
 export interface JobResultActivateElement {
   readonly elementId: string;
-  /** A JSON object. */
+  /** The variables, as a JSON object. */
   readonly variables: string;
 }
 
 export type CompleteJobResponse = Readonly<Record<never, never>>;
 
 export interface CreateProcessInstanceRequest {
-  /** Used only if bpmnProcessId is empty. */
+  /** The process definition to start. It is used only if bpmnProcessId is empty. */
   readonly processDefinitionKey: Int64;
   readonly bpmnProcessId: string;
-  /** -1: the latest. */
+  /** The version of the process to start, or -1 for the latest. */
   readonly version: number;
-  /** A JSON object. */
+  /** The variables, as a JSON object. */
   readonly variables: string;
-  /** Empty: the none start event. */
+  /** The elements at which the instance starts. With an empty list, it starts at the none start event. */
   readonly startInstructions: readonly ProcessInstanceCreationStartInstruction[];
   readonly tenantId: string;
   readonly operationReference?: Int64;
@@ -232,16 +232,16 @@ export interface CreateProcessInstanceResponse {
   readonly version: number;
   readonly processInstanceKey: Int64 | number;
   readonly tenantId: string;
-  /** Since 8.9. */
+  /** Since 8.9. The tags of the process instance. */
   readonly tags: readonly string[];
   readonly businessId?: string;
 }
 
 export interface CreateProcessInstanceWithResultRequest {
   readonly request: CreateProcessInstanceRequest | null;
-  /** Milliseconds; 0 or less: the default of the gateway. */
+  /** How long to wait for the result, in milliseconds. 0 or less selects the gateway's default. */
   readonly requestTimeout: Int64;
-  /** Empty: all variables of the root scope. */
+  /** The names of the variables to return. An empty list returns all variables of the root scope. */
   readonly fetchVariables: readonly string[];
 }
 
@@ -250,19 +250,19 @@ export interface CreateProcessInstanceWithResultResponse {
   readonly bpmnProcessId: string;
   readonly version: number;
   readonly processInstanceKey: Int64 | number;
-  /** A JSON object. */
+  /** The variables, as a JSON object. */
   readonly variables: string;
   readonly tenantId: string;
-  /** Since 8.9. */
+  /** Since 8.9. The tags of the process instance. */
   readonly tags: readonly string[];
   readonly businessId?: string;
 }
 
 export interface EvaluateDecisionRequest {
   readonly decisionKey: Int64;
-  /** Wins over the key. */
+  /** The id of the decision. If it is set, decisionKey is ignored. */
   readonly decisionId: string;
-  /** A JSON object. */
+  /** The variables, as a JSON object. */
   readonly variables: string;
   readonly tenantId: string;
 }
@@ -274,11 +274,11 @@ export interface EvaluateDecisionResponse {
   readonly decisionVersion: number;
   readonly decisionRequirementsId: string;
   readonly decisionRequirementsKey: Int64 | number;
-  /** JSON of any type; empty if the evaluation failed. */
+  /** The decision's result as JSON text; empty if the evaluation failed. */
   readonly decisionOutput: string;
-  /** In the order of evaluation: required decisions first. */
+  /** The evaluated decisions in the order of their evaluation, so required decisions come first. */
   readonly evaluatedDecisions: readonly EvaluatedDecision[];
-  /** As the next, only if the evaluation failed. */
+  /** This field and failureMessage are only set if the evaluation failed. */
   readonly failedDecisionId: string;
   readonly failureMessage: string;
   readonly tenantId: string;
@@ -293,32 +293,32 @@ export interface EvaluatedDecision {
   readonly decisionName: string;
   readonly decisionVersion: number;
   readonly decisionType: string;
-  /** JSON of any type. */
+  /** The decision's result as JSON text. */
   readonly decisionOutput: string;
   readonly matchedRules: readonly MatchedDecisionRule[];
   readonly evaluatedInputs: readonly EvaluatedDecisionInput[];
   readonly tenantId: string;
-  /** Since 8.9. The key of the evaluation, a hyphen, and the number of this decision in it, from 1. */
+  /** Since 8.9. The key of the evaluation, a hyphen, and the 1-based number of this decision within the evaluation. */
   readonly decisionEvaluationInstanceKey: string;
 }
 
 export interface EvaluatedDecisionInput {
   readonly inputId: string;
   readonly inputName: string;
-  /** JSON of any type. */
+  /** The input's value as JSON text. */
   readonly inputValue: string;
 }
 
 export interface EvaluatedDecisionOutput {
   readonly outputId: string;
   readonly outputName: string;
-  /** JSON of any type. */
+  /** The output's value as JSON text. */
   readonly outputValue: string;
 }
 
 export interface MatchedDecisionRule {
   readonly ruleId: string;
-  /** From 1. */
+  /** The 1-based position of the rule in the decision table. */
   readonly ruleIndex: number;
   readonly evaluatedOutputs: readonly EvaluatedDecisionOutput[];
 }
@@ -343,14 +343,14 @@ export interface DeployResourceRequest {
 }
 
 export interface Resource {
-  /** The suffix decides the type: .bpmn, .dmn or .form. */
+  /** The file name, whose extension (.bpmn, .dmn or .form) decides the type of the resource. */
   readonly name: string;
   readonly content: Uint8Array;
 }
 
 export interface DeployResourceResponse {
   readonly key: Int64 | number;
-  /** Processes, then decisions, then decision requirements, then forms. */
+  /** The deployed items: first processes, then decisions, then decision requirements, then forms. */
   readonly deployments: readonly Deployment[];
   readonly tenantId: string;
 }
@@ -401,11 +401,11 @@ export interface FailJobRequest {
   readonly jobKey: Int64;
   readonly retries: number;
   readonly errorMessage: string;
-  /** Milliseconds. */
+  /** The delay in milliseconds before the job can be activated again. */
   readonly retryBackOff: Int64;
-  /** A JSON object. */
+  /** The variables, as a JSON object. */
   readonly variables: string;
-  /** Required if the job was activated with a lease. */
+  /** The lease token of the activation. It is required if the job was activated with a lease. */
   readonly jobLeaseToken?: string;
 }
 
@@ -415,9 +415,9 @@ export interface ThrowErrorRequest {
   readonly jobKey: Int64;
   readonly errorCode: string;
   readonly errorMessage: string;
-  /** A JSON object. */
+  /** The variables, as a JSON object. */
   readonly variables: string;
-  /** Required if the job was activated with a lease. */
+  /** The lease token of the activation. It is required if the job was activated with a lease. */
   readonly jobLeaseToken?: string;
 }
 
@@ -426,13 +426,13 @@ export type ThrowErrorResponse = Readonly<Record<never, never>>;
 export interface PublishMessageRequest {
   readonly name: string;
   readonly correlationKey: string;
-  /** Milliseconds. */
+  /** How long the message is buffered, in milliseconds. */
   readonly timeToLive: Int64;
   readonly messageId: string;
-  /** A JSON object. */
+  /** The variables, as a JSON object. */
   readonly variables: string;
   readonly tenantId: string;
-  /** A waiting process instance must have this business id; a new one gets it. */
+  /** The message only correlates to a waiting instance with this business id, and an instance that it starts gets the id. */
   readonly businessId?: string;
 }
 
@@ -450,9 +450,9 @@ export type ResolveIncidentResponse = Readonly<Record<never, never>>;
 
 export interface SetVariablesRequest {
   readonly elementInstanceKey: Int64;
-  /** A JSON object. */
+  /** The variables, as a JSON object. */
   readonly variables: string;
-  /** True: exactly in this scope; false: in the scope that has the variable, else in the root scope. */
+  /** Whether to set the variables in exactly this scope. Otherwise each goes to the scope that has it, or else to the root scope. */
   readonly local: boolean;
   readonly operationReference?: Int64;
 }
@@ -469,7 +469,7 @@ export interface TopologyResponse {
   readonly partitionsCount: number;
   readonly replicationFactor: number;
   readonly gatewayVersion: string;
-  /** Since 8.9. */
+  /** Since 8.9. The id of the cluster. */
   readonly clusterId: string;
 }
 
@@ -481,7 +481,7 @@ export interface BrokerInfo {
   readonly version: string;
   /** Since 8.10. The node id as text. */
   readonly brokerId: string;
-  /** Since 8.10. Empty if the broker has none. */
+  /** Since 8.10. The broker's zone; empty if it has none. */
   readonly zone: string;
 }
 
@@ -495,7 +495,7 @@ export interface UpdateJobRetriesRequest {
   readonly jobKey: Int64;
   readonly retries: number;
   readonly operationReference?: Int64;
-  /** Checked if it is sent. */
+  /** The lease token of the activation. It is optional, and is checked only if it is sent. */
   readonly jobLeaseToken?: string;
 }
 
@@ -503,10 +503,10 @@ export type UpdateJobRetriesResponse = Readonly<Record<never, never>>;
 
 export interface UpdateJobTimeoutRequest {
   readonly jobKey: Int64;
-  /** Milliseconds from now. */
+  /** The job's new timeout, in milliseconds from now. */
   readonly timeout: Int64;
   readonly operationReference?: Int64;
-  /** Checked if it is sent. */
+  /** The lease token of the activation. It is optional, and is checked only if it is sent. */
   readonly jobLeaseToken?: string;
 }
 
@@ -514,10 +514,10 @@ export type UpdateJobTimeoutResponse = Readonly<Record<never, never>>;
 
 export interface UpdateJobPriorityRequest {
   readonly jobKey: Int64;
-  /** Required. */
+  /** The job's new priority. This field is required. */
   readonly priority?: number;
   readonly operationReference?: Int64;
-  /** Checked if it is sent. */
+  /** The lease token of the activation. It is optional, and is checked only if it is sent. */
   readonly jobLeaseToken?: string;
 }
 
@@ -540,31 +540,31 @@ export interface ModifyProcessInstanceRequest {
 
 export interface ActivateInstruction {
   readonly elementId: string;
-  /** 0 or less: the engine chooses. */
+  /** The ancestor scope in which to activate the element. With 0 or less, the engine chooses it. */
   readonly ancestorElementInstanceKey: Int64;
   readonly variableInstructions: readonly VariableInstruction[];
 }
 
 export interface VariableInstruction {
-  /** A JSON object. */
+  /** The variables, as a JSON object. */
   readonly variables: string;
-  /** Element id; empty: the scope of the process instance. */
+  /** The id of the element whose scope gets the variables; empty for the process instance. */
   readonly scopeId: string;
 }
 
 export interface TerminateInstruction {
   readonly elementInstanceKey: Int64;
-  /** Instead of the key: all active instances of this element. */
+  /** Selects all active instances of this element, as an alternative to an element instance key. */
   readonly elementId: string;
 }
 
 export interface MoveInstruction {
   readonly sourceElementInstanceKey: Int64;
-  /** Instead of the key: all active instances of this element. */
+  /** Selects all active instances of this element, as an alternative to an element instance key. */
   readonly sourceElementId: string;
   readonly targetElementId: string;
   readonly variableInstructions: readonly VariableInstruction[];
-  /** 0 or less: the engine chooses. */
+  /** The ancestor scope in which to activate the element. With 0 or less, the engine chooses it. */
   readonly ancestorElementInstanceKey: Int64;
   readonly inferAncestorScopeFromSourceHierarchy: boolean;
   readonly useSourceParentKeyAsAncestorScopeKey: boolean;
@@ -597,9 +597,9 @@ export interface DeleteResourceRequest {
 }
 
 export interface DeleteResourceResponse {
-  /** Since 8.9. */
+  /** Since 8.9. The key of the deleted resource. */
   readonly resourceKey: string;
-  /** Only if history is deleted. */
+  /** The batch operation that deletes the resource's history. It is only set if history is deleted. */
   readonly batchOperation?: BatchOperationCreatedResult;
 }
 
@@ -610,7 +610,7 @@ export interface BatchOperationCreatedResult {
 
 export interface BroadcastSignalRequest {
   readonly signalName: string;
-  /** A JSON object. */
+  /** The variables, as a JSON object. */
   readonly variables: string;
   readonly tenantId: string;
 }
@@ -622,9 +622,9 @@ export interface BroadcastSignalResponse {
 
 export interface EvaluateConditionalRequest {
   readonly tenantId: string;
-  /** Absent: the latest version of every process. */
+  /** The process definition to evaluate. If it is absent, the latest version of every process is evaluated. */
   readonly processDefinitionKey?: Int64;
-  /** A JSON object. */
+  /** The variables, as a JSON object. */
   readonly variables: string;
 }
 
