@@ -1,4 +1,4 @@
-/** A duration in ISO 8601 with hours as the largest unit, as Zeebe's messages and JSON bodies show it: `PT1H5M`, `PT0.2S`. */
+/** Formats a duration in ISO 8601 with hours as the largest unit, as Zeebe's messages and JSON bodies do: `PT1H5M`, `PT0.2S`. */
 
 export function isoDuration(durationMs: number): string {
   const sign = durationMs < 0 ? '-' : '';

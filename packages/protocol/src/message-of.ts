@@ -1,8 +1,8 @@
-/** The message of whatever was thrown. */
+/** Returns the error message of any thrown value. */
 
 export function messageOf(error: unknown): string {
   try {
-    // A connection that was tried at several addresses fails with all their errors and no message of its own.
+    // When a connection fails at several addresses, the AggregateError has no message, so the inner errors' messages are joined.
     if (error instanceof AggregateError && error.message === '')
       return error.errors.map(messageOf).join('; ');
     return String(error instanceof Error ? error.message : error);

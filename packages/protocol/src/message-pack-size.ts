@@ -23,7 +23,10 @@ const CLOSING_BRACE = 0x7d;
 const FLOAT_BYTES = 9;
 /** Integers with more digits than this need MessagePack's largest integer format. */
 const MAX_SHORT_DIGITS = 10;
-/** A longer number is neither a double nor a 64-bit integer. MessagePack has no form for it, so it counts as text. */
+/**
+ * The maximum length of a number's text. A longer number fits neither a double nor a 64-bit integer, so its size is counted as a
+ * string's.
+ */
 const MAX_FLOAT_LENGTH = 26;
 
 /** Returns the length of a text in UTF-8 bytes. */

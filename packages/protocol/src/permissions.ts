@@ -77,7 +77,7 @@ export type UserTaskProperty = (typeof USER_TASK_PROPERTIES)[number];
 
 /** The resources to which a permission applies. */
 export interface Scope {
-  /** Exact ids, or `ANY_RESOURCE`. */
+  /** The IDs of the permitted resources, or `ANY_RESOURCE` for all resources. */
   readonly resourceIds: readonly string[];
   readonly properties: readonly UserTaskProperty[];
 }

@@ -27,12 +27,12 @@ export interface RecordOf<V extends ValueType> {
   /** Position of the log command whose processing wrote this record; -1 if none did. */
   readonly sourceRecordPosition: number;
   readonly key: Key;
-  /** Epoch milliseconds. */
+  /** The record's time, in epoch milliseconds. */
   readonly timestamp: number;
   readonly recordType: RecordType;
   readonly valueType: V;
   readonly intent: IntentOf<V>;
-  /** `NULL_VAL` on every command and event. */
+  /** Why a command was rejected; `NULL_VAL` if the record is a command or an event. */
   readonly rejectionType: RejectionType;
   readonly rejectionReason: string;
   /** `major.minor.patch` of the software that wrote the record. */

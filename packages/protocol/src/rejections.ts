@@ -12,7 +12,7 @@ export const REJECTION_TYPES = {
    * Only a command that carries permissions can get this rejection, so it never reaches a broker too old to know it (spec 32 §4).
    */
   FORBIDDEN: { id: 7, grpcStatus: 'PERMISSION_DENIED' },
-  /** Not a rejection. */
+  /** The rejection type of a record that is not a rejection. */
   NULL_VAL: { id: 255, grpcStatus: 'UNKNOWN' },
 } as const;
 

@@ -48,7 +48,7 @@ export function formatVariablePath(path: readonly PathStep[]): string {
     .join('');
 }
 
-/** Splits `PATH=VALUE` at the first equals sign outside backticks. Undefined if there is none. */
+/** Splits `PATH=VALUE` at the first equals sign outside backticks. Returns undefined if there is no such sign. */
 export function splitAssignment(text: string): readonly [path: string, value: string] | undefined {
   const path = /^(?:`[^`]*`|[^`=])*(?==)/.exec(text)?.[0];
   return path === undefined ? undefined : [path, text.slice(path.length + 1)];

@@ -132,7 +132,7 @@ type NamesWith<F extends FieldMap, P extends Presence> = {
   [N in keyof F]: F[N] extends Field<unknown, P> ? N : never;
 }[keyof F];
 
-/** What `create` needs: every required field, and any of the others. */
+/** The input of `create`: all required fields, and optionally the fields that have a default. */
 export type InputOfFields<F extends FieldMap> = Pick<ValueOfFields<F>, NamesWith<F, 'required'>> &
   Partial<Pick<ValueOfFields<F>, NamesWith<F, 'defaulted'>>>;
 
@@ -153,8 +153,8 @@ export interface ObjectSchema<F extends FieldMap> {
   /** Writes the binary form. */
   encode(writer: BatchWriter, value: ValueOfFields<F>): void;
   /**
-   * Reads the binary form.
-   * @throws DecodeError if the bytes are no such value.
+   * Decodes a value from its binary form.
+   * @throws DecodeError if the bytes do not encode a value of this type.
    */
   decode(reader: BatchReader): ValueOfFields<F>;
   /**

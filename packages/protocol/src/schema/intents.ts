@@ -1,4 +1,4 @@
-/** The description language for intents: what a record says happens, or shall happen, to an entity. */
+/** The types and functions that declare the intents of a value type, that is, its commands and events. */
 import { SINCE_8_3, type Since } from './since.js';
 
 /** The intent of a command. If `bans` is true, an unexpected failure while the command is processed bans the process instance. */

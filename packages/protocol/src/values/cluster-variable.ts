@@ -10,10 +10,10 @@ export const CLUSTER_VARIABLE_KINDS = ['JSON', 'SECRET_REFERENCE'] as const;
 
 export const clusterVariable = object((field) => ({
   name: field.identifier(),
-  /** Null in DELETE and DELETED. */
+  /** The variable's value as JSON; null in DELETE and DELETED. */
   value: field.jsonText(JSON_NULL),
   scope: field.enumeration(CLUSTER_VARIABLE_SCOPES, 'GLOBAL'),
-  /** Empty for a global variable. */
+  /** The variable's tenant; empty for a global variable. */
   tenantId: field.identifier(''),
   /** Named strings and numbers that searches can filter by. Expressions do not see them. */
   metadata: field.document(EMPTY_DOCUMENT, SINCE_8_10),

@@ -138,7 +138,7 @@ export const identityQuery = object((field) => ({
    * replaces the gateway's whole copy.
    */
   generation: field.string(''),
-  /** The key of the newest change in the copy. */
+  /** The key of the newest change that the gateway's copy of the identity data contains. */
   lastKey: field.key(NO_KEY),
   entries: field.listOf(identityEntry),
   hasMore: field.boolean(false),

@@ -38,7 +38,7 @@ export const NOT_REPORTED = -1;
 function entityFields(field: Words) {
   return {
     key: field.key(),
-    /** Epoch milliseconds; 0 if the source does not know. */
+    /** The creation time in epoch milliseconds; 0 if the source system does not provide it. */
     createdMs: field.long(0),
   };
 }

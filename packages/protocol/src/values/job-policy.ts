@@ -15,9 +15,9 @@ export const JOB_POLICY_PARTITION_ID = 1;
 export const jobPolicy = object((field) => ({
   tenantId: field.identifier(DEFAULT_TENANT_ID),
   jobType: field.identifier(),
-  /** Empty for all processes. */
+  /** The process to which the policy applies; empty for all processes. */
   bpmnProcessId: field.identifier(''),
-  /** Empty for all elements. */
+  /** The element to which the policy applies; empty for all elements. */
   elementId: field.identifier(''),
   initialBackoffMs: field.long(0),
   /** The factor by which the backoff grows with each failure, in percent. 200 doubles it. */

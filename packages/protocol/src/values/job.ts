@@ -112,7 +112,7 @@ export const jobIntents = {
   FAILED: event(6),
   UPDATE_RETRIES: command(7),
   RETRIES_UPDATED: event(8),
-  /** Legacy: not written any more. */
+  /** A legacy command that is no longer written. */
   CANCEL: banningCommand(9),
   CANCELED: event(10),
   THROW_ERROR: command(11),

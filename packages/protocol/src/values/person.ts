@@ -55,7 +55,7 @@ export const peopleQuery = object((field) => ({
    * replaces the gateway's whole copy.
    */
   generation: field.string(''),
-  /** The key of the newest change in the copy. */
+  /** The key of the newest change that the gateway's copy of the data contains. */
   lastKey: field.key(NO_KEY),
   entries: field.listOf(person),
   hasMore: field.boolean(false),

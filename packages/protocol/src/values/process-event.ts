@@ -7,11 +7,11 @@ import { object } from '../schema/object.js';
 import { STORED_ONLY_SINCE_1_4 } from '../schema/since.js';
 
 export const processEvent = object((field) => ({
-  /** Element instance key, or process definition key for a start event. */
+  /** The key of the element instance that receives the event, or the process definition key for a start event. */
   scopeKey: field.key(),
   /** The ID of the element that the event triggers. */
   targetElementId: field.identifier(),
-  /** Payload; empty in TRIGGERED. */
+  /** The event's variables; empty in TRIGGERED. */
   variables: field.document(EMPTY_DOCUMENT),
   processDefinitionKey: field.key(NO_KEY),
   processInstanceKey: field.key(NO_KEY),

@@ -25,7 +25,7 @@ export const processInstanceCreation = object((field) => ({
   processDefinitionKey: field.key(NO_KEY),
   /** The version of the process to start, or -1 for the latest. */
   version: field.int(-1),
-  /** Set only in CREATED. */
+  /** The key of the new instance; set only in CREATED. */
   processInstanceKey: field.key(NO_KEY),
   variables: field.document(EMPTY_DOCUMENT),
   /** Elements to start at; empty for the none start event. */

@@ -1,4 +1,7 @@
-/** PROCESS_INSTANCE_RESULT (spec 03 §8.13): the answer to "create with result". It is never on a log. */
+/**
+ * PROCESS_INSTANCE_RESULT (spec 03 §8.13): the response to creating an instance and awaiting its result. It is never written to a
+ * log.
+ */
 import { DEFAULT_TENANT_ID } from '../enums.js';
 import { EMPTY_DOCUMENT } from '../json-text.js';
 import { NO_KEY } from '../key.js';

@@ -1,4 +1,4 @@
-/** SCALE (ADR 165): partitions that were added get the global state. The value type is Grevy's own. */
+/** SCALE (ADR 165): the records that copy the global state to newly added partitions. The value type is specific to Grevy. */
 import { NO_KEY } from '../key.js';
 import type { Infer, VariantOf } from '../schema/description.js';
 import { command, event } from '../schema/intents.js';

@@ -14,7 +14,7 @@ export const signalSubscription = object((field) => ({
   signalName: field.identifier(''),
   /** Id of the catch or start event. */
   catchEventId: field.identifier(''),
-  /** Element instance; none for start events. */
+  /** The key of the element instance that waits for the signal; `NO_KEY` for a start event. */
   catchEventInstanceKey: field.key(NO_KEY),
   tenantId: field.identifier(DEFAULT_TENANT_ID, SHOWN_SINCE_8_3),
 }));

@@ -16,7 +16,7 @@ export const ACTOR_SOURCES = ['NONE', 'SENDER', 'ASSIGNEE'] as const;
 /** The last completion of a user task. */
 export const taskCompletion = object((field) => ({
   elementId: field.identifier(),
-  /** Empty if no person has completed the task. */
+  /** The user who completed the task; empty if no person has completed it. */
   username: field.identifier(''),
 }));
 export type TaskCompletion = Infer<typeof taskCompletion>;

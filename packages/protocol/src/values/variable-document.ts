@@ -53,7 +53,7 @@ export type VariableChange = Infer<typeof variableChange>;
 
 export const variableDocument = object(
   (field) => ({
-    /** Scope given by the client. */
+    /** The key of the scope whose variables the client wants to set. */
     scopeKey: field.key(),
     updateSemantics: field.enumeration(VARIABLE_UPDATE_SEMANTICS, 'PROPAGATE'),
     variables: field.document(EMPTY_DOCUMENT),
