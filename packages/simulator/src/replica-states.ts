@@ -1,4 +1,4 @@
-/** Whether replicas of a partition have the same state when they have read the log up to the same position. */
+/** Checks that the replicas of a partition have the same state when they have read the log up to the same position. */
 import type { Checkpoints } from '@grevy/store';
 
 export class ReplicaStates {

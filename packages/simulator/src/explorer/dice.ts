@@ -1,4 +1,4 @@
-/** The random choices of one scenario. */
+/** The seeded source of all random choices in one scenario. */
 
 export type Weighted<T> = readonly [weight: number, value: T];
 

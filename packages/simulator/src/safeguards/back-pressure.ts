@@ -1,4 +1,7 @@
-/** Workloads that back-pressure must not harm: ordinary load on an ordinary disk, and a quiet process beside a flood. */
+/**
+ * Workloads that back-pressure must not harm: ordinary load on an ordinary disk, and a low-volume process while another process
+ * overloads the cluster.
+ */
 import { Violation } from '../explorer/oracle.js';
 import { JOB_TYPE, type WorkerPlan } from './ordinary-worker.js';
 import type { Safeguard } from './safeguards.js';

@@ -1,4 +1,4 @@
-/** The real coordinator of changes on a simulated broker. */
+/** Runs the production coordinator of scaling changes on a simulated broker. */
 import { partitionScaling } from '@grevy/scaling';
 import { Coordinator, COORDINATING_PARTITION_ID } from '@grevy/scaling/changes';
 import type { SimulatedBrokers, StartedBroker } from '../simulated-brokers.js';

@@ -1,4 +1,4 @@
-/** Draws the Zeebe extensions of elements: what a task does, and the listeners, mappings and loops around it. */
+/** Generates random Zeebe extensions for elements: task definitions, listeners, variable mappings and loops. */
 import type { ModelElement } from '../../model-language.js';
 import { CANDIDATE_GROUPS, USERNAMES } from '../steps/identity-names.js';
 import type { Drawing } from './drawing.js';

@@ -1,4 +1,4 @@
-/** Draws the decision, the form and the script that models refer to. */
+/** Generates random versions of the decision, the form and the script that the generated models refer to. */
 import type { Dice } from '../dice.js';
 import type { ScenarioFile } from '../scenario.js';
 import { DECISION_ID, FORM_ID, SCRIPT_ID, VERSION_TAGS } from './names.js';

@@ -1,4 +1,4 @@
-/** Lets the import's commands reach an explored product, as its administrator. */
+/** Connects the import tool to the simulated product, authenticated as the administrator. */
 import { ServerConnection } from '@grevy/import';
 import { ADMINISTRATOR, type Json, type Product, type RestRequest } from '../product.js';
 

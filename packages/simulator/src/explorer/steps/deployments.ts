@@ -1,4 +1,4 @@
-/** Draws deployments: the first version of each process, and later versions of it. */
+/** Generates random deployments: the first version of each process, and later versions. */
 import { drawNextVersion, drawProcess } from '../models/draw-process.js';
 import { PROCESS_IDS } from '../models/names.js';
 import { drawResources } from '../models/resources.js';

@@ -1,4 +1,6 @@
-/** Draws the steps of a scenario, each from what the product has done so far (ADR 190). */
+/**
+ * Generates the random steps of a scenario. Each step is chosen based on the product's state after the earlier steps (ADR 190).
+ */
 import { Dice, type Weighted } from '../dice.js';
 import type { Keys } from '../keys.js';
 import { CLUSTER_VARIABLE_NAMES, DECISION_ID, FORM_ID, MESSAGE_NAMES, SCRIPT_ID } from '../models/names.js';

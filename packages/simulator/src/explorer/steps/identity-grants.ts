@@ -1,4 +1,7 @@
-/** Draws what an authorization grants: a few permissions on one type of resource, for one ID, for `*` or for a property of tasks. */
+/**
+ * Generates the random content of an authorization: a few permissions on one resource type, for one ID, for `*` or for a task
+ * property.
+ */
 import { RESOURCE_PERMISSIONS, type ResourceType, USER_TASK_PROPERTIES } from '@grevy/protocol';
 import { SECRET_NAME } from '../models/names.js';
 import { GROUPS, ROLE_IDS, STORED_TENANT_IDS, USERNAMES } from './identity-names.js';

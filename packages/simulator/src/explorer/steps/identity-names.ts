@@ -22,7 +22,7 @@ export const CANDIDATE_GROUPS = ['sales', 'support', 'Sales', 'board'] as const;
 
 export const ROLE_IDS = ['clerk', 'auditor'] as const;
 
-/** The tenants that are created in the opening of a scenario with multi-tenancy. */
+/** The tenants that the first steps of a scenario create if multi-tenancy is enabled. */
 export const STORED_TENANT_IDS = ['acme'] as const;
 
 export function tenantIdsOf({ hasTenants }: Installation): readonly string[] {

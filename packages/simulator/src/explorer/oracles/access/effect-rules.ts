@@ -67,7 +67,7 @@ const controlsBatch: Rule<'BATCH_OPERATION_LIFECYCLE_MANAGEMENT'> = ({ value }, 
 
 export const EFFECT_RULES: { readonly [V in ValueType]?: Rules<V> } = {
   JOB: {
-    // A job-based user task is a job for workers, and a task for people.
+    // A job-based user task may be completed with either permission: a worker's on the process, or a person's on the task.
     COMPLETED: (event, context) => updatesItsProcess(event, context) || onTask('COMPLETE')(event, context),
     // A job result for a suspended instance is rejected and yields the job, so the rule is the same as for a completion.
     YIELDED: (event, context) => updatesItsProcess(event, context) || onTask('COMPLETE')(event, context),

@@ -1,4 +1,7 @@
-/** Draws a loop that fails at one of its rows, a change of its list, and the different ways of writing that change. */
+/**
+ * Generates a random loop that fails at one row of its input list, a correction of that list, and equivalent ways to express the
+ * correction.
+ */
 import type { Dice } from '../../dice.js';
 import type { Item } from '../searches/item.js';
 

@@ -1,4 +1,4 @@
-/** What the oracle knows about one kind of entity. */
+/** The types that describe one kind of searchable entity to the search oracle. */
 import type { Json } from '../../product.js';
 import type { History } from './history.js';
 import type { Item } from './item.js';

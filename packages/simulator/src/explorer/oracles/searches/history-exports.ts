@@ -1,4 +1,4 @@
-/** The exports of instances, user tasks and the event log (docs/guides/analysis.md). */
+/** Checks the exports of instances, user tasks and the event log (docs/guides/analysis.md). */
 import { keyToText } from '@grevy/protocol';
 import type { Json } from '../../product.js';
 import { ELEMENT_INSTANCES } from './entities/element-instances.js';

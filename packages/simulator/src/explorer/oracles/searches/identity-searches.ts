@@ -1,4 +1,4 @@
-/** The searches for users, groups, roles, tenants, mapping rules and authorizations, and for their members. */
+/** Checks the searches for users, groups, roles, tenants, mapping rules and authorizations, and the searches for members. */
 import { meets } from './comparison.js';
 import { DEFAULT_ROLES, identitiesOf, type Name } from './entities/identities.js';
 import type { Condition, SearchRules } from './entity.js';

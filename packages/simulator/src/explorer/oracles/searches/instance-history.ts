@@ -1,4 +1,4 @@
-/** The lists of what has happened to one process instance, variable or job. */
+/** Checks the endpoints that list the history of one process instance, variable or job. */
 import { keyToText } from '@grevy/protocol';
 import { ELEMENT_INSTANCES } from './entities/element-instances.js';
 import { jobLifeCycles } from './entities/jobs.js';

@@ -1,4 +1,6 @@
-/** The processes that can be started by hand, and the requests that a person has started. */
+/**
+ * Checks the list of processes that a person can start, and the list of requests (process instances) that a person has started.
+ */
 import { isDeepStrictEqual } from 'node:util';
 import { documentEntries, keyToText } from '@grevy/protocol';
 import { ADMINISTRATOR } from '../../product.js';

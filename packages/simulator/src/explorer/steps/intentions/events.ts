@@ -1,4 +1,4 @@
-/** Triggering the events for which processes wait: messages, signals, conditions and timers. */
+/** Scenario steps that trigger the events for which processes wait: messages, signals, conditions and timers. */
 import { CORRELATION_KEYS, drawVariables, MESSAGE_NAMES, SIGNAL_NAMES } from '../../models/names.js';
 import { replayedRowsOf } from '../../engine-rows.js';
 import type { Fields, Intention } from '../intention.js';

@@ -1,4 +1,4 @@
-/** Creating, changing, canceling and deleting process instances, one at a time or in a batch operation. */
+/** Scenario steps that create, change, cancel and delete process instances, one at a time or in a batch operation. */
 import type { ExecutableProcess } from '@grevy/bpmn';
 import { drawValue, drawVariables, VARIABLE_NAMES } from '../../models/names.js';
 import { replayedRowsOf } from '../../engine-rows.js';
@@ -42,7 +42,7 @@ export const INSTANCE_INTENTIONS: readonly Intention[] = [
   },
 ];
 
-/** The elements at which a token can be put. */
+/** Returns the IDs of the elements that a start instruction or a modification can activate. */
 export function startableIds({ elements }: ExecutableProcess): readonly string[] {
   return elements
     .filter(

@@ -1,4 +1,4 @@
-/** What workers do with jobs, including the jobs of listeners and of ad-hoc sub-processes. */
+/** Scenario steps in which workers handle jobs, including the jobs of listeners and of ad-hoc sub-processes. */
 import type { ValueOf } from '@grevy/protocol';
 import { drawVariables, ERROR_CODES } from '../../models/names.js';
 import { replayedRowsOf } from '../../engine-rows.js';

@@ -1,4 +1,6 @@
-/** Migrations to another version or another process, with plans that the engine often accepts. */
+/**
+ * Scenario steps that migrate instances to another version or process. The plans are built so that the engine often accepts them.
+ */
 import type { ExecutableProcess, ProcessElement } from '@grevy/bpmn';
 import type { Fields, Intention } from '../intention.js';
 import type { ElementInstance, Situation } from '../situation.js';

@@ -1,4 +1,4 @@
-/** Modifications that activate, terminate and move tokens. */
+/** Scenario steps that modify process instances by activating, terminating and moving tokens. */
 import { drawVariables } from '../../models/names.js';
 import type { Fields, Intention } from '../intention.js';
 import type { ElementInstance, Situation } from '../situation.js';

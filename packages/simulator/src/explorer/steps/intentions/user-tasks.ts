@@ -1,4 +1,4 @@
-/** What people do with user tasks, both native ones and those that run as jobs. */
+/** Scenario steps in which people work on user tasks, both native and job-based. */
 import { USER_TASK_JOB_TYPE } from '@grevy/bpmn';
 import { drawVariables } from '../../models/names.js';
 import { replayedRowsOf } from '../../engine-rows.js';

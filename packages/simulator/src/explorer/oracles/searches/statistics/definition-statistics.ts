@@ -1,4 +1,4 @@
-/** Running instances and open message subscriptions, by process and by version. */
+/** Checks the statistics of running instances and open message subscriptions, by process and by version. */
 import { MESSAGE_SUBSCRIPTIONS } from '../entities/message-subscriptions.js';
 import { PROCESS_DEFINITIONS } from '../entities/process-definitions.js';
 import { PROCESS_INSTANCES } from '../entities/process-instances.js';

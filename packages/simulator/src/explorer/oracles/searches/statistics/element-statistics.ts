@@ -1,4 +1,4 @@
-/** How many tokens are at each element, and which sequence flows were taken. */
+/** Checks the statistics that show how many tokens are at each element and which sequence flows were taken. */
 import { keyToText } from '@grevy/protocol';
 import { ELEMENT_INSTANCES } from '../entities/element-instances.js';
 import { PROCESS_DEFINITIONS } from '../entities/process-definitions.js';

@@ -1,4 +1,4 @@
-/** Incidents by their message, by definition and by hour. */
+/** Checks the incident statistics by error message, by process definition and by hour. */
 import { keyToText } from '@grevy/protocol';
 import { activeIncidents } from '../entities/incidents.js';
 import { type Check, expectItems, pick, readItems } from '../inspection.js';

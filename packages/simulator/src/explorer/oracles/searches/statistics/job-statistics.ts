@@ -1,4 +1,4 @@
-/** The statistics of the jobs that were created in a period (docs/reference/rest.md, "Statistics"). */
+/** Checks the statistics of the jobs that were created in a period (docs/reference/rest.md, "Statistics"). */
 import { jobPolicyResult } from '@grevy/api';
 import { jobPolicyId, keyToText } from '@grevy/protocol';
 import { rowsOf } from '../../../engine-rows.js';
