@@ -3,6 +3,7 @@ import { GrevyClient } from '@grevy/client';
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
 import { modelToXml } from '@grevy/test-support/models/model-language';
 import { run } from '@grevy/test-support/processes/run-in-process';
+import { grevyArgumentsWith } from '@grevy/test-support/repository/pages';
 import { deployed, send } from '@grevy/test-support/rest/rest-calls';
 import { startEmbeddedApi } from '@grevy/test-support/server/embedded-api';
 
@@ -317,26 +318,37 @@ describe('a loop over travellers', () => {
     ]);
   });
 
+  const SKIP_RECIPE = ['docs/guides/errors-and-retries.md', 'grevy complete job'] as const;
+
+  async function skipFailedJob(type: string) {
+    const [, jobKey] = /"jobKey": ?"(\d+)"/.exec((await grevy(`incidents process:${type} --json`)).stdout);
+    for (const words of grevyArgumentsWith(...SKIP_RECIPE, { TYPE: type, JOB_KEY: jobKey }))
+      expect(await grevy(words.join(' '))).toMatchObject({ exitCode: 0 });
+  }
+
   it('says how to skip the failed row, and that advice works', { tags: 'long' }, async () => {
     const key = await failedAtSecond('cruise');
-    const removal = `retry ${key} --unset travellers[2]`;
-    expect((await grevy(removal)).stderr).toMatch(/job-policy pause.*grevy complete job/);
-    const { stdout } = await grevy(`${removal} --force`);
-    expect(stdout).toContain('grevy complete job');
+    const advice = grevyArgumentsWith(...SKIP_RECIPE).map((words) => `"grevy ${words.join(' ')}"`);
+    expect((await grevy(`retry ${key} --unset travellers[2]`)).stderr).toContain(advice.join(', '));
+
+    await skipFailedJob('cruise');
+
+    expect(await failJobs('cruise')).toMatchObject([{ traveller: { name: 'Cy' } }]);
+  });
+
+  it('says how to skip the job of a row that was removed by force', { tags: 'long' }, async () => {
+    const key = await failedAtSecond('ferry');
+    const { stdout } = await grevy(`retry ${key} --unset travellers[2] --force`);
+    expect(stdout).toMatch(/will skip travellers\[3\][^]*grevy complete job/);
     expect(stdout).not.toContain('--refresh');
-    await failJobs('cruise');
+    expect(await failJobs('ferry')).toMatchObject([{ traveller: { name: 'Bo' } }]);
     expect((await grevy(`retry ${key} --dry-run`)).stdout).not.toContain('--refresh');
 
-    const filter = { processInstanceKey: key, state: 'ACTIVE' };
-    const [{ jobKey }] = (await post('/incidents/search', { filter })).items;
-    for (const line of [
-      'job-policy pause cruise',
-      `retry ${jobKey}`,
-      `complete job ${jobKey}`,
-      'job-policy resume cruise',
-    ])
-      expect(await grevy(line)).toMatchObject({ exitCode: 0 });
-    expect(await failJobs('cruise')).toMatchObject([{ traveller: { name: 'Cy' } }]);
+    await skipFailedJob('ferry');
+
+    await expect
+      .poll(async () => (await send(server, 'GET', `/process-instances/${key}`)).body.state)
+      .toBe('COMPLETED');
   });
 
   it('is not made to skip a row without force', { tags: 'long' }, async () => {

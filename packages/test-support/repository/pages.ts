@@ -23,7 +23,7 @@ export type Example =
     }
   | { readonly kind: 'background'; readonly commands: readonly string[] };
 
-/** Blocks that only illustrate, and commands that need a network, a clone, Docker, Camunda or PostgreSQL. */
+/** Blocks that only illustrate, and commands that need more than a server. The tests of their subjects read them. */
 const NOT_RUN = [
   'csv',
   'feel',
@@ -39,6 +39,7 @@ const NOT_RUN = [
   'sh in-clone',
   'sh needs-docker',
   'sh needs-camunda',
+  'sh needs-incident',
   'sh needs-keycloak',
   'sh needs-postgresql',
 ];
@@ -73,6 +74,35 @@ export function examplesOf(page: string): readonly Example[] {
       }
     },
   );
+}
+
+/**
+ * A shell block, for the test of its subject.
+ * @param part a text that occurs in no other shell block of the page
+ */
+export function scriptWith(page: string, part: string): string {
+  const [script, ...others] = [...readText(page).matchAll(/^```(.*)\n([^]*?)^```$/gm)].flatMap(
+    ([, language = '', text = '']) => (/^sh\b/.test(language) && text.includes(part) ? [text] : []),
+  );
+  if (script === undefined || others.length > 0)
+    throw new Error(`${page} does not have exactly one shell block with '${part}'`);
+  return script;
+}
+
+/**
+ * The arguments of each command in such a block, if it has only `grevy` commands without quotes.
+ * @param values replace the arguments that are placeholders
+ */
+export function grevyArgumentsWith(
+  page: string,
+  part: string,
+  values: Readonly<Record<string, string>> = {},
+): readonly string[][] {
+  return commandsOf(scriptWith(page, part)).map((command) => {
+    const line = /^(?:npx )?grevy ([^'"]+)$/.exec(command)?.[1];
+    if (line === undefined) throw new Error(`'${command}' is not a grevy command without quotes`);
+    return line.split(' ').map((word) => values[word] ?? word);
+  });
 }
 
 function commentedOutput(program: string): string {
