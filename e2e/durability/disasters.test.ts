@@ -10,6 +10,7 @@ import { GatewayCalls } from '@grevy/test-support/gateway/gateway-calls';
 import { chargeProcess } from '@grevy/test-support/models/charge-process';
 import { run as runInProcess } from '@grevy/test-support/processes/run-in-process';
 import { run } from '@grevy/test-support/processes/run-program';
+import { grevyArgumentsWith } from '@grevy/test-support/repository/pages';
 import { download, expectContent, uploaded } from '@grevy/test-support/rest/document-calls';
 import { send } from '@grevy/test-support/rest/rest-calls';
 import { ManagementCalls } from '@grevy/test-support/server/management-calls';
@@ -17,6 +18,7 @@ import { startServer } from '@grevy/test-support/server/running-server';
 
 const SLOW = { timeout: 60_000, interval: 300 };
 const RESTORE = ['restore', '--backup-id', '1'];
+const [ACCEPT_LOSS] = grevyArgumentsWith('docs/guides/disasters.md', 'accept-loss\n');
 const CONTENT = 'the content of an invoice';
 const directory = mkdtempSync(join(tmpdir(), 'grevy-disasters-'));
 const store = join(directory, 'backups');
@@ -206,8 +208,8 @@ describe.skipIf(NATS_SERVER === undefined)('a cluster', { timeout: 300_000 }, ()
     const floors = () => readdirSync(join(store, 'key-floors/1')).length;
     const before = floors();
     await all(async (nodeId) => {
-      if (nodeId === 0) await cluster.killWhen(0, ['log', 'accept-loss'], () => floors() > before);
-      await succeeds(nodeId, ['log', 'accept-loss']);
+      if (nodeId === 0) await cluster.killWhen(0, ACCEPT_LOSS, () => floors() > before);
+      await succeeds(nodeId, ACCEPT_LOSS);
     });
 
     expect(readdirSync(fileOf(2)).filter((name) => name.startsWith('before-loss'))).toEqual([]);

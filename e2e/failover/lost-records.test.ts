@@ -3,6 +3,7 @@ import { cp, readdir, rename, rm, stat } from 'node:fs/promises';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { chargeProcess } from '@grevy/test-support/models/charge-process';
+import { grevyArgumentsWith } from '@grevy/test-support/repository/pages';
 import { send } from '@grevy/test-support/rest/rest-calls';
 import { run } from '@grevy/test-support/processes/run-program';
 import { FREE_PORTS } from '@grevy/test-support/server/running-server';
@@ -12,7 +13,7 @@ import { NATS_SERVER, RunningCluster } from '@grevy/test-support/cluster/running
 import { shortenLog } from '@grevy/test-support/cluster/shorten-log';
 
 const NODE_IDS = [0, 1, 2];
-const ACCEPT = ['log', 'accept-loss', '--partition', '1'];
+const [ACCEPT] = grevyArgumentsWith('docs/guides/disasters.md', 'accept-loss --partition');
 const RESOURCES = [{ name: 'orders.bpmn', content: Buffer.from(chargeProcess('orders')) }];
 
 describe.skipIf(NATS_SERVER === undefined)('three brokers whose log has lost its end', () => {

@@ -114,11 +114,11 @@ test.skipIf(RELEASE === undefined || NATS_SERVER === undefined)(
 
     // As Helm does it: the new brokers start at once, and their settings still say three brokers and one partition.
     await Promise.all([3, 4, 5].map((nodeId) => cluster.startBroker(nodeId)));
-    await operator.change({ brokers: { count: 6 } });
+    await operator.followGuide('--brokers 6');
     await expectChanged([0, 1, 2, 3, 4, 5], cluster.broker(5));
 
     // Without broker 2, partition 1 moves too, and with it the documents.
-    await operator.change({ brokers: { remove: [2, 5] } });
+    await operator.followGuide('remove 2 5');
     expect(await Promise.all([2, 5].map((nodeId) => cluster.stopBroker(nodeId)))).toEqual([0, 0]);
     await expectChanged([0, 1, 3, 4], cluster.broker(3));
 

@@ -2,6 +2,8 @@
 import { setTimeout as delay } from 'node:timers/promises';
 import { expect, vi } from 'vitest';
 import type { ClusterResponse } from '../../scaling/src/api/responses.js';
+import { run } from '../processes/run-program.js';
+import { grevyArgumentsWith } from '../repository/pages.js';
 import { ManagementCalls } from '../server/management-calls.js';
 import type { RunningServer } from '../server/running-server.js';
 
@@ -11,6 +13,7 @@ const REPEATABLE = [409, 503, 504];
 
 export class ClusterOperator {
   readonly #management: ManagementCalls;
+  readonly #managementAddress: string;
   /** Of the last change that it has started. Nobody else changes the cluster. */
   #changeId = 0;
 
@@ -20,6 +23,7 @@ export class ClusterOperator {
     private readonly timeoutMs: number,
   ) {
     this.#management = new ManagementCalls(managementAddress);
+    this.#managementAddress = managementAddress;
   }
 
   async status(): Promise<ClusterResponse> {
@@ -39,6 +43,24 @@ export class ClusterOperator {
 
   async change(request: object): Promise<void> {
     expect(await this.outcomeOf(await this.start(request))).toBe('COMPLETED');
+  }
+
+  /** Runs the commands of a block of the guide to scaling, each as soon as the cluster accepts its dry run. */
+  async followGuide(part: string): Promise<void> {
+    for (const args of grevyArgumentsWith('docs/guides/scaling.md', part)) {
+      const succeed = async (...flags: string[]) => {
+        const finished = await run('grevy', [
+          ...args,
+          ...flags,
+          '--management-address',
+          this.#managementAddress,
+        ]);
+        expect(finished.exitCode, `grevy ${args.join(' ')}\n${finished.stderr}`).toBe(0);
+      };
+      await vi.waitFor(() => succeed('--dry-run'), { timeout: this.timeoutMs, interval: POLL_MS });
+      await succeed();
+    }
+    this.#changeId = (await this.status()).lastChange?.id ?? 0;
   }
 
   /** Repeats the request while the cluster is not ready for it. @returns the id of the change */

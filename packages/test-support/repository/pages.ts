@@ -35,12 +35,16 @@ const NOT_RUN = [
   'json',
   'yaml',
   'properties',
+  'promql',
   'sh install',
   'sh in-clone',
   'sh needs-docker',
   'sh needs-camunda',
+  'sh needs-cluster',
+  'sh needs-exporter',
   'sh needs-incident',
   'sh needs-keycloak',
+  'sh needs-mail-server',
   'sh needs-postgresql',
 ];
 /** The comment in the first line of a block that is a file. */
