@@ -5,6 +5,7 @@ import { join } from 'node:path';
 import { afterEach, beforeEach, expect, it, onTestFinished } from 'vitest';
 import { connect } from '../../packages/read-model/src/storage/sqlite.js';
 import { run } from '@grevy/test-support/processes/run-program';
+import { grevyArgumentsWith } from '@grevy/test-support/repository/pages';
 import { startServer } from '@grevy/test-support/server/running-server';
 import { ManagementCalls } from '@grevy/test-support/server/management-calls';
 import { createInstances, pickyReceiver } from '@grevy/test-support/mocks/picky-receiver';
@@ -23,15 +24,19 @@ async function start(args: readonly string[], env = {}) {
   stopping.push(() => server.stop());
   const management = new ManagementCalls(server.managementAddress);
   const health = async () => (await management.get('/health')).status;
-  const refused = (action: string) =>
-    run('grevy', ['refused', action, '--management-address', server.managementAddress]);
+  const followGuide = async (part: string) => {
+    const results = [];
+    for (const words of grevyArgumentsWith('docs/guides/exporters.md', part))
+      results.push(await run('grevy', [...words, '--management-address', server.managementAddress]));
+    return results;
+  };
   const refusedRecords = async () => {
     const { files } = (await management.get('/actuator/exporting/refused')).body as {
       files: { records: number }[];
     };
     return files.reduce((sum, { records }) => sum + records, 0);
   };
-  return { ...server, management, health, refused, refusedRecords };
+  return { ...server, management, health, followGuide, refusedRecords };
 }
 
 it('shows refused records in health, also after a restart, until a command has exported them', async () => {
@@ -54,10 +59,10 @@ it('shows refused records in health, also after a restart, until a command has e
     text: expect.stringContaining('answered 502') as string,
   });
   receiver.status = 204;
-  expect(await server.refused('retry')).toMatchObject({
-    exitCode: 0,
-    stdout: 'Exported 6 record(s).\nNo records are set aside.\n',
-  });
+  expect(await server.followGuide('refused retry')).toMatchObject([
+    { exitCode: 0, stdout: expect.stringMatching(/^EXPORTER .*RECORDS.*\nhook /) },
+    { exitCode: 0, stdout: 'Exported 6 record(s).\nNo records are set aside.\n' },
+  ]);
   expect([receiver.events, await server.health()]).toEqual([6, 204]);
 
   // The partitions have shared this file.
@@ -72,7 +77,9 @@ it('shows refused records without a data directory too, until they are discarded
   await createInstances(server.address, 1);
   await expect.poll(server.refusedRecords).toBe(1);
   expect(await server.health()).toBe(503);
-  expect((await server.refused('discard')).stdout).toContain('Discarded 1 record(s).');
+  expect(await server.followGuide('refused discard')).toMatchObject([
+    { exitCode: 0, stdout: expect.stringContaining('Discarded 1 record(s).') },
+  ]);
   await expect.poll(server.health).toBe(204);
 }, 60_000);
 

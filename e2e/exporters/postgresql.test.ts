@@ -1,4 +1,5 @@
 // The export to PostgreSQL as an operator sets it up: connections, rights, values, masking, retention and deletions.
+import { execFileSync } from 'node:child_process';
 import { cp, mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -10,10 +11,13 @@ import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vit
 import { discountDecision } from '@grevy/test-support/models/discount-decision';
 import { modelToXml } from '@grevy/test-support/models/model-language';
 import { run } from '@grevy/test-support/processes/run-in-process';
+import { ENTRIES } from '@grevy/test-support/processes/run-program';
+import { grevyArgumentsWith, scriptWith } from '@grevy/test-support/repository/pages';
 import { applyState, exportState, importCall } from '@grevy/test-support/rest/import-calls';
 import { deployed, send } from '@grevy/test-support/rest/rest-calls';
 import { basic } from '@grevy/test-support/server/configured-api';
 import { ManagementCalls } from '@grevy/test-support/server/management-calls';
+import { startServer as startProcess } from '@grevy/test-support/server/running-server';
 import { hasPostgres } from '@grevy/test-support/servers/postgres-server';
 import { EVENTUALLY, HistoryDatabase, PASSWORD, searchAll } from './postgresql/history-database.js';
 
@@ -352,6 +356,33 @@ describe.skipIf(!hasPostgres)('the export to PostgreSQL', { timeout: 120_000 }, 
         "SELECT has_table_privilege('analyst', 'few.jobs', 'SELECT') AS reads, has_table_privilege('analyst', 'few.jobs', 'DELETE') AS deletes",
       ),
     ).toEqual([{ reads: true, deletes: false }]);
+  });
+
+  test('exports after the commands of the guide have made the schema and started the server', async () => {
+    const guide = 'docs/guides/postgresql.md';
+    await database.query("CREATE ROLE grevy LOGIN PASSWORD 'password'; CREATE ROLE analysts");
+    await database.query('CREATE DATABASE analytics');
+    const port = String(database.server.port);
+    const login = { PGHOST: '127.0.0.1', PGPORT: port, PGUSER: 'admin', PGPASSWORD: PASSWORD };
+    const shell = (script: string) =>
+      execFileSync('bash', ['--norc', '-ec', `grevy() { node '${ENTRIES.grevy}' "$@"; }\n${script}`], {
+        cwd: directory,
+        env: { PATH: process.env['PATH'], ...login },
+        encoding: 'utf8',
+      });
+
+    shell(scriptWith(guide, 'postgresql schema'));
+    const [[, ...flags]] = grevyArgumentsWith(guide, 'grevy start');
+    const server = await startProcess([
+      '--ephemeral',
+      ...flags.map((flag) => flag.replace('@localhost/', `@127.0.0.1:${port}/`)),
+    ]);
+    onTestFinished(async () => void (await server.stop()));
+    await deployed(server, MODELS);
+    await send(server, 'POST', '/process-instances', { body: { processDefinitionId: 'quick' } });
+
+    const read = "psql -qAt -c 'SET ROLE analysts' -c 'SELECT state FROM grevy.process_instances' analytics";
+    await expect.poll(() => shell(read), EVENTUALLY).toBe('COMPLETED\n');
   });
 
   test('shows why it is blocked, without the password, while the engine works', async () => {

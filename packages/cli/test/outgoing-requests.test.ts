@@ -1,11 +1,12 @@
 // Commands that call other services, behind a proxy: the test notification, and the sources of an import.
-import { mkdtempSync, rmSync } from 'node:fs';
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { proxyTo } from '@grevy/test-support/network/loopback-proxy';
 import { startTarget } from '@grevy/test-support/network/loopback-target';
 import { run } from '@grevy/test-support/processes/run-in-process';
+import { examplesOf, grevyArgumentsWith } from '@grevy/test-support/repository/pages';
 import { MAIL_TOKEN, MailServer } from '@grevy/test-support/servers/mail-server';
 
 async function testNotifications(accessToken: string) {
@@ -37,6 +38,21 @@ test('a test notification goes through each channel', { tags: 'long' }, async ()
       expect.stringMatching(/^\{"text":"Test notification[^"]+"\}$/),
     ],
   });
+});
+
+test('the settings and the command of the guide send a test e-mail', async () => {
+  const guide = 'docs/guides/notifications.md';
+  const mail = await MailServer.start();
+  onTestFinished(() => mail.stop());
+  const directory = mkdtempSync(join(tmpdir(), 'grevy-notifications-'));
+  onTestFinished(() => rmSync(directory, { recursive: true }));
+  const { name, text } = examplesOf(guide).find(({ kind }) => kind === 'file');
+  const file = join(directory, name);
+  writeFileSync(file, text.replace(/smtps?:\S+/, mail.url));
+  const [args] = grevyArgumentsWith(guide, 'notifications test', { [name]: file });
+
+  expect(await run('grevy', args)).toMatchObject({ exitCode: 0, stderr: '' });
+  expect(mail.mails).toMatchObject([{ recipients: ['ana@example.com'] }]);
 });
 
 test('a channel that fails is named, and the other is still tried', async () => {
