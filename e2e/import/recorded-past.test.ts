@@ -1,10 +1,11 @@
 // One untidy source with three partitions. Its records are repeated as a shadow run, and imported as history.
-import { mkdtempSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { CHROMIUM, MonitorBrowser, NARROW, widerThanScreen } from '@grevy/test-support/browser/browser';
 import { modelToXml } from '@grevy/test-support/models/model-language';
 import { run } from '@grevy/test-support/processes/run-in-process';
+import { grevyArgumentsWith } from '@grevy/test-support/repository/pages';
 import { deployed, send } from '@grevy/test-support/rest/rest-calls';
 import { startServer, type RunningServer } from '@grevy/test-support/server/running-server';
 import { fillWithUntidyData } from '@grevy/test-support/untidy-data/fill.mjs';
@@ -113,6 +114,19 @@ afterAll(async () => {
 
 describe('the shadow run', () => {
   const page = join(folder, 'report', 'shadow.html');
+
+  test('replays the last thirty days with the command of the guide', async () => {
+    const models = join(folder, 'models');
+    mkdirSync(models);
+    writeFileSync(join(models, 'retired.bpmn'), RETIRED);
+    const [args] = grevyArgumentsWith('docs/guides/shadow-run.md', '--since', { models });
+    const withFile = args.map((word) => word.replace(/^https?:.*/, records));
+
+    expect(await run('grevy', [...withFile, '--report', page])).toMatchObject({
+      exitCode: 0,
+      stdout: expect.stringMatching(/\b([1-9]\d*) of \1 complete instances take the same path/),
+    });
+  });
 
   test('finds every instance alike, with and without commands', async () => {
     const roots = (await search(source, 'process-instances')).filter(
