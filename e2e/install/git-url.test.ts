@@ -1,11 +1,13 @@
 // `npm install` with the address of a repository builds the last commit, and gives the same as the archive.
 import { execFile } from 'node:child_process';
-import { readdir } from 'node:fs/promises';
+import { mkdtemp, readdir } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { applicationIn, applicationWith, type Application } from '@grevy/test-support/install/application';
+import { applicationIn, type Application } from '@grevy/test-support/install/application';
 import { ROOT } from '@grevy/test-support/install/archives';
+import { scriptWith } from '@grevy/test-support/repository/pages';
 import { expectFirstInstance } from './first-instance.js';
 import { compile, FROM_GREVY, typedProgram, useTogether, WORKING_TOGETHER } from './library-checks.js';
 
@@ -13,9 +15,10 @@ describe('grevy installed from a git URL', { timeout: 120_000 }, () => {
   let application: Application;
   beforeAll(async () => {
     const { stdout: commit } = await promisify(execFile)('git', ['rev-parse', 'HEAD'], { cwd: ROOT });
-    application = await applicationWith([`git+file://${ROOT}#${commit.trim()}`], {
-      '.npmrc': 'allow-git=root\n',
-    });
+    application = applicationIn(await mkdtemp(join(tmpdir(), 'grevy-application-')));
+    await application.write({ 'package.json': '{ "name": "application", "private": true }\n' });
+    const script = scriptWith('docs/guides/getting-started.md', 'git+https:');
+    await application.runScript(script.replace(/git\+https:\S+/, `'git+file://${ROOT}#${commit.trim()}'`));
   }, 900_000);
   afterAll(() => application.remove());
 

@@ -1,15 +1,18 @@
 // Grevy's own Helm chart passes `helm lint`, and the loader accepts what `helm template` renders. kubernetes.test.ts installs it.
-import { spawnSync } from 'node:child_process';
+import { execFile, spawnSync } from 'node:child_process';
 import { cpSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { afterAll, describe, expect, it } from 'vitest';
+import { promisify } from 'node:util';
+import { afterAll, describe, expect, it, onTestFinished } from 'vitest';
 import { parse, parseAllDocuments } from 'yaml';
 import { loadConfiguration } from '../../packages/server/src/configuration/load-configuration.js';
 import { openToOthers } from '../../packages/server/src/open-to-others.js';
+import { scriptWith } from '@grevy/test-support/repository/pages';
 import { readText } from '@grevy/test-support/repository/repository';
 import { ALERTS, DASHBOARD } from '@grevy/test-support/server/monitoring-queries';
+import { startListingApi } from './kubernetes/listing-api.js';
 
 const HELM = process.env['GREVY_HELM'] ?? 'helm';
 const CHART = fileURLToPath(new URL('../../container/chart', import.meta.url));
@@ -258,5 +261,49 @@ describe.skipIf(helm('version').status !== 0)('the Helm chart', () => {
   it('asks for the secret, and rejects more replicas than brokers', () => {
     expect(template().stderr).toContain('Set existingSecret');
     expect(template(...REQUIRED, '--set', 'clusterSize=1').stderr).toContain('must not be above clusterSize');
+  });
+});
+
+const hasTools = helm('version').status === 0 && spawnSync('kubectl', ['--help']).status === 0;
+
+describe.skipIf(!hasTools)('the commands of the guides', { timeout: 60_000 }, () => {
+  /** Runs a block so that kubectl and Helm print their objects instead of creating them. */
+  async function objectsOf(page: string) {
+    const api = await startListingApi([]);
+    onTestFinished(() => api.stop());
+    const script = `
+      kubectl() { command kubectl "$@" --server ${api.url} --dry-run=client --output yaml; }
+      helm() { test "$1" = install; command '${HELM}' template "\${@:2}"; }
+      ${scriptWith(page, 'kubectl create secret')}`;
+    const { stdout } = await promisify(execFile)('bash', ['--norc', '-ec', script], {
+      cwd: join(CHART, '../..'),
+      env: { PATH: process.env['PATH'], HOME: directory },
+    });
+    return parseAllDocuments(stdout).map((document) => document.toJS());
+  }
+
+  it('create each key that the brokers of the chart read from the Secret', async () => {
+    const [secret, ...objects] = await objectsOf('docs/guides/kubernetes.md');
+    const [container] = objects.find((object) => object?.kind === 'StatefulSet').spec.template.spec
+      .containers;
+    const read = container.env
+      .flatMap(({ valueFrom }) => valueFrom?.secretKeyRef ?? [])
+      .filter(({ key }) => key !== 'next-cluster-secret');
+
+    expect(read.map(({ name, key }) => `${name}/${key}`).sort()).toEqual(
+      Object.keys(secret.data)
+        .map((key) => `${secret.metadata.name}/${key}`)
+        .sort(),
+    );
+    for (const value of Object.values<string>(secret.data)) expect(atob(value)).toMatch(/^[0-9a-f]{32}$/);
+    expect(scriptWith('docs/guides/kubernetes.md', 'docker push')).toContain(
+      `docker push ${container.image}\n`,
+    );
+  });
+
+  it("create a cluster secret for Camunda's charts", async () => {
+    const [{ data }] = await objectsOf('docs/guides/containers.md');
+
+    expect(atob(data.secret)).toMatch(/^[0-9a-f]{32}$/);
   });
 });

@@ -295,7 +295,7 @@ describe.runIf(process.env['GREVY_RELEASE_TEST'] === 'true')('in Kubernetes', { 
       // The brokers are ready during an election, but a backup needs every leader.
       await expect.poll(leaders, EVENTUALLY).toHaveLength(3);
       await run('kubectl exec grevy-0 -- grevy backup create 1');
-      await run('kubectl exec grevy-0 -- grevy backup verify 1');
+      await run(blockWith('backup verify').trim());
       await post('/process-instances', { processDefinitionId: 'order' });
 
       await followGuide('restore.backupId');

@@ -1,5 +1,6 @@
 // The examples that need a container runtime cannot be run here. This checks that they agree with the image and with the
 // real configuration loader, as do the settings that a page shows without a file name.
+import { execFileSync } from 'node:child_process';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -7,7 +8,7 @@ import { describe, expect, it, onTestFinished } from 'vitest';
 import { parse } from 'yaml';
 import { loadConfiguration } from '../../packages/server/src/configuration/load-configuration.js';
 import { readText } from '@grevy/test-support/repository/repository';
-import { USER_PAGES } from '@grevy/test-support/repository/pages';
+import { scriptWith, USER_PAGES } from '@grevy/test-support/repository/pages';
 
 const SECRET = 'a secret of the tests';
 const CONTAINERS_PAGE = 'docs/guides/containers.md';
@@ -98,6 +99,14 @@ it.each([
   expect(gateway).toMatchObject({ image: zeebe.image, env: zeebe.env });
   expect(notices).toEqual([]);
   expect(server.cluster).toMatchObject({ settings: { secret: SECRET } });
+});
+
+it('exports a secret that the brokers of the Compose cluster accept', () => {
+  const script = `docker() { printenv GREVY_CLUSTER_SECRET; }\n${scriptWith(CONTAINERS_PAGE, 'compose.cluster.yaml')}`;
+  const secret = execFileSync('bash', ['--norc', '-ec', script], { encoding: 'utf8' }).trim();
+  const { server } = load({ GREVY_CLUSTER_SECRET: secret, ZEEBE_BROKER_CLUSTER_CLUSTERSIZE: 3 });
+
+  expect(server.cluster).toMatchObject({ settings: { secret } });
 });
 
 it('names only Compose files and image stages that exist', () => {

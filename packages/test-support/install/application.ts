@@ -23,6 +23,8 @@ export interface Application {
   start(node: NodeVersion | undefined, program: string, ...args: readonly string[]): ChildProcess;
   /** @param packages as `npm install` takes them: archives, directories, addresses of repositories; also its flags */
   install(...packages: readonly string[]): Promise<void>;
+  /** Runs shell commands that may install packages, and stops at the first that fails. */
+  runScript(script: string): Promise<string>;
   write(files: Readonly<Record<string, string>>): Promise<void>;
   remove(): Promise<void>;
 }
@@ -55,6 +57,14 @@ export function applicationIn(directory: string, variables: NodeJS.ProcessEnv = 
     async install(...packages) {
       const flags = ['--no-audit', '--no-fund', '--prefer-offline'];
       await application.run(undefined, 'npm', 'install', ...flags, ...packages);
+    },
+    async runScript(script) {
+      const settings = 'export npm_config_audit=false npm_config_fund=false npm_config_prefer_offline=true';
+      const { stdout } = await run('bash', ['--norc', '-ec', `${settings}\n${script}`], {
+        ...options(undefined),
+        timeout: INSTALL_TIMEOUT_MS,
+      }).catch(withOutput);
+      return stdout;
     },
     async write(files) {
       for (const [name, text] of Object.entries(files)) {
