@@ -67,7 +67,7 @@ const DOCUMENTS = row(
   'always',
   'DOCUMENT',
   ['CREATE', 'READ'],
-  'Upload documents, and download those whose reference they have seen.',
+  'Upload documents, and download any document whose ID and hash they know.',
 );
 const MONITOR = row('always', 'COMPONENT', ['ACCESS'], 'Open the monitor.', 'operate');
 const PUBLISHED_MESSAGES = row('all', 'MESSAGE', ['READ'], 'See the messages that were published.');
@@ -89,7 +89,7 @@ export const READY_ROLES: Readonly<Record<ReadyRoleId, ReadyRole>> = {
         'process',
         'PROCESS_DEFINITION',
         ['READ_PROCESS_DEFINITION', 'CREATE_PROCESS_INSTANCE'],
-        'Start the process with its form, and read the instructions of its tasks.',
+        'Start the process with its form, and read the instructions (documentation) of its tasks.',
       ),
       row(
         'always',
@@ -102,7 +102,7 @@ export const READY_ROLES: Readonly<Record<ReadyRoleId, ReadyRole>> = {
   },
   clerk: {
     name: 'Clerk',
-    summary: 'Claims, hands over and completes the tasks that name them or one of their groups.',
+    summary: 'Claims, hands over and completes the tasks that are offered to them or to their groups.',
     rows: [
       TASK_LIST,
       row('process', 'PROCESS_DEFINITION', ['READ_PROCESS_DEFINITION'], 'Read the instructions of tasks.'),
@@ -111,7 +111,7 @@ export const READY_ROLES: Readonly<Record<ReadyRoleId, ReadyRole>> = {
           'always',
           'USER_TASK',
           ['READ', 'CLAIM', 'COMPLETE', 'UPDATE'],
-          'Claim, give back, hand over, snooze and complete these tasks, and upload and open documents.',
+          'Claim, unassign, hand over, snooze and complete their tasks, and upload and open documents.',
           property,
         ),
       ),
@@ -136,7 +136,7 @@ export const READY_ROLES: Readonly<Record<ReadyRoleId, ReadyRole>> = {
         ['READ', 'CREATE_BATCH_OPERATION_RESOLVE_INCIDENT'],
         'Retry many instances at once, and follow all batch operations.',
       ),
-      row('always', 'DOCUMENT', ['READ'], 'Download the documents whose reference they have seen.'),
+      row('always', 'DOCUMENT', ['READ'], 'Download any document whose ID and hash they know.'),
       row(
         'decision',
         'DECISION_DEFINITION',
@@ -194,7 +194,7 @@ export const READY_ROLES: Readonly<Record<ReadyRoleId, ReadyRole>> = {
         'decision',
         'DECISION_DEFINITION',
         ['READ_DECISION_DEFINITION', 'READ_DECISION_INSTANCE', 'CREATE_DECISION_INSTANCE'],
-        'See the decision and its evaluations, and try it.',
+        'See the decision and its evaluations, and evaluate it with their own inputs.',
       ),
       PUBLISHING,
       PUBLISHED_MESSAGES,

@@ -24,7 +24,7 @@ const OF_ELEMENT = {
 const OUTCOME_UNKNOWN = {
   is_outcome_unknown: required(
     'boolean',
-    'Whether it ended during a gap in the history. The state is then `TERMINATED`, and the end is an estimate.',
+    'Whether the instance or element ended during a gap in the history, so that its real outcome is unknown. Its `state` is then `TERMINATED`, and `ended_at` is an estimate.',
   ),
 };
 
@@ -92,10 +92,10 @@ export const HISTORY_TABLES = {
       duration: duration('started_at', 'ended_at'),
       business_id: optional('text', 'The business id, such as an order number.'),
       tags: required('text[]', 'The tags with which the instance was started.'),
-      started_by: optional('text', 'The user who started a root instance. Null if no person did.'),
+      started_by: optional('text', 'The user who started a root instance. Null if no person started it.'),
       root_process_instance_key: required(
         'bigint',
-        'The top of the call hierarchy. A root instance has its own key.',
+        'The instance at the top of the call hierarchy. For a root instance, this is its own key.',
       ),
       parent_process_instance_key: optional(
         'bigint',
@@ -164,7 +164,7 @@ export const HISTORY_TABLES = {
       ...OF_INSTANCE,
       scope_key: required(
         'bigint',
-        'The element instance of a local variable. It equals `process_instance_key` for a variable of the process.',
+        'The element instance to which a local variable belongs. For a variable of the process instance, it equals `process_instance_key`.',
       ),
       name: required('text', 'The name of the variable.'),
       value: optional(
@@ -293,17 +293,17 @@ export const HISTORY_TABLES = {
 
   decision_instances: {
     comment:
-      'One row for each evaluated decision. An evaluation also has a row for each decision that it required.',
+      'One row for each evaluated decision. If a decision requires other decisions, its evaluation also has a row for each of those.',
     columns: {
       decision_evaluation_key: required('bigint', 'The key of the evaluation.'),
-      decision_number: required('integer', 'The place of the decision in its evaluation, from 1.'),
+      decision_number: required('integer', 'The position of this row in its evaluation, from 1.'),
       decision_definition_key: required('bigint', 'The version of the decision; see `decision_definitions`.'),
       decision_id: required('text', 'The id of the decision in the model.'),
       decision_name: required('text', 'The name of the decision in the model.'),
       decision_version: required('integer', 'The version of the decision.'),
       decision_type: required('text', 'Such as `DECISION_TABLE` or `LITERAL_EXPRESSION`.'),
       decision_requirements_key: required('bigint', 'The key of the deployed DMN file.'),
-      root_decision_definition_key: required('bigint', 'The decision that was asked for.'),
+      root_decision_definition_key: required('bigint', 'The decision that the task or the client asked for. It differs from `decision_definition_key` in the rows of required decisions.'),
       process_instance_key: optional(
         'bigint',
         'The process instance. Null if a client asked for the evaluation.',
@@ -319,7 +319,7 @@ export const HISTORY_TABLES = {
       ),
       matched_rules: optional(
         'jsonb',
-        'The rules that matched: a list of objects with `id`, `index` and `outputs`, which have the form of `inputs`.',
+        'The rules that matched: a list of objects with `id`, `index` and `outputs`. Each output has an `id`, a `name` and a `value`.',
       ),
       evaluated_at: required('timestamptz', 'When the decision was evaluated.'),
       ...TENANT,

@@ -6,7 +6,7 @@ export const STATUS_TABLES = {
     comment: 'One row for each version of the tables and views that has been installed.',
     columns: {
       version: required('integer', 'The version of the tables. The highest one applies.'),
-      views_checksum: required('text', 'Identifies the text of the views.'),
+      views_checksum: required('text', 'A checksum of the SQL that defines the views.'),
       installed_at: required('timestamptz', 'When this version was installed.'),
     },
     primaryKey: ['version', 'views_checksum'],
@@ -15,7 +15,7 @@ export const STATUS_TABLES = {
 
   installation: {
     comment:
-      'One row for the installation of Grevy that writes this schema. Other installations are rejected.',
+      'A single row that identifies the installation of Grevy that writes this schema. Any other installation that tries to export into the schema is rejected.',
     columns: {
       installation_id: required('text', 'A random id, which the installation keeps in its read model.'),
       claimed_at: required('timestamptz', 'When the installation first wrote the schema.'),
@@ -25,7 +25,7 @@ export const STATUS_TABLES = {
   },
 
   export_status: {
-    comment: 'One row for each partition, which changes in the same transaction as the history.',
+    comment: 'The progress of the export, in one row per partition. A row is updated together with the history.',
     columns: {
       partition_id: required('integer', 'The partition.'),
       position: required('bigint', 'The position in the log up to which the changes have been exported.'),
@@ -35,11 +35,11 @@ export const STATUS_TABLES = {
       ),
       checked_at: required(
         'timestamptz',
-        'When the leader last confirmed this row, which it does every few seconds.',
+        'When the leader of the partition last confirmed this row, which it does every few seconds.',
       ),
       copying_table: optional(
         'text',
-        'The table that a full copy has reached. Null when no full copy is running.',
+        'The table that the export is working on while it copies the whole history, for example after a restore. Otherwise null.',
       ),
       copying_after: optional('bigint', 'Internal: the place in that table.'),
       read_position: required('bigint', 'Internal: no row is newer than this position.'),
@@ -52,15 +52,15 @@ export const STATUS_TABLES = {
   },
 
   undone_rows: {
-    comment: 'The rows that were created after a backup that has been restored.',
+    comment: 'After Grevy is restored from a backup, the export moves the rows that are newer than that backup from the other tables into this one.',
     columns: {
-      undone_at: required('timestamptz', 'When the exporter followed the restore.'),
-      table_name: required('text', 'The table that had the row.'),
+      undone_at: required('timestamptz', 'When the export moved the row here.'),
+      table_name: required('text', 'The table from which the row was moved.'),
       process_instance_key: optional(
         'bigint',
         'The key that the process instance of the row had before the restore.',
       ),
-      content: required('jsonb', 'The row as an object.'),
+      content: required('jsonb', 'The moved row, as a JSON object.'),
     },
     primaryKey: [],
     indexes: { by_instance: '(process_instance_key)', by_time: '(undone_at)' },
