@@ -88,7 +88,7 @@ function sectionWithoutEffect(): readonly string[] {
   return [
     `## ${WITHOUT_EFFECT}`,
     '',
-    'These Zeebe settings are accepted and named once in the log at startup.',
+    'Grevy accepts these settings of Zeebe but ignores them, and lists them in its log at startup.',
     '',
     '| No effect, because | Settings |',
     '|---|---|',

@@ -48,7 +48,8 @@ export const AUTHENTICATION_SETTINGS = {
   }),
   'zeebe.broker.gateway.security.authentication.identity.tenants.ofClients': tree({
     topic: 'identityMode',
-    documentation: 'Lists of tenant IDs by client ID, in addition to the tenants in the claim.',
+    documentation:
+      'Maps a client ID to a list of tenant IDs, which that client gets in addition to those in its token.',
   }),
   'zeebe.broker.gateway.security.authentication.identity.type': choice(['keycloak', 'auth0'], {
     default: 'keycloak',

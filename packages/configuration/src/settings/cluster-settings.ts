@@ -146,7 +146,7 @@ export const CLUSTER_SETTINGS = {
   'grevy.cluster.tlsCaPath': optionalText({
     topic: 'tls',
     documentation:
-      'PEM file with the certificate authorities that a broker or gateway trusts on the cluster port, such as the `ca.crt` of cert-manager. Without it, each trusts the certificates of its own chain.',
+      'PEM file with the certificate authorities that a broker or gateway trusts on the cluster port, such as the `ca.crt` of cert-manager. Without this setting, each broker or gateway trusts the certificates in its own certificate chain.',
   }),
   'grevy.cluster.tlsHostNames': toggle({
     topic: 'tls',
@@ -188,7 +188,7 @@ export const CLUSTER_SETTINGS = {
   'grevy.nats.systemUser': optionalText({
     topic: 'nats',
     documentation:
-      'User of the system account, with which a broker checks at startup that all servers sync each write to disk.',
+      'User of the system account of the external NATS. At startup, a broker signs in with it to check that all NATS servers sync each write to disk.',
   }),
   'grevy.nats.systemPassword': optionalText({ topic: 'nats', documentation: 'Password of the system user.' }),
   'grevy.nats.synced': toggle({

@@ -53,7 +53,7 @@ export const DATA_SETTINGS = {
     default: ERASURE_DEADLINE_MS,
     min: ONE_MINUTE_MS,
     documentation:
-      'The time within which deleted and expired values leave the files of the broker, and so its new backups.',
+      'The time within which deleted and expired data is physically removed from the broker’s files, so that later backups do not contain it.',
   }),
   'zeebe.broker.data.logIndexDensity': integer({
     default: 100,

@@ -64,7 +64,7 @@ export const DOCUMENT_SETTINGS = {
       default: '1GB',
       min: 0,
       documentation:
-        'Total size of the documents that one requester or task worker may have in a store; -1 for no limit. It applies to callers without the permission `CREATE` on `DOCUMENT`.',
+        'Total size of the documents that one user of the task list may have in a store; -1 for no limit. It applies to callers who upload without having the permission `CREATE` on `DOCUMENT`, such as those with the ready role `requester` or `clerk`.',
     }),
   ),
   'grevy.documents.quota.otherCaller': {
@@ -73,7 +73,8 @@ export const DOCUMENT_SETTINGS = {
         topic: 'documents',
         default: 0,
         min: 0,
-        documentation: 'The same for each other user or client; -1 for no limit.',
+        documentation:
+          'Total size of the documents that any other user or client may have in a store; -1 for no limit.',
       }),
     ),
     defaultValue: Infinity,

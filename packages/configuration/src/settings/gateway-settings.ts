@@ -21,13 +21,13 @@ export const GATEWAY_SETTINGS = {
     topic: 'standaloneGateway',
     default: true,
     documentation:
-      'Whether clients can reach the broker’s own gateway. If not, it listens on a free loopback port, and standalone gateways serve the clients.',
+      'Whether clients can reach the broker’s embedded gateway. With `false`, that gateway listens only on a free loopback port, and clients must connect to standalone gateways.',
   }),
   'zeebe.broker.gateway.network.host': optionalText({
     topic: 'addresses',
     alias: '--host',
     documentation:
-      'Address of the gRPC port. Defaults to `zeebe.broker.network.host`. The flag is also the default address of the other ports.',
+      'Address of the gRPC port. Defaults to `zeebe.broker.network.host`. If you give the address with the flag `--host`, it also becomes the default address of the other ports.',
   }),
   'zeebe.broker.gateway.network.port': integer({
     topic: 'addresses',
@@ -71,7 +71,7 @@ export const GATEWAY_SETTINGS = {
     topic: 'addresses',
     field: 'gateway.connections.trustedProxies',
     documentation:
-      'Addresses or ranges of reverse proxies, such as `10.0.0.0/8`. Only these may forward a client’s address, host and prefix.',
+      'Addresses or ranges of reverse proxies, such as `10.0.0.0/8`. Grevy accepts the headers that forward a client’s address, host name and path prefix only from these proxies.',
   }),
   'zeebe.broker.gateway.network.serverPingInterval': duration({
     topic: 'gateway',
@@ -193,7 +193,7 @@ export const GATEWAY_SETTINGS = {
     default: DEFAULT_SETTINGS.longPolling.probeTimeoutMs,
     min: 1,
     documentation:
-      'Longest interval at which a gateway queries the partitions for jobs whose announcement was lost.',
+      'Longest interval at which a gateway asks the partitions for jobs during a long poll, in case it has missed the notification about a new job.',
   }),
   'zeebe.broker.gateway.longPolling.minEmptyResponses': integer({
     topic: 'gateway',

@@ -7,18 +7,18 @@ export const IDENTITY_SETTINGS = {
   'camunda.security.initialization': tree({
     topic: 'access',
     documentation:
-      'Initial identity data: the lists `users`, `groups`, `roles`, `tenants`, `mapping-rules` and `authorizations`, and the members of `default-roles`. A start creates only the new entries.',
+      'Initial identity data: the lists `users`, `groups`, `roles`, `tenants`, `mapping-rules` and `authorizations`, and the members of `default-roles`. Each entry is created only once, at the first start of the server after you have added it.',
   }),
   'grevy.security.readyRoles': tree({
     topic: 'access',
     isList: true,
     documentation:
-      'A list of ready roles to grant. Each entry has a `role` and its owners: `users`, `groups`, `clients`, `roles` or `mappingRules`. A role applies to all processes unless the entry names `processes`, `decisions` or `messages`.',
+      'A list of ready roles (Grevy’s predefined sets of permissions) to grant. Each entry has a `role`, and says who gets it in `users`, `groups`, `clients`, `roles` or `mappingRules`. A role applies to all processes unless the entry names `processes`, `decisions` or `messages`.',
   }),
   'grevy.security.restoreInitialData': optionalText({
     topic: 'access',
     documentation:
-      'Any string, such as today’s date. The first start with a new value recreates the deleted entries of `camunda.security.initialization` and `grevy.security.readyRoles`.',
+      'Set this to a string that it has not had before, such as today’s date, to make the next start recreate the entries of `camunda.security.initialization` and `grevy.security.readyRoles` that have been deleted.',
   }),
   'camunda.security.id-validation-pattern': optionalText({
     topic: 'access',
@@ -30,26 +30,26 @@ export const IDENTITY_SETTINGS = {
     min: 1,
     max: 64,
     documentation:
-      "The minimum length of every new password, including those of initial users. By default, the pages and a change of one's own password demand 8 characters, and all other ways take any length.",
+      "The minimum length of every new password, including those of initial users. By default, the pages and a change of one's own password require 8 characters, while passwords that are set in any other way may have any length.",
   }),
   'grevy.security.people.retention': retention({
     topic: 'oidc',
     default: DEFAULT_PEOPLE_RETENTION_MS,
     min: 1_000,
     documentation:
-      'How long the directory of people keeps the name, address and groups of somebody who no longer signs in, or `unlimited`.',
+      'How long Grevy remembers the name, e-mail address and groups of a person after their last sign-in, or `unlimited`.',
   }),
   'grevy.security.people.trustUnverifiedEmail': toggle({
     topic: 'oidc',
     default: false,
     documentation:
-      'Whether notifications go to the claim `email` even without `email_verified: true`, and a username claim other than `email` may repeat an unverified address. Set it only if people cannot change their own addresses.',
+      'Whether to trust the claim `email` of a token that lacks `email_verified: true`. Notifications are then sent to that address, and the person may sign in even if another claim, such as `preferred_username`, makes that address their username. Set it only if people cannot change their own addresses.',
   }),
   'grevy.security.people.ignoreEmailVerified': toggle({
     topic: 'oidc',
     default: false,
     documentation:
-      'Whether an address with `email_verified: false` counts as verified: for signing in, for mapping rules and for notifications. authentik sends that for everybody. Set it only if people cannot change their own addresses.',
+      'Whether an address with `email_verified: false` counts as verified for signing in, for mapping rules and for notifications. The provider authentik needs this, because it marks every address as unverified. Set it only if people cannot change their own addresses.',
   }),
   'grevy.security.allowRemoteSetup': toggle({
     topic: 'access',

@@ -16,7 +16,7 @@ export const NETWORK_SETTINGS = {
   'zeebe.broker.network.advertisedHost': optionalText({
     topic: 'addresses',
     documentation:
-      'Host that the topology reports to clients, and at which other brokers reach this one. By default, the topology reports `network.host`. In a cluster, it reports the host of the port between brokers, or the name of the machine if that port listens on all addresses.',
+      'Host that the topology reports to clients, and at which other brokers reach this one. If it is not set, a single server reports `network.host`. A broker of a cluster then reports the address on which it listens for other brokers, or the name of its machine if it listens on all addresses.',
   }),
   'zeebe.broker.network.portOffset': integer({
     topic: 'addresses',
@@ -42,7 +42,7 @@ export const NETWORK_SETTINGS = {
     default: 26501,
     ...PORT,
     documentation:
-      'Broker port that the topology reports to clients. Nothing listens on it. Unless you set it, a broker of a cluster reports its port between brokers instead, or its gRPC port with an external NATS.',
+      'Port number that the topology reports for this broker. It is only reported, and Grevy does not listen on it. If you do not set it, a broker of a cluster reports the port on which it listens for other brokers instead, or its gRPC port if the cluster uses an external NATS.',
   }),
   'zeebe.broker.network.commandApi.advertisedHost': optionalText({
     topic: 'addresses',

@@ -53,11 +53,12 @@ export const NOTIFICATION_SETTINGS = {
   'grevy.notifications.email.userAddresses': list({
     topic: 'notifications',
     documentation:
-      'Addresses of users, each as `username=address`. They replace the addresses of stored users.',
+      'Addresses of users, each as `username=address`. They take precedence over the addresses that Grevy has stored.',
   }),
   'grevy.notifications.email.groupAddresses': list({
     topic: 'notifications',
-    documentation: 'Addresses of groups, each as `groupId=address`. They replace those of the members.',
+    documentation:
+      'Addresses of groups, each as `groupId=address`. Mail for such a group goes to this address instead of to each member.',
   }),
   'grevy.notifications.webhook.url': optionalText({
     topic: 'notifications',
@@ -86,13 +87,13 @@ export const NOTIFICATION_SETTINGS = {
   'grevy.notifications.email.alertRecipients': list({
     topic: 'notifications',
     documentation:
-      'Who gets the alerts: `address` for those of all tenants, `tenantId=address` for those of one.',
+      'Who gets the alerts. Write `address` for the alerts of all tenants, or `tenantId=address` for those of one.',
   }),
   'grevy.notifications.webhook.alerts': choices(PROBLEM_KINDS, {
     topic: 'notifications',
     isOffByDefault: true,
     documentation:
-      'The alerts that are posted to the webhook, for all tenants. The values are those for e-mail.',
+      'The alerts that are posted to the webhook, for all tenants. It takes the same values as `grevy.notifications.email.alerts`.',
   }),
   'grevy.notifications.alerts.checkInterval': duration({
     topic: 'notifications',

@@ -28,7 +28,7 @@ export const POSTGRESQL_SETTINGS = {
     topic: 'history',
     default: DEFAULT_MAX_OUTAGE_MS,
     documentation:
-      'How far the export may fall behind before the read model removes expired history that is not exported yet, or `unlimited`.',
+      'How long the read model keeps expired history that has not been exported yet, for example while PostgreSQL is down, or `unlimited`. After that time, the history is deleted without being exported.',
   }),
   'grevy.postgresql.includeVariables': list({
     topic: 'history',
@@ -37,6 +37,6 @@ export const POSTGRESQL_SETTINGS = {
   }),
   'grevy.postgresql.excludeVariables': list({
     topic: 'history',
-    documentation: 'Leaves out the variables with these names, also if they are included.',
+    documentation: 'Leaves out the variables with these names, even if `includeVariables` matches them.',
   }),
 };

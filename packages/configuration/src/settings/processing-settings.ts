@@ -56,7 +56,7 @@ export const PROCESSING_SETTINGS = {
     field: 'exporters.recordFormat',
     default: '8.3',
     documentation:
-      'Version of the records for `grevy.records.file` and for each exporter that has no `recordFormat` of its own. Defaults to `grevy.compatibility`. If neither is set, an existing exporter keeps its format.',
+      'The Camunda version whose record format is used for `grevy.records.file` and for each exporter that has no `recordFormat` of its own. Defaults to `grevy.compatibility`. If you set neither this setting nor `grevy.compatibility`, an exporter that has already run keeps the format that it has used so far.',
   }),
   'camunda.processing.engine.job.include-variables-in-job-completed-event': toggle({
     topic: 'exporters',
@@ -70,7 +70,7 @@ export const PROCESSING_SETTINGS = {
     field: 'exporters.refusal.then',
     default: DEFAULT_REFUSAL_POLICY.then,
     documentation:
-      'What to do with a record that an exporter’s target permanently rejects. `file`: write it to `refused-records/` in the partition’s directory and continue. `file-on-any-error`: do so after any error on a single record, for exporters that do not classify errors; this also catches an unreachable target. `wait`: retry forever.',
+      'What to do with a record that an exporter’s target permanently rejects. `file`: write it to `refused-records/` in the partition’s directory and continue. `file-on-any-error`: do the same whatever error the exporter throws for a single record. This is meant for exporters that do not tell permanent errors from temporary ones, but it also sets records aside while the target is merely unreachable. `wait`: retry forever.',
   }),
   'grevy.exporting.refusedRecordTries': integer({
     topic: 'exporters',
@@ -85,14 +85,14 @@ export const PROCESSING_SETTINGS = {
     default: DEFAULT_LAG_POLICY.maxRecords,
     min: 1,
     documentation:
-      'Records that a partition’s log keeps for an exporter that is behind; 100 million take about 20 GB. The server warns at 50% and 80%.',
+      'Maximum number of records that a partition’s log keeps for an exporter that is behind; 100 million take about 20 GB. The server warns when an exporter’s lag reaches 50% and 80% of this number.',
   }),
   'grevy.exporting.onMaxLag': choice(['stop-commands', 'give-up-exporter'], {
     topic: 'exporters',
     field: 'exporters.lag.then',
     default: DEFAULT_LAG_POLICY.then,
     documentation:
-      'What happens at `maxLag`. `stop-commands`: the partition rejects commands until the lag is down to 90%. `give-up-exporter`: the exporter stops until the next start, and its target misses records.',
+      'What happens when an exporter’s lag reaches `maxLag`. `stop-commands`: the partition rejects commands until the lag is down to 90% of `maxLag`. `give-up-exporter`: the exporter is stopped until the next start of the server, and its target misses records.',
   }),
   'zeebe.broker.backpressure.enabled': toggle({
     topic: 'backPressure',
@@ -160,14 +160,14 @@ export const PROCESSING_SETTINGS = {
     field: 'flowControl.vegas.alpha',
     default: 3,
     ...POSITIVE,
-    documentation: 'Waiting commands below which the limit rises.',
+    documentation: 'The limit rises while fewer commands than this are waiting.',
   }),
   'zeebe.broker.backpressure.vegas.beta': integer({
     topic: 'backPressure',
     field: 'flowControl.vegas.beta',
     default: 6,
     ...POSITIVE,
-    documentation: 'Waiting commands above which the limit falls.',
+    documentation: 'The limit falls while more commands than this are waiting.',
   }),
   'zeebe.broker.backpressure.vegas.initialLimit': integer({
     topic: 'backPressure',
@@ -284,7 +284,7 @@ export const PROCESSING_SETTINGS = {
     default: DEFAULT_MAX_LOOP_STEPS,
     ...POSITIVE,
     documentation:
-      'How long a loop, a recursion or a chain of starts may run without waiting, before it gets an incident. Each call hierarchy has its own budget, and a repeated element takes 2.5 steps.',
+      'Number of steps after which a loop that never waits gets an incident. The limit also applies to a process that calls itself, and to instances that keep starting each other. The steps are counted for each root instance together with its called instances, and each repetition of an element counts as 2.5 steps.',
   }),
   'zeebe.broker.experimental.engine.maxProcessDepth': integer({
     topic: 'engine',
@@ -315,7 +315,7 @@ export const PROCESSING_SETTINGS = {
     rejectsDoubtfulUnit: true,
     ...POSITIVE,
     documentation:
-      'How long a start with an `Idempotency-Key` can be repeated. Give all brokers the same value.',
+      'How long the `Idempotency-Key` of a start request is remembered, so that resending the request starts no second instance. Give all brokers the same value.',
   }),
   'grevy.starts.businessIdRetention': duration({
     topic: 'engine',
@@ -324,7 +324,7 @@ export const PROCESSING_SETTINGS = {
     rejectsDoubtfulUnit: true,
     min: 0,
     documentation:
-      'How long after a start request its business ID is rejected in other start requests of the process and tenant, even if the instance has ended. 0 turns this off. Give all brokers the same value.',
+      'For this long after a start request with a business ID, further start requests with the same business ID, process and tenant are rejected, even if the first instance has ended. 0 turns this off. Give all brokers the same value.',
   }),
   'camunda.cluster.global-listeners.user-task': tree({
     topic: 'engine',
@@ -334,7 +334,7 @@ export const PROCESSING_SETTINGS = {
   'grevy.jobs.defaultBackoff': tree({
     topic: 'engine',
     documentation:
-      'The backoff of failed jobs of all types, unless their worker or a job policy sets one: `initialDelay`, and optionally `factor` and `maxDelay`. Without it, these jobs are retried at once. Give all brokers the same values.',
+      'The backoff of failed jobs of all types, unless their worker or a job policy sets one: `initialDelay`, and optionally `factor` and `maxDelay`. Without this setting, such jobs are retried at once. Give all brokers the same values.',
   }),
   'grevy.jobs.policies': tree({
     topic: 'engine',

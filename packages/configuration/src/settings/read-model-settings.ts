@@ -9,7 +9,7 @@ export const READ_MODEL_SETTINGS = {
     default: true,
     alias: '--no-read-model',
     documentation:
-      'Whether the read model is kept. Without it, single commands work, but searches, batch operations and the web pages do not.',
+      'Whether the read model is kept. Without it, clients can still send commands, but searches, batch operations and the web pages do not.',
   }),
   'grevy.readModel.retention': retention({
     topic: 'history',
@@ -19,13 +19,13 @@ export const READ_MODEL_SETTINGS = {
   'grevy.readModel.retentionOfProcess': tree({
     topic: 'history',
     documentation:
-      'Retention per process ID, such as `grevy.readModel.retentionOfProcess.order: 7d`. Set it in a file, because environment variables cannot spell every ID, and an ID in another spelling never shortens the retention.',
+      'Retention per process ID, such as `grevy.readModel.retentionOfProcess.order: 7d`. Set it in the settings file, because the name of an environment variable cannot represent every process ID exactly. An entry whose ID is spelled differently from the process ID can lengthen the retention of that process, but never shortens it.',
   }),
   'grevy.readModel.retentionWhileRunning': retention({
     topic: 'history',
     default: 'unlimited',
     documentation:
-      'How long a running instance keeps its finished elements, called instances, former values and job failures, or `unlimited`. They stay at least for the retention of their process.',
+      'How long the history of a running instance keeps its finished elements, its finished called instances, the former values of its variables and its job failures, or `unlimited`. These are kept at least as long as an ended instance of the same process.',
   }),
   'grevy.readModel.retentionOfDeletedResources': retention({
     topic: 'history',
@@ -37,6 +37,6 @@ export const READ_MODEL_SETTINGS = {
     topic: 'history',
     default: DEFAULT_AUDIT_RETENTION_MS,
     documentation:
-      'How long entries of the audit log stay, or `unlimited`. They never expire sooner than the history. For a process instance, the time counts from its end or its deletion.',
+      'How long entries of the audit log stay, or `unlimited`. They are kept at least as long as the history. For the entries about a process instance, the time counts from the end or the deletion of that instance.',
   }),
 };

@@ -14,7 +14,7 @@ export const REST_SETTINGS = {
   'grevy.rest.host': optionalText({
     topic: 'addresses',
     documentation:
-      'Address of the REST port. Defaults to the flag `--host`, or else to 127.0.0.1. In a container the default is 0.0.0.0 if `grevy.rest.privateHostNames` is on, or if callers must sign in and the compatibility is 8.9 or later.',
+      'Address of the REST port. Defaults to the flag `--host`, or else to 127.0.0.1. In a container, it defaults to 0.0.0.0 in two cases: if `grevy.rest.privateHostNames` is on, or if callers must sign in and `grevy.compatibility` is 8.9 or later.',
   }),
   'grevy.rest.port': integer({
     topic: 'addresses',
@@ -37,7 +37,7 @@ export const REST_SETTINGS = {
     field: 'rest.acceptsPrivateNames',
     default: false,
     documentation:
-      'Whether the REST port accepts the host names that containers use for each other: names without a dot, or ending in `.svc`, `.local`, `.internal` or `.home.arpa`. It is on if the API is declared unprotected, or if `server.address` sets the address of the REST port.',
+      'Whether the REST port accepts the host names that containers use for each other: names without a dot, or ending in `.svc`, `.local`, `.internal` or `.home.arpa`. It is switched on automatically if `camunda.security.authentication.unprotectedApi` is on, or if `server.address` sets the address of the REST port.',
   }),
   'grevy.rest.maskedVariables': list({
     topic: 'access',
@@ -47,7 +47,7 @@ export const REST_SETTINGS = {
   'grevy.rest.maskedByNameOnly': list({
     topic: 'access',
     documentation:
-      'Entries of `grevy.rest.maskedVariables` whose values are hidden only under that name, and not where they are repeated.',
+      'Entries of `grevy.rest.maskedVariables` whose values are hidden only in the variable itself. Other masked values are also hidden wherever the same value occurs again, such as in another variable.',
   }),
   'grevy.rest.readOnly': toggle({
     topic: 'access',
@@ -104,7 +104,7 @@ export const REST_SETTINGS = {
     field: 'rest.hasPlay',
     default: false,
     documentation:
-      'Whether the monitor offers Play, which completes jobs, fires timers and publishes messages without asking. It is on under `grevy dev` and in the demo.',
+      'Whether the monitor offers Play, a development tool in which you complete jobs, fire timers and publish messages without a confirmation. It is on under `grevy dev` and in the demo.',
   }),
   'grevy.monitor.signIn.clientId': optionalText({
     topic: 'identityMode',
@@ -121,7 +121,7 @@ export const REST_SETTINGS = {
   'grevy.monitor.signIn.serverAddress': optionalText({
     topic: 'addresses',
     documentation:
-      'Public URL of this server, such as `https://example.com/grevy`, with or without sign-in. Defaults to the URL that the browser requested.',
+      'Public URL of this server, such as `https://example.com/grevy`. Despite its name, the setting also applies without a sign-in, for example to the links in notifications. Defaults to the URL that the browser requested.',
   }),
   'grevy.monitor.signIn.providerLogoutEnabled': toggle({
     topic: 'identityMode',
@@ -146,7 +146,7 @@ export const REST_SETTINGS = {
   'grevy.rest.roles.claim': optionalText({
     topic: 'identityMode',
     documentation:
-      'Token claim with the caller’s roles, for REST and gRPC. Use dots for nested claims, as in `realm_access.roles`. Without it, every valid token may do everything.',
+      'Token claim with the caller’s roles, for REST and gRPC. Use dots for nested claims, as in `realm_access.roles`. Without this setting, every caller with a valid token may do everything.',
   }),
   'grevy.rest.roles.viewer': list({
     topic: 'identityMode',

@@ -10,7 +10,7 @@ export const SECRET_SETTINGS = {
     topic: 'secrets',
     field: 'gateway.secrets.directory',
     documentation:
-      'Directory with one file for each secret. Other tenants than the default have subdirectories.',
+      'Directory with one file for each secret. The secrets of each tenant other than the default tenant are in a subdirectory.',
   }),
   'camunda.secrets.cache.ttl': duration({
     topic: 'secrets',
@@ -31,6 +31,6 @@ export const SECRET_SETTINGS = {
     field: 'gateway.secrets.allowsUnprotectedApi',
     default: false,
     documentation:
-      'Whether secrets are resolved although the API needs no authentication. Everybody who reaches it can then read them all.',
+      'Whether secrets are resolved although the API needs no authentication. Everybody who can reach the API can then read all secrets.',
   }),
 };

@@ -15,7 +15,7 @@ export const SECURITY_SETTINGS = {
     topic: 'access',
     default: 'basic',
     documentation:
-      'With `basic`, callers sign in with a username and a password; with `oidc`, they present tokens. The default applies as soon as any `camunda.security` setting is given.',
+      'With `basic`, callers sign in with a username and a password; with `oidc`, they present tokens. Authentication is off until you give any setting below `camunda.security`; only then does the default `basic` apply.',
   }),
   'camunda.security.authentication.unprotectedApi': toggle({
     topic: 'access',
@@ -26,7 +26,7 @@ export const SECURITY_SETTINGS = {
   'camunda.security.authentication.basic.allowUnauthenticatedApiAccess': toggle({
     default: false,
     documentation: 'The Helm chart sets it beside `unprotectedApi`.',
-    effect: { kind: 'none', reason: 'camunda.security.authentication.unprotectedApi decides' },
+    effect: { kind: 'none', reason: 'only camunda.security.authentication.unprotectedApi opens the API' },
   }),
   'camunda.security.authentication.authenticationRefreshInterval': duration({
     default: '30s',
@@ -75,7 +75,7 @@ export const SECURITY_SETTINGS = {
     topic: 'oidc',
     field: 'oidc.jwkSetUri',
     documentation:
-      'URL of the provider’s signing keys. Set `issuer` with it, or the claim `iss` is not checked.',
+      'URL of the provider’s signing keys. If you set it, also set `issuer`, because the claim `iss` is otherwise not checked.',
   }),
   'camunda.security.authentication.oidc.authorizationUri': optionalText({
     topic: 'oidc',
@@ -129,7 +129,7 @@ export const SECURITY_SETTINGS = {
     topic: 'oidc',
     field: 'oidc.groupsClaim',
     documentation:
-      'Name or JSONPath of the claim with a caller’s group IDs. It replaces the stored group memberships.',
+      'Name or JSONPath of the claim with a caller’s group IDs. If it is set, a caller’s groups come from this claim instead of from the memberships that Grevy stores.',
   }),
   'camunda.security.authentication.oidc.clockSkew': duration({
     topic: 'oidc',

@@ -12,7 +12,7 @@ export const SERVER_SETTINGS = {
     topic: 'compatibility',
     default: '8.3',
     documentation:
-      'The Camunda version that the topology and the records report. It also decides the default record format, and the meaning of `server.port` and `server.address`. Newer settings imply `8.9`.',
+      'The Camunda version that the topology and the records report. It also decides the default record format, and the meaning of `server.port` and `server.address`. It defaults to `8.9` if you use a setting that Camunda introduced after 8.3.',
   }),
   'grevy.camundaHome': optionalText({
     topic: 'compatibility',
@@ -22,7 +22,7 @@ export const SERVER_SETTINGS = {
   'server.address': optionalText({
     topic: 'addresses',
     documentation:
-      'Default address of the management port, and from compatibility 8.9 on also of the REST port.',
+      'Default address of the management port. If `grevy.compatibility` is 8.9 or later, it is also the default address of the REST port.',
   }),
   'server.port': integer({
     topic: 'addresses',
@@ -30,7 +30,7 @@ export const SERVER_SETTINGS = {
     min: 0,
     max: MAX_PORT,
     documentation:
-      'With compatibility 8.3 the management port; from 8.9 on the REST port, which defaults to 8080.',
+      'If `grevy.compatibility` is 8.3, this is the management port. With 8.9 or later, it is the REST port, and defaults to 8080.',
   }),
   'management.server.address': optionalText({
     topic: 'addresses',
@@ -131,10 +131,10 @@ export const SERVER_SETTINGS = {
   'zeebe.restore': toggle({
     topic: 'compatibility',
     default: false,
-    documentation: 'Zeebe’s switch to restore a backup instead of starting.',
+    documentation: 'Zeebe’s switch to restore a backup instead of starting. The server accepts only `false`.',
     effect: {
       kind: 'refused',
-      reason: '`grevy restore` does it, and the start script of the image calls it',
+      reason: 'a backup is restored with `grevy restore`, which the start script of the image calls',
     },
   }),
   'zeebe.clock.controlled': toggle({
@@ -156,7 +156,7 @@ export const SERVER_SETTINGS = {
     topic: 'storage',
     field: 'partitions.engine.lowestKeyCounter',
     documentation:
-      'The highest key of another engine. Every partition continues 2^36 above its counter. This cannot be undone.',
+      'The highest key that another engine, such as Camunda, has issued. To keep the keys of both engines apart, every partition then counts its keys from 2^36 (about 69 billion) above the counter in that key. This cannot be undone.',
   }),
   'grevy.data.ephemeral': toggle({
     topic: 'testing',

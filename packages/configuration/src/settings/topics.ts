@@ -19,7 +19,7 @@ export const TOPICS = {
   oidc: {
     title: 'OpenID Connect',
     introduction:
-      'These apply with `camunda.security.authentication.method=oidc`. See [OpenID Connect](../guides/openid-connect.md).',
+      'These settings apply with `camunda.security.authentication.method=oidc`. See [OpenID Connect](../guides/openid-connect.md).',
   },
   identityMode: {
     title: 'The authentication mode `identity`',
@@ -38,28 +38,29 @@ export const TOPICS = {
   secrets: {
     title: 'Secrets',
     introduction:
-      'Where the values of `camunda.secrets.NAME` come from. See [Secrets](../guides/secrets.md).',
+      'These settings say where the server finds the value of a secret that a model refers to as `camunda.secrets.NAME`. See [Secrets](../guides/secrets.md).',
   },
   storage: {
     title: 'Data and disk space',
-    introduction: 'Where a broker keeps its log and its state. See [Production](../guides/production.md).',
+    introduction:
+      'These settings say where a broker keeps its log and its state. See [Production](../guides/production.md).',
   },
   history: {
     title: 'History',
     introduction:
-      'The read model holds the current state and the history that searches and the web pages show.',
+      'The read model is Grevy’s built-in database of the current state and the history, which searches and the web pages show.',
   },
   backups: { title: 'Backups', introduction: 'See [Backup and restore](../guides/backup.md).' },
   documents: { title: 'Documents', introduction: 'See [Documents](../guides/documents.md).' },
   rest: {
     title: 'REST API, web pages and MCP',
     introduction:
-      'What the REST port serves. Its address is under [Addresses and ports](#addresses-and-ports).',
+      'These settings say what the REST port serves. Its address is set under [Addresses and ports](#addresses-and-ports).',
   },
   notifications: {
     title: 'Notifications',
     introduction:
-      'E-mails and webhooks about user tasks, and alerts. See [Notifications](../guides/notifications.md) and [Alerts](../guides/alerts.md).',
+      'Grevy can send e-mails and webhooks about user tasks, and alerts about problems. See [Notifications](../guides/notifications.md) and [Alerts](../guides/alerts.md).',
   },
   exporters: { title: 'Exporters', introduction: 'See [Exporters](../guides/exporters.md).' },
   monitoring: {
@@ -69,28 +70,28 @@ export const TOPICS = {
   cluster: { title: 'Cluster and partitions', introduction: 'See [Clusters](../guides/cluster.md).' },
   standaloneGateway: {
     title: 'Standalone gateway',
-    introduction: 'How a gateway without a broker joins its cluster.',
+    introduction: 'These settings say how a gateway without a broker joins its cluster.',
   },
   nats: {
     title: 'NATS',
     introduction:
       'A cluster replicates its logs with NATS. Each broker starts its own `nats-server`, unless `grevy.nats.url` is set.',
   },
-  engine: { title: 'Process engine', introduction: 'How partitions execute commands.' },
+  engine: { title: 'Process engine', introduction: 'These settings say how partitions execute commands.' },
   gateway: {
     title: 'Client connections and long polling',
-    introduction: 'The limits and timeouts of the gateway.',
+    introduction: 'These settings are the limits and timeouts of the gateway.',
   },
   backPressure: {
     title: 'Back-pressure',
     introduction:
-      'Each partition limits the number of commands in progress. Each algorithm has its own settings.',
+      'Each partition limits the number of commands that it has in progress, and rejects further ones. An algorithm adapts that limit to the load, and only the settings of the chosen algorithm apply.',
   },
   compatibility: {
     title: 'Compatibility with Camunda',
     introduction: 'See also [Settings of Camunda 8.6 and later](#settings-of-camunda-86-and-later).',
   },
-  testing: { title: 'Testing', introduction: 'Do not use these in production.' },
+  testing: { title: 'Testing', introduction: 'Do not use these settings in production.' },
 } as const satisfies Readonly<Record<string, TopicText>>;
 
 export type Topic = keyof typeof TOPICS;

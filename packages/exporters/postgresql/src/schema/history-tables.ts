@@ -303,7 +303,10 @@ export const HISTORY_TABLES = {
       decision_version: required('integer', 'The version of the decision.'),
       decision_type: required('text', 'Such as `DECISION_TABLE` or `LITERAL_EXPRESSION`.'),
       decision_requirements_key: required('bigint', 'The key of the deployed DMN file.'),
-      root_decision_definition_key: required('bigint', 'The decision that the task or the client asked for. It differs from `decision_definition_key` in the rows of required decisions.'),
+      root_decision_definition_key: required(
+        'bigint',
+        'The decision that the task or the client asked for. It differs from `decision_definition_key` in the rows of required decisions.',
+      ),
       process_instance_key: optional(
         'bigint',
         'The process instance. Null if a client asked for the evaluation.',

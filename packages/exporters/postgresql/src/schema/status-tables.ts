@@ -25,7 +25,8 @@ export const STATUS_TABLES = {
   },
 
   export_status: {
-    comment: 'The progress of the export, in one row per partition. A row is updated together with the history.',
+    comment:
+      'The progress of the export, in one row per partition. A row is updated together with the history.',
     columns: {
       partition_id: required('integer', 'The partition.'),
       position: required('bigint', 'The position in the log up to which the changes have been exported.'),
@@ -52,7 +53,8 @@ export const STATUS_TABLES = {
   },
 
   undone_rows: {
-    comment: 'After Grevy is restored from a backup, the export moves the rows that are newer than that backup from the other tables into this one.',
+    comment:
+      'After Grevy is restored from a backup, the export moves the rows that are newer than that backup from the other tables into this one.',
     columns: {
       undone_at: required('timestamptz', 'When the export moved the row here.'),
       table_name: required('text', 'The table from which the row was moved.'),
