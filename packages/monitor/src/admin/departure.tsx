@@ -3,10 +3,9 @@
  */
 import type { Person, SearchPage, UserTask } from '@grevy/api';
 import { departurePathOf, tasksWaitingFor } from '@grevy/api/identity';
-import { ActionFoot } from '../dialogs/action-foot.js';
+import { ActionDialog } from '../dialogs/action-dialog.js';
 import { numberText } from '../format/numbers.js';
 import { timeText } from '../format/times.js';
-import { Dialog } from '../parts/dialog.js';
 import { openDialog } from '../parts/stage.js';
 import { WriteButton } from '../parts/write-button.js';
 import { post } from '../server/request.js';
@@ -36,9 +35,9 @@ export function DepartureButton({ person: { username, name, departureDate } }: {
     return { text: `${title}.` };
   };
   const dialog = (
-    <Dialog title={title} foot={<ActionFoot action={action} send={send} />}>
+    <ActionDialog title={title}  action={action} send={send}>
       <p>{text}</p>
-    </Dialog>
+    </ActionDialog>
   );
   return (
     <WriteButton needs={[['USER', 'UPDATE', username]]} onClick={() => openDialog(dialog)}>

@@ -10,9 +10,8 @@ import {
 } from '@grevy/api/identity';
 import { useState } from 'preact/hooks';
 import { go } from '../address.js';
-import { ActionFoot } from '../dialogs/action-foot.js';
+import { ActionDialog } from '../dialogs/action-dialog.js';
 import { Checkbox } from '../parts/checkbox.js';
-import { Dialog } from '../parts/dialog.js';
 import { Field } from '../parts/field.js';
 import { usePasswordProblem } from '../sign-in/pages.js';
 import type { Needs } from '../sign-in/permissions.js';
@@ -51,9 +50,9 @@ export function EditDialog({ type, item }: { type: StoredType; item?: IdentityIt
     return { text: `${isNew ? 'Created' : 'Updated'} the ${formatIdentity(identity)}.` };
   };
   return (
-    <Dialog
+    <ActionDialog
       title={isNew ? `New ${noun}` : `Edit the ${formatIdentity(identity)}`}
-      foot={<ActionFoot action={isNew ? 'Create' : 'Save'} isReady={isReady} needs={needs} send={save} />}
+       action={isNew ? 'Create' : 'Save'} isReady={isReady} needs={needs} send={save}
     >
       {(isNew ? [idField, ...fields] : fields).map(({ name, label }) => (
         <Field
@@ -95,6 +94,6 @@ export function EditDialog({ type, item }: { type: StoredType; item?: IdentityIt
           The same person as a deleted user, who gets their tasks and requests back
         </Checkbox>
       )}
-    </Dialog>
+    </ActionDialog>
   );
 }

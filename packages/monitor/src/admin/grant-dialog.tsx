@@ -14,9 +14,8 @@ import {
   wellKnownResources,
 } from '@grevy/api/identity';
 import { useState } from 'preact/hooks';
-import { ActionFoot } from '../dialogs/action-foot.js';
+import { ActionDialog } from '../dialogs/action-dialog.js';
 import { Checkbox } from '../parts/checkbox.js';
-import { Dialog } from '../parts/dialog.js';
 import { get } from '../server/request.js';
 import { Choice, IdentityChoice, trimmed } from './identity-choice.js';
 import { change } from './identity-data.js';
@@ -55,9 +54,9 @@ export function GrantDialog({ owner: given }: { owner?: Identity<OwnerType> }) {
   };
   const isReady = grant.owner.id !== '' && grant.resource !== '' && permissions.length > 0;
   return (
-    <Dialog
+    <ActionDialog
       title={given === undefined ? 'Grant permissions' : `Grant permissions to the ${formatIdentity(given)}`}
-      foot={<ActionFoot action="Grant" isReady={isReady} send={send} />}
+       action="Grant" isReady={isReady} send={send}
     >
       {given === undefined && (
         <IdentityChoice label="To a" types={OWNER_TYPES} value={owner} onChange={setOwner} />
@@ -78,7 +77,7 @@ export function GrantDialog({ owner: given }: { owner?: Identity<OwnerType> }) {
         />
       )}
       <Permissions resourceType={resourceType} chosen={permissions} onChange={setPermissions} />
-    </Dialog>
+    </ActionDialog>
   );
 }
 
@@ -92,20 +91,17 @@ export function ChangeGrantDialog({ authorization }: { authorization: Authorizat
     return { text: `${isRevoked ? 'Revoked' : 'Changed'} the permissions of the ${formatIdentity(owner)}.` };
   };
   return (
-    <Dialog
+    <ActionDialog
       title={capitalized(formatIdentity(owner))}
       subtitle={`On ${formatResource(resourceType, resource)}`}
-      foot={
-        <ActionFoot
+      
           action={isRevoked ? 'Revoke all' : 'Save'}
           isDangerous={isRevoked}
           needs={[['AUTHORIZATION', isRevoked ? 'DELETE' : 'UPDATE', '*']]}
           send={send}
-        />
-      }
     >
       <Permissions resourceType={resourceType} chosen={permissions} onChange={setPermissions} />
-    </Dialog>
+    </ActionDialog>
   );
 }
 

@@ -12,17 +12,17 @@ import {
   pathOf,
 } from '@grevy/api/identity';
 import { useState } from 'preact/hooks';
-import { ActionFoot } from '../dialogs/action-foot.js';
-import { Dialog } from '../parts/dialog.js';
+import { ActionDialog } from '../dialogs/action-dialog.js';
+import type { Needs } from '../sign-in/permissions.js';
 import { IdentityChoice, trimmed } from './identity-choice.js';
 import { change } from './identity-data.js';
 
 export function AddMemberDialog({ container }: { container: Identity<ContainerType> }) {
   const [member, setMember] = useState<Identity<OwnerType>>({ type: 'USER', id: '' });
   return (
-    <Dialog
+    <ActionDialog
       title={`Add a member to the ${formatIdentity(container)}`}
-      foot={<AddFoot container={container} member={trimmed(member)} />}
+      {...addAction(container, trimmed(member))}
     >
       <IdentityChoice
         label="Kind of member"
@@ -30,7 +30,7 @@ export function AddMemberDialog({ container }: { container: Identity<ContainerTy
         value={member}
         onChange={setMember}
       />
-    </Dialog>
+    </ActionDialog>
   );
 }
 
@@ -38,26 +38,21 @@ export function JoinDialog({ member }: { member: Identity<OwnerType> }) {
   const types = CONTAINER_TYPES.filter((type) => IDENTITY_KINDS[type].memberTypes.includes(member.type));
   const [container, setContainer] = useState<Identity<ContainerType>>({ type: types[0] ?? 'TENANT', id: '' });
   return (
-    <Dialog
+    <ActionDialog
       title={`Add the ${formatIdentity(member)}`}
-      foot={<AddFoot container={trimmed(container)} member={member} />}
+      {...addAction(trimmed(container), member)}
     >
       <IdentityChoice label="To a" types={types} value={container} onChange={setContainer} />
-    </Dialog>
+    </ActionDialog>
   );
 }
 
-function AddFoot({ container, member }: { container: Identity<ContainerType>; member: Identity }) {
-  const add = async () => {
+
+function addAction(container: Identity<ContainerType>, member: Identity) {
+  const needs: Needs = [[container.type, 'UPDATE', container.id === '' ? undefined : container.id]];
+  const send = async () => {
     await change('PUT', pathOf(container, member));
     return { text: `Added the ${formatIdentity(member)} to the ${formatIdentity(container)}.` };
   };
-  return (
-    <ActionFoot
-      action="Add"
-      isReady={container.id !== '' && member.id !== ''}
-      needs={[[container.type, 'UPDATE', container.id === '' ? undefined : container.id]]}
-      send={add}
-    />
-  );
+  return { action: 'Add', isReady: container.id !== '' && member.id !== '', needs, send };
 }

@@ -20,9 +20,8 @@ import {
   takesScope,
 } from '@grevy/api/identity';
 import { useState } from 'preact/hooks';
-import { ActionFoot } from '../dialogs/action-foot.js';
+import { ActionDialog } from '../dialogs/action-dialog.js';
 import { Checkbox } from '../parts/checkbox.js';
-import { Dialog } from '../parts/dialog.js';
 import type { Needs } from '../sign-in/permissions.js';
 import { Choice, IdentityChoice, trimmed } from './identity-choice.js';
 import { change } from './identity-data.js';
@@ -67,13 +66,13 @@ export function GrantRoleDialog(given: { owner?: Identity<OwnerType>; role?: Rea
     return { text: `Granted the ready role ${role} to the ${formatIdentity(owner)}.` };
   };
   return (
-    <Dialog
+    <ActionDialog
       title={
         given.role === undefined
           ? `Grant a ready role to the ${formatIdentity(owner)}`
           : `Grant the ready role ${role}`
       }
-      foot={<ActionFoot action="Grant" isReady={owner.id !== '' && scopes.length > 0} send={send} />}
+       action="Grant" isReady={owner.id !== '' && scopes.length > 0} send={send}
     >
       {given.role === undefined && (
         <Choice
@@ -110,7 +109,7 @@ export function GrantRoleDialog(given: { owner?: Identity<OwnerType>; role?: Rea
           }
         />
       ))}
-    </Dialog>
+    </ActionDialog>
   );
 }
 
@@ -127,10 +126,10 @@ export function RevokeRoleDialog({ held }: { held: HeldReadyRole }) {
     };
   };
   return (
-    <Dialog
+    <ActionDialog
       title={`Revoke the ready role ${role}`}
       subtitle={`From the ${formatIdentity(owner)}${hasChoice ? '' : `, for ${formatScopes(scopes)}`}`}
-      foot={<ActionFoot action="Revoke" isDangerous isReady={revoked.length > 0} send={send} />}
+       action="Revoke" isDangerous isReady={revoked.length > 0} send={send}
     >
       <p>This removes the permissions of the role, except those that another of their ready roles needs.</p>
       {hasChoice && (
@@ -149,6 +148,6 @@ export function RevokeRoleDialog({ held }: { held: HeldReadyRole }) {
           ))}
         </fieldset>
       )}
-    </Dialog>
+    </ActionDialog>
   );
 }

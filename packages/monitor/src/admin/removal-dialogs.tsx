@@ -13,9 +13,8 @@ import {
 } from '@grevy/api/identity';
 import { useState } from 'preact/hooks';
 import { go } from '../address.js';
-import { ActionFoot } from '../dialogs/action-foot.js';
+import { ActionDialog } from '../dialogs/action-dialog.js';
 import { Checkbox } from '../parts/checkbox.js';
-import { Dialog } from '../parts/dialog.js';
 import type { Notice } from '../parts/stage.js';
 import { toList } from './address.js';
 import { change } from './identity-data.js';
@@ -80,9 +79,9 @@ function RemovalDialog({ title, text, action, removal, security, send }: Removal
   const [isAccepted, setAccepted] = useState(false);
   const isOwnLoss = endsAdminRole(security.ownMemberships, removal);
   return (
-    <Dialog
+    <ActionDialog
       title={title}
-      foot={<ActionFoot action={action} isDangerous isReady={!isOwnLoss || isAccepted} send={send} />}
+       action={action} isDangerous isReady={!isOwnLoss || isAccepted} send={send}
     >
       <p>{text}</p>
       {isOwnLoss && (
@@ -95,6 +94,6 @@ function RemovalDialog({ title, text, action, removal, security, send }: Removal
           </Checkbox>
         </div>
       )}
-    </Dialog>
+    </ActionDialog>
   );
 }

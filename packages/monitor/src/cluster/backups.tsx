@@ -4,6 +4,7 @@ import { labelOf } from '@grevy/api/unknown-kind';
 import { counted } from '../format/numbers.js';
 import { agoText } from '../format/times.js';
 import { missingHistoryText } from '../frame/missing-history.js';
+import { ListTable } from '../parts/list-table.js';
 import { Time } from '../parts/time.js';
 import { get } from '../server/request.js';
 import { usePolledQuery } from '../server/use-polled-query.js';
@@ -33,15 +34,7 @@ export function Backups() {
       {rejection !== undefined && <p class="red message">{rejection.message}</p>}
       {value !== undefined && <p class="soft">{summaryOf(value)}</p>}
       {items.length > 0 && (
-        <table class="list">
-          <thead>
-            <tr>
-              <th>Backup</th>
-              <th>State</th>
-              <th class="r">Started</th>
-            </tr>
-          </thead>
-          <tbody>
+        <ListTable headings={['Backup', 'State', ['Started', 'r']]}>
             {items
               .slice(0, SHOWN_BACKUPS)
               .map(({ backupId, state, failureReason, missingHistory = [], startDate }) => (
@@ -62,8 +55,7 @@ export function Backups() {
                   <td class="r">{startDate !== null && <Time date={startDate} />}</td>
                 </tr>
               ))}
-          </tbody>
-        </table>
+          </ListTable>
       )}
     </section>
   );

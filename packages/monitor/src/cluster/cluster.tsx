@@ -6,6 +6,7 @@ import { counted, gigabytes, numberText } from '../format/numbers.js';
 import { formatRejection } from '../format/rejections.js';
 import { BuildVersion } from '../parts/build-version.js';
 import { State } from '../parts/icon.js';
+import { ListTable } from '../parts/list-table.js';
 import { LoadingOf } from '../parts/loading.js';
 import { get } from '../server/request.js';
 import { usePolledQuery } from '../server/use-polled-query.js';
@@ -90,18 +91,7 @@ function Brokers({ cluster: { brokers, partitions } }: { cluster: ClusterStatus 
   return (
     <section aria-label="Brokers">
       <h2>Brokers</h2>
-      <table class="list">
-        <thead>
-          <tr>
-            <th>Broker</th>
-            <th>State</th>
-            <th class="wide-only">Host</th>
-            <th>Leader of</th>
-            <th>Follower of</th>
-            <th class="r">Free disk</th>
-          </tr>
-        </thead>
-        <tbody>
+      <ListTable headings={['Broker', 'State', ['Host', 'wide-only'], 'Leader of', 'Follower of', ['Free disk', 'r']]}>
           {brokers.map(({ nodeId, state, host, disk }) => (
             <tr key={nodeId}>
               <td class="num">{nodeId}</td>
@@ -112,8 +102,7 @@ function Brokers({ cluster: { brokers, partitions } }: { cluster: ClusterStatus 
               <td class="r">{disk === null ? '–' : gigabytes(disk.freeBytes)}</td>
             </tr>
           ))}
-        </tbody>
-      </table>
+        </ListTable>
     </section>
   );
 }
@@ -122,16 +111,7 @@ function Partitions({ partitions }: { partitions: readonly ClusterPartition[] })
   return (
     <section aria-label="Partitions">
       <h2>Partitions</h2>
-      <table class="list">
-        <thead>
-          <tr>
-            <th>Partition</th>
-            <th>Leader</th>
-            <th>Followers</th>
-            <th class="r">Position</th>
-          </tr>
-        </thead>
-        <tbody>
+      <ListTable headings={['Partition', 'Leader', 'Followers', ['Position', 'r']]}>
           {partitions.map(({ partitionId, position, replicas }) => {
             const leader = replicas.find(({ role }) => role === 'LEADER');
             const followers = replicas.filter((each) => each !== leader);
@@ -154,8 +134,7 @@ function Partitions({ partitions }: { partitions: readonly ClusterPartition[] })
               </tr>
             );
           })}
-        </tbody>
-      </table>
+        </ListTable>
     </section>
   );
 }
@@ -170,16 +149,7 @@ function Exporters({ partitions }: { partitions: readonly ClusterPartition[] }) 
       {rows.length === 0 ? (
         <p class="soft">No exporters are reported.</p>
       ) : (
-        <table class="list">
-          <thead>
-            <tr>
-              <th>Exporter</th>
-              <th>Partition</th>
-              <th>State</th>
-              <th class="r">Records behind</th>
-            </tr>
-          </thead>
-          <tbody>
+        <ListTable headings={['Exporter', 'Partition', 'State', ['Records behind', 'r']]}>
             {rows.map(({ exporterId, partitionId, state, lag }) => (
               <tr key={`${exporterId} ${partitionId}`}>
                 <td>{exporterName(exporterId)}</td>
@@ -190,8 +160,7 @@ function Exporters({ partitions }: { partitions: readonly ClusterPartition[] }) 
                 <td class="r">{numberText(lag)}</td>
               </tr>
             ))}
-          </tbody>
-        </table>
+          </ListTable>
       )}
     </section>
   );

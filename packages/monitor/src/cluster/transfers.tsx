@@ -2,6 +2,7 @@
 import type { ClusterBroker } from '@grevy/api';
 import { formatProgress, type TransferProgress } from '@grevy/protocol/transfer-progress';
 import { labelOf } from '@grevy/api/unknown-kind';
+import { ListTable } from '../parts/list-table.js';
 
 const KINDS: Readonly<Record<TransferProgress['kind'], string>> = {
   STATE: 'State',
@@ -17,16 +18,7 @@ export function Transfers({ brokers }: { brokers: readonly ClusterBroker[] }) {
   return (
     <section aria-label="Transfers">
       <h2>Transfers</h2>
-      <table class="list">
-        <thead>
-          <tr>
-            <th>Broker</th>
-            <th>Partition</th>
-            <th>Data</th>
-            <th class="r">Progress</th>
-          </tr>
-        </thead>
-        <tbody>
+      <ListTable headings={['Broker', 'Partition', 'Data', ['Progress', 'r']]}>
           {rows.map((row, index) => (
             <tr key={index}>
               <td class="num">{row.nodeId}</td>
@@ -38,8 +30,7 @@ export function Transfers({ brokers }: { brokers: readonly ClusterBroker[] }) {
               </td>
             </tr>
           ))}
-        </tbody>
-      </table>
+        </ListTable>
     </section>
   );
 }

@@ -6,6 +6,7 @@ import { DEFAULT_TENANT, setQuery, toDecision, toInstance } from '../address.js'
 import { CaseName, CaseNames } from '../parts/case-names.js';
 import { Checkbox } from '../parts/checkbox.js';
 import { State } from '../parts/icon.js';
+import { ListTable } from '../parts/list-table.js';
 import { LoadingOf } from '../parts/loading.js';
 import { Permitted } from '../parts/permitted.js';
 import { Time } from '../parts/time.js';
@@ -101,23 +102,13 @@ export function Decisions({ query }: { query: URLSearchParams }) {
       )}
       <Permitted needs={toRead} denial="You cannot view evaluations.">
         <div class="rows">
-          <table class="list evaluations">
-            <thead>
-              <tr>
-                <th>Time</th>
-                <th>Decision</th>
-                <th>Result</th>
-                <th>Case</th>
-              </tr>
-            </thead>
-            <tbody>
+          <ListTable class="evaluations" headings={['Time', 'Decision', 'Result', 'Case']}>
               <CaseNames keys={value?.items.map(({ processInstanceKey }) => processInstanceKey)}>
                 {value?.items.map((decision) => (
                   <DecisionRow key={decision.decisionEvaluationInstanceKey} decision={decision} />
                 ))}
               </CaseNames>
-            </tbody>
-          </table>
+            </ListTable>
           <LoadingOf value={value} rejection={rejection} />
           {value?.items.length === 0 && value.searchedSince === undefined && (
             <p class="nothing">No evaluations found.</p>

@@ -4,11 +4,9 @@ import { type Model, nameIn } from '../diagram/model.js';
 import { callText } from '../format/commands.js';
 import { validationErrorOfVariables } from '../format/json.js';
 import { SameAs } from '../parts/copy.js';
-import { Dialog } from '../parts/dialog.js';
 import { SelectField } from '../parts/select.js';
 import { JsonText, jsonOf } from '../server/json-text.js';
-import { post } from '../server/request.js';
-import { ActionFoot } from './action-foot.js';
+import { ActionDialog, postWithNotice } from './action-dialog.js';
 import { VariablesField } from './variables-field.js';
 
 interface ActivateElementProps {
@@ -24,20 +22,14 @@ export function ActivateElement({ model, subProcessId, subProcessKey }: Activate
   const path = `/element-instances/ad-hoc-activities/${subProcessKey}/activation`;
   const body = { elements: [{ elementId, variables: new JsonText(variables.trim() || '{}') }] };
   return (
-    <Dialog
+    <ActionDialog
       title="Activate element"
       subtitle={nameIn(model, subProcessId)}
-      foot={
-        <ActionFoot
+      
           effect="The element starts in addition to any active ones. The variables are local to it."
           action="Activate"
           isReady={elementId !== '' && validationErrorOfVariables(variables) === undefined}
-          send={async () => {
-            await post(path, body);
-            return { text: `${nameIn(model, elementId)} activated.` };
-          }}
-        />
-      }
+          send={() => postWithNotice(path, body, `${nameIn(model, elementId)} activated.`)}
     >
       <SelectField
         label="Element"
@@ -47,6 +39,6 @@ export function ActivateElement({ model, subProcessId, subProcessKey }: Activate
       />
       <VariablesField text={variables} onChange={setVariables} />
       <SameAs command={undefined} call={callText('POST', path, jsonOf(body))} />
-    </Dialog>
+    </ActionDialog>
   );
 }

@@ -2,10 +2,8 @@
 import { useState } from 'preact/hooks';
 import { callText, commandLine } from '../format/commands.js';
 import { SameAs } from '../parts/copy.js';
-import { Dialog } from '../parts/dialog.js';
 import { jsonOf } from '../server/json-text.js';
-import { post } from '../server/request.js';
-import { ActionFoot } from './action-foot.js';
+import { ActionDialog, postWithNotice } from './action-dialog.js';
 import { TextField } from './variables-field.js';
 
 export function AssignBusinessId({ processInstanceKey }: { processInstanceKey: string }) {
@@ -13,25 +11,19 @@ export function AssignBusinessId({ processInstanceKey }: { processInstanceKey: s
   const businessId = typed.trim();
   const path = `/process-instances/${processInstanceKey}/business-id-assignment`;
   return (
-    <Dialog
+    <ActionDialog
       title="Assign a business ID"
-      foot={
-        <ActionFoot
+      
           effect="The ID cannot be changed later. Jobs, tasks and message subscriptions that exist already do not get it."
           action="Assign"
           isReady={businessId !== ''}
-          send={async () => {
-            await post(path, { businessId });
-            return { text: 'Business ID assigned.' };
-          }}
-        />
-      }
+          send={() => postWithNotice(path, { businessId }, 'Business ID assigned.')}
     >
       <TextField name="Business ID" value={typed} onChange={setTyped} />
       <SameAs
         command={commandLine('business-id', processInstanceKey, businessId)}
         call={callText('POST', path, jsonOf({ businessId }))}
       />
-    </Dialog>
+    </ActionDialog>
   );
 }

@@ -3,9 +3,8 @@ import { callText } from '../format/commands.js';
 import { counted, numberText } from '../format/numbers.js';
 import { startBatchOperation } from '../operations/start-batch-operation.js';
 import { SameAs } from '../parts/copy.js';
-import { Dialog } from '../parts/dialog.js';
 import { jsonOf } from '../server/json-text.js';
-import { ActionFoot } from './action-foot.js';
+import { ActionDialog } from './action-dialog.js';
 import { useItemCount } from './use-item-count.js';
 
 const PATH = '/process-instances/deletion';
@@ -19,10 +18,9 @@ export function DeleteInstances({ count, filter }: { count: number; filter: obje
   const { items, status } = useItemCount(PATH, body);
   const instances = items === undefined ? 'instances' : counted(items, 'instance');
   return (
-    <Dialog
+    <ActionDialog
       title={`Delete ${instances}`}
-      foot={
-        <ActionFoot
+      
           isDangerous
           close="Go back"
           action={`Delete ${instances}`}
@@ -31,8 +29,6 @@ export function DeleteInstances({ count, filter }: { count: number; filter: obje
             text: `Deleting ${instances}`,
             held: () => startBatchOperation(PATH, body),
           })}
-        />
-      }
     >
       {items === undefined && <p>{status}</p>}
       {items !== undefined && items > 0 && (
@@ -48,6 +44,6 @@ export function DeleteInstances({ count, filter }: { count: number; filter: obje
         </p>
       )}
       <SameAs command={undefined} call={callText('POST', PATH, jsonOf(body, 2))} />
-    </Dialog>
+    </ActionDialog>
   );
 }

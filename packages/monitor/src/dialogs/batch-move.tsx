@@ -7,13 +7,12 @@ import type { Selection } from '../instances/selection.js';
 import { DefinitionChoice, definitionsOf, type ProcessScope } from '../migration/definitions.js';
 import { startBatchOperation } from '../operations/start-batch-operation.js';
 import { SameAs } from '../parts/copy.js';
-import { Dialog } from '../parts/dialog.js';
 import { type Option, Select } from '../parts/select.js';
 import { useTokens } from '../process/use-tokens.js';
 import { jsonOf } from '../server/json-text.js';
 import { post } from '../server/request.js';
 import { never, useQuery } from '../server/use-query.js';
-import { ActionFoot } from './action-foot.js';
+import { ActionDialog } from './action-dialog.js';
 import { canStart } from './move-tokens.js';
 
 const PATH = '/process-instances/modification';
@@ -40,10 +39,9 @@ export function MoveInstances({ scope, selection }: { scope: ProcessScope; selec
   ).value?.count;
   const instances = count === undefined ? 'instances' : counted(count, 'instance');
   return (
-    <Dialog
+    <ActionDialog
       title="Move tokens"
-      foot={
-        <ActionFoot
+      
           {...(fromId !== undefined &&
             toId !== undefined && {
               effect: `Cancels ${nameIn(model, fromId)} and starts ${nameIn(model, toId)} in ${instances}.`,
@@ -54,8 +52,6 @@ export function MoveInstances({ scope, selection }: { scope: ProcessScope; selec
             text: `Moving tokens in ${instances}`,
             held: () => startBatchOperation(PATH, body),
           })}
-        />
-      }
     >
       {versions !== undefined && versions.length > 1 && (
         <DefinitionChoice
@@ -94,7 +90,7 @@ export function MoveInstances({ scope, selection }: { scope: ProcessScope; selec
           <SameAs command={undefined} call={callText('POST', PATH, jsonOf(body, 2))} />
         </>
       )}
-    </Dialog>
+    </ActionDialog>
   );
 }
 

@@ -3,12 +3,11 @@ import type { ListedProblem } from '@grevy/api';
 import { incidentInPlainWords } from '@grevy/api/plain-words';
 import { startBatchOperation } from '../operations/start-batch-operation.js';
 import { SameAs } from '../parts/copy.js';
-import { Dialog } from '../parts/dialog.js';
 import { ErrorMessage } from '../parts/error-message.js';
 import { jsonOf } from '../server/json-text.js';
 import { callText, searchCommand } from '../format/commands.js';
 import { counted } from '../format/numbers.js';
-import { ActionFoot } from './action-foot.js';
+import { ActionDialog } from './action-dialog.js';
 import { useItemCount } from './use-item-count.js';
 
 interface BatchRetryProps {
@@ -55,19 +54,16 @@ export function RetryInstances({ count, filter, where, message, command }: Retry
   const { items, status } = useItemCount(path, body);
   const incidents = items === undefined ? 'incidents' : counted(items, 'incident');
   return (
-    <Dialog
+    <ActionDialog
       title={`Retry ${incidents}`}
       subtitle={where}
-      foot={
-        <ActionFoot
+      
           action={`Retry ${incidents}`}
           isReady={items !== undefined && items > 0}
           send={async () => ({
             text: `Retrying ${incidents}`,
             held: () => startBatchOperation(path, body),
           })}
-        />
-      }
     >
       {message !== undefined && (
         <div class="error-box">
@@ -85,6 +81,6 @@ export function RetryInstances({ count, filter, where, message, command }: Retry
         <li>Incidents that occur after the operation starts are not included.</li>
       </ul>
       <SameAs command={command} call={callText('POST', path, jsonOf(body, 2))} />
-    </Dialog>
+    </ActionDialog>
   );
 }

@@ -4,12 +4,10 @@ import { useState } from 'preact/hooks';
 import { startBatchOperation } from '../operations/start-batch-operation.js';
 import { Checkbox } from '../parts/checkbox.js';
 import { SameAs } from '../parts/copy.js';
-import { Dialog } from '../parts/dialog.js';
 import { jsonOf } from '../server/json-text.js';
-import { post } from '../server/request.js';
 import { callText, commandLine, searchCommand } from '../format/commands.js';
 import { counted, numberText } from '../format/numbers.js';
-import { ActionFoot } from './action-foot.js';
+import { ActionDialog, postWithNotice } from './action-dialog.js';
 import { useItemCount } from './use-item-count.js';
 
 const UNDO = 'You can undo this for 5 seconds.';
@@ -29,22 +27,16 @@ export function CancelInstance({ processInstanceKey, running, calledCount }: Can
       ? ''
       : `Also cancels ${counted(calledCount, 'called instance')}, including nested calls.`;
   return (
-    <Dialog
+    <ActionDialog
       title="Cancel this instance"
-      foot={
-        <ActionFoot
+      
           isDangerous
           close="Go back"
           action="Cancel instance"
           send={async () => ({
             text: 'Canceling the instance',
-            held: async () => {
-              await post(path, option);
-              return { text: 'Instance canceled.' };
-            },
+            held: () => postWithNotice(path, option, 'Instance canceled.'),
           })}
-        />
-      }
     >
       <p>
         Cancels the instance{running.length > 0 && ` at ${namesText(running)}`}. {called} {UNDO}
@@ -54,7 +46,7 @@ export function CancelInstance({ processInstanceKey, running, calledCount }: Can
         command={commandLine('cancel', processInstanceKey) + flag}
         call={callText('POST', path, option && jsonOf(option))}
       />
-    </Dialog>
+    </ActionDialog>
   );
 }
 
@@ -81,10 +73,9 @@ export function CancelInstances({ count, filter, terms }: CancelInstancesProps) 
   const { items, status } = useItemCount(path, { filter });
   const instances = items === undefined ? 'instances' : counted(items, 'instance');
   return (
-    <Dialog
+    <ActionDialog
       title={`Cancel ${instances}`}
-      foot={
-        <ActionFoot
+      
           isDangerous
           close="Go back"
           action={`Cancel ${instances}`}
@@ -93,8 +84,6 @@ export function CancelInstances({ count, filter, terms }: CancelInstancesProps) 
             text: `Canceling ${instances}`,
             held: () => startBatchOperation(path, body),
           })}
-        />
-      }
     >
       {items === undefined && <p>{status}</p>}
       {items !== undefined && items > 0 && (
@@ -115,7 +104,7 @@ export function CancelInstances({ count, filter, terms }: CancelInstancesProps) 
         command={searchCommand('cancel', terms) + flag}
         call={callText('POST', path, jsonOf(body, 2))}
       />
-    </Dialog>
+    </ActionDialog>
   );
 }
 

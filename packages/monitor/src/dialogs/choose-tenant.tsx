@@ -2,9 +2,8 @@
 import type { SignedInUser } from '@grevy/api';
 import { useState } from 'preact/hooks';
 import { DEFAULT_TENANT } from '../address.js';
-import { Dialog } from '../parts/dialog.js';
 import { closeDialog, openDialog } from '../parts/stage.js';
-import { ActionFoot } from './action-foot.js';
+import { ActionDialog } from './action-dialog.js';
 
 type TenantAction = (tenantId: string) => void;
 
@@ -29,7 +28,7 @@ function ChooseTenant({ tenantIds, verb, action }: ChooseTenantProps) {
     return Promise.resolve(undefined);
   };
   return (
-    <Dialog title="Choose a tenant" foot={<ActionFoot action={verb} isReady={tenantId !== ''} send={send} />}>
+    <ActionDialog title="Choose a tenant"  action={verb} isReady={tenantId !== ''} send={send}>
       <label class="field">
         <span>Tenant</span>
         <select value={tenantId} onChange={({ currentTarget }) => setTenantId(currentTarget.value)}>
@@ -38,6 +37,6 @@ function ChooseTenant({ tenantIds, verb, action }: ChooseTenantProps) {
           ))}
         </select>
       </label>
-    </Dialog>
+    </ActionDialog>
   );
 }

@@ -8,13 +8,12 @@ import { contentOf } from '../forms/form-content.js';
 import { collectFrom } from '../forms/form-view.js';
 import type { FormContent, FormViewer } from '../forms/form-viewer.js';
 import { SameAs } from '../parts/copy.js';
-import { Dialog } from '../parts/dialog.js';
 import { openDialog, tell } from '../parts/stage.js';
-import { JsonText, jsonOf } from '../server/json-text.js';
+import { jsonOf } from '../server/json-text.js';
 import { get, post } from '../server/request.js';
-import { ActionFoot } from './action-foot.js';
+import { ActionDialog } from './action-dialog.js';
 import { DialogForm } from './dialog-form.js';
-import { VariablesField } from './variables-field.js';
+import { VariablesField, variablesOf } from './variables-field.js';
 
 const completionOf = (userTaskKey: string) => `/user-tasks/${userTaskKey}/completion`;
 
@@ -48,13 +47,12 @@ function CompleteTask({ userTaskKey, elementName, form }: CompleteTaskProps) {
   const viewer = useRef<FormViewer>(null);
   const [isFormOpen, setFormOpen] = useState(false);
   const path = completionOf(userTaskKey);
-  const typed = new JsonText(text.trim() === '' ? '{}' : text);
+  const typed = variablesOf(text);
   return (
-    <Dialog
+    <ActionDialog
       title="Complete task"
       subtitle={elementName}
-      foot={
-        <ActionFoot
+      
           effect="The instance continues as if the assignee had completed the task."
           action="Complete task"
           isReady={shownForm === undefined ? validationErrorOfVariables(text) === undefined : isFormOpen}
@@ -62,8 +60,6 @@ function CompleteTask({ userTaskKey, elementName, form }: CompleteTaskProps) {
             await post(path, shownForm === undefined ? { variables: typed } : await collectFrom(viewer));
             return { text: 'Task completed.' };
           }}
-        />
-      }
     >
       {shownForm === undefined ? (
         <>
@@ -78,6 +74,6 @@ function CompleteTask({ userTaskKey, elementName, form }: CompleteTaskProps) {
           onLeave={() => setShownForm(undefined)}
         />
       )}
-    </Dialog>
+    </ActionDialog>
   );
 }

@@ -11,11 +11,10 @@ import { counted } from '../format/numbers.js';
 import { formatRejection } from '../format/rejections.js';
 import { Checkbox } from '../parts/checkbox.js';
 import { SameAs } from '../parts/copy.js';
-import { Dialog } from '../parts/dialog.js';
 import { jsonOf } from '../server/json-text.js';
 import { post } from '../server/request.js';
 import { never, useQuery } from '../server/use-query.js';
-import { ActionFoot } from './action-foot.js';
+import { ActionDialog } from './action-dialog.js';
 
 const PATH = '/grevy/process-instances/erasure';
 const SHOWN_LINKS = 5;
@@ -38,9 +37,9 @@ export function EraseCases({ filter, onErased }: { filter: object; onErased?: ()
     return { text: [summary, ...formatLinked(result, counted)].join(' ') };
   };
   return (
-    <Dialog
+    <ActionDialog
       title={action}
-      foot={<ActionFoot isDangerous close="Go back" action={action} isReady={isReady} send={send} />}
+       isDangerous close="Go back" action={action} isReady={isReady} send={send}
     >
       {preview === undefined && <p>{rejection === undefined ? 'Counting…' : formatRejection(rejection)}</p>}
       {isReady && <p>Permanently erases {formatErased(preview.erased, counted)}. You cannot undo this.</p>}
@@ -67,6 +66,6 @@ export function EraseCases({ filter, onErased }: { filter: object; onErased?: ()
         command={undefined}
         call={callText('POST', PATH, jsonOf({ ...body, maxCases: shown.maxCases }, 2))}
       />
-    </Dialog>
+    </ActionDialog>
   );
 }

@@ -1,17 +1,15 @@
 /** The dialogs that trigger a waiting event by publishing a message, broadcasting a signal or setting variables. */
 import { useState } from 'preact/hooks';
 import { SameAs } from '../parts/copy.js';
-import { Dialog } from '../parts/dialog.js';
-import { JsonText, jsonOf } from '../server/json-text.js';
-import { post, send } from '../server/request.js';
+import { jsonOf } from '../server/json-text.js';
+import { send } from '../server/request.js';
 import { callText, commandInTenant, commandLine } from '../format/commands.js';
 import { validationErrorOfVariables } from '../format/json.js';
 import { NEEDS } from '../sign-in/needs.js';
-import { ActionFoot } from './action-foot.js';
-import { TextField, VariablesField } from './variables-field.js';
+import { ActionDialog, postWithNotice } from './action-dialog.js';
+import { TextField, VariablesField, variablesOf } from './variables-field.js';
 import { useNamedTenant } from '../sign-in/tenants.js';
 
-const variablesOf = (text: string) => new JsonText(text.trim() === '' ? '{}' : text);
 const whyNot = (name: string) => (name.trim() === '' ? 'Enter a name.' : undefined);
 
 export function PublishMessage({
@@ -37,20 +35,14 @@ export function PublishMessage({
     tenantId,
   };
   return (
-    <Dialog
+    <ActionDialog
       title="Publish message"
-      foot={
-        <ActionFoot
+      
           effect="In each process, the message is correlated to one instance that is waiting for this name and key."
           action="Publish"
           needs={NEEDS.publishMessage(name === '' ? undefined : name)}
           isReady={whyNot(name) === undefined && validationErrorOfVariables(variables) === undefined}
-          send={async () => {
-            await post(path, body);
-            return { text: 'Message published.' };
-          }}
-        />
-      }
+          send={() => postWithNotice(path, body, 'Message published.')}
     >
       <TextField name="Name" value={name} onChange={setName} validationError={whyNot(name)} />
       <TextField name="Correlation key" value={key} onChange={setKey} />
@@ -70,7 +62,7 @@ export function PublishMessage({
         )}
         call={callText('POST', path, jsonOf(body))}
       />
-    </Dialog>
+    </ActionDialog>
   );
 }
 
@@ -88,24 +80,18 @@ export function BroadcastSignal({ signalName, tenantId }: { signalName: string; 
     jsonOf(body.variables),
   );
   return (
-    <Dialog
+    <ActionDialog
       title="Broadcast signal"
-      foot={
-        <ActionFoot
+      
           effect="The signal triggers every instance that is waiting for it, and every process that starts with it."
           action="Broadcast"
           isReady={whyNot(name) === undefined && validationErrorOfVariables(variables) === undefined}
-          send={async () => {
-            await post(path, body);
-            return { text: 'Signal broadcast.' };
-          }}
-        />
-      }
+          send={() => postWithNotice(path, body, 'Signal broadcast.')}
     >
       <TextField name="Name" value={name} onChange={setName} validationError={whyNot(name)} />
       <VariablesField text={variables} onChange={setVariables} />
       <SameAs command={command} call={callText('POST', path, jsonOf(body))} />
-    </Dialog>
+    </ActionDialog>
   );
 }
 
@@ -114,10 +100,9 @@ export function MeetCondition({ condition, scopeKey }: { condition: string; scop
   const path = `/element-instances/${scopeKey}/variables`;
   const body = { variables: variablesOf(variables) };
   return (
-    <Dialog
+    <ActionDialog
       title="Set variables"
-      foot={
-        <ActionFoot
+      
           effect={`The event is triggered if this condition becomes true: ${condition}`}
           action="Set variables"
           isReady={validationErrorOfVariables(variables) === undefined}
@@ -125,14 +110,12 @@ export function MeetCondition({ condition, scopeKey }: { condition: string; scop
             await send('PUT', path, body);
             return { text: 'Variables set.' };
           }}
-        />
-      }
     >
       <VariablesField text={variables} onChange={setVariables} />
       <SameAs
         command={commandLine('set', 'variables', scopeKey, '--variables', jsonOf(body.variables))}
         call={callText('PUT', path, jsonOf(body))}
       />
-    </Dialog>
+    </ActionDialog>
   );
 }

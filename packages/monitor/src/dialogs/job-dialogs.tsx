@@ -1,14 +1,13 @@
 /** The dialogs in which an operator completes or fails a job, throws a BPMN error for it, or changes its priority. */
 import { useState } from 'preact/hooks';
 import { SameAs } from '../parts/copy.js';
-import { Dialog } from '../parts/dialog.js';
 import type { Notice } from '../parts/stage.js';
-import { JsonText, jsonOf } from '../server/json-text.js';
-import { post, send } from '../server/request.js';
+import { jsonOf } from '../server/json-text.js';
+import { send } from '../server/request.js';
 import { callText, commandLine } from '../format/commands.js';
 import { validationErrorOfVariables } from '../format/json.js';
-import { ActionFoot } from './action-foot.js';
-import { TextField, VariablesField } from './variables-field.js';
+import { ActionDialog, postWithNotice } from './action-dialog.js';
+import { TextField, VariablesField, variablesOf } from './variables-field.js';
 
 interface JobDialogProps {
   readonly jobKey: string;
@@ -22,7 +21,6 @@ interface JobDialogProps {
 
 const MAX_PRIORITY = 2 ** 31 - 1;
 
-const variablesOf = (text: string) => new JsonText(text.trim() === '' ? '{}' : text);
 
 interface CompleteJobProps extends JobDialogProps {
   /** The job result to send with the completion. Only the job of an ad-hoc sub-process has one. */
@@ -38,11 +36,10 @@ export function CompleteJob({ jobKey, elementName, isLeased, result }: CompleteJ
     ...(isLeased && { ignoreLease: true }),
   };
   return (
-    <Dialog
+    <ActionDialog
       title="Complete job"
       subtitle={elementName}
-      foot={
-        <ActionFoot
+      
           effect={
             result === undefined
               ? 'The instance continues as if a worker had completed the job.'
@@ -50,9 +47,7 @@ export function CompleteJob({ jobKey, elementName, isLeased, result }: CompleteJ
           }
           action="Complete job"
           isReady={validationErrorOfVariables(variables) === undefined}
-          send={() => sent(path, body, 'Job completed.')}
-        />
-      }
+          send={() => postWithNotice(path, body, 'Job completed.')}
     >
       <VariablesField text={variables} onChange={setVariables} />
       <SameAs
@@ -68,7 +63,7 @@ export function CompleteJob({ jobKey, elementName, isLeased, result }: CompleteJ
         }
         call={callText('POST', path, jsonOf(body))}
       />
-    </Dialog>
+    </ActionDialog>
   );
 }
 
@@ -79,11 +74,10 @@ export function FailJob({ jobKey, elementName, isLeased }: JobDialogProps) {
   const path = `/jobs/${jobKey}/failure`;
   const body = { retries: retries ?? 0, errorMessage: reason, ...(isLeased && { ignoreLease: true }) };
   return (
-    <Dialog
+    <ActionDialog
       title="Fail job"
       subtitle={elementName}
-      foot={
-        <ActionFoot
+      
           effect={
             retries === 0
               ? 'Raises an incident, because no retries are left.'
@@ -91,9 +85,7 @@ export function FailJob({ jobKey, elementName, isLeased }: JobDialogProps) {
           }
           action="Fail job"
           isReady={retries !== undefined}
-          send={() => sent(path, body, 'Job marked as failed.')}
-        />
-      }
+          send={() => postWithNotice(path, body, 'Job marked as failed.')}
     >
       <TextField name="Reason" value={reason} onChange={setReason} />
       <TextField
@@ -110,7 +102,7 @@ export function FailJob({ jobKey, elementName, isLeased }: JobDialogProps) {
         }
         call={callText('POST', path, jsonOf(body))}
       />
-    </Dialog>
+    </ActionDialog>
   );
 }
 
@@ -120,17 +112,14 @@ export function ThrowError({ jobKey, elementName, isLeased }: JobDialogProps) {
   const path = `/jobs/${jobKey}/error`;
   const body = { errorCode, errorMessage, ...(isLeased && { ignoreLease: true }) };
   return (
-    <Dialog
+    <ActionDialog
       title="Throw error"
       subtitle={elementName}
-      foot={
-        <ActionFoot
+      
           effect="An error event with this code catches the error. Without one, an incident is raised."
           action="Throw error"
           isReady={errorCode !== ''}
-          send={() => sent(path, body, 'Error thrown.')}
-        />
-      }
+          send={() => postWithNotice(path, body, 'Error thrown.')}
     >
       <TextField name="Error code" value={errorCode} onChange={setErrorCode} />
       <TextField name="Message" value={errorMessage} onChange={setErrorMessage} />
@@ -149,7 +138,7 @@ export function ThrowError({ jobKey, elementName, isLeased }: JobDialogProps) {
         }
         call={callText('POST', path, jsonOf(body))}
       />
-    </Dialog>
+    </ActionDialog>
   );
 }
 
@@ -168,17 +157,14 @@ export function ChangePriority({
     return { text: 'Priority changed.' };
   };
   return (
-    <Dialog
+    <ActionDialog
       title="Change priority"
       subtitle={elementName}
-      foot={
-        <ActionFoot
+      
           effect="Workers that poll get jobs with a higher priority first."
           action="Change priority"
           isReady={isValid}
           send={change}
-        />
-      }
     >
       <TextField
         name="Priority"
@@ -190,11 +176,7 @@ export function ChangePriority({
         command={commandLine('prioritize', jobKey, `--to=${body.changeset.priority}`)}
         call={callText('PATCH', path, jsonOf(body))}
       />
-    </Dialog>
+    </ActionDialog>
   );
 }
 
-async function sent(path: string, body: object, text: string): Promise<Notice> {
-  await post(path, body);
-  return { text };
-}

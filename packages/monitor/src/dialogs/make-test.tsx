@@ -3,7 +3,6 @@
  * generates the test.
  */
 import { Copy } from '../parts/copy.js';
-import { Dialog } from '../parts/dialog.js';
 import { Icon } from '../parts/icon.js';
 import { saveFile } from '../parts/save-file.js';
 import { getText } from '../server/request.js';
@@ -11,17 +10,16 @@ import { ofInstance, useQuery } from '../server/use-query.js';
 import { callText, commandLine } from '../format/commands.js';
 import { HIDDEN } from '../format/json.js';
 import { hasMasks } from '../server/masks.js';
-import { ActionFoot } from './action-foot.js';
+import { ActionDialog } from './action-dialog.js';
 
 export function MakeTest({ processInstanceKey }: { processInstanceKey: string }) {
   const path = `/grevy/process-instances/${encodeURIComponent(processInstanceKey)}/records`;
   const file = `${processInstanceKey}.jsonl`;
   const { value: records, rejection } = useQuery(path, () => getText(path), ofInstance(processInstanceKey));
   return (
-    <Dialog
+    <ActionDialog
       title="Make a test"
-      foot={
-        <ActionFoot
+      
           effect="This does not change the instance."
           action="Download"
           isReady={records !== undefined}
@@ -29,8 +27,6 @@ export function MakeTest({ processInstanceKey }: { processInstanceKey: string })
             saveFile(file, records ?? '', 'application/x-ndjson');
             return Promise.resolve(undefined);
           }}
-        />
-      }
     >
       <p>The test takes the same path as this instance, with the same process, without a server.</p>
       {rejection !== undefined ? (
@@ -55,6 +51,6 @@ export function MakeTest({ processInstanceKey }: { processInstanceKey: string })
           </details>
         </>
       )}
-    </Dialog>
+    </ActionDialog>
   );
 }

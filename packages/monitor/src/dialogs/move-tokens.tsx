@@ -3,13 +3,12 @@ import type { ModificationResult } from '@grevy/api';
 import { useState } from 'preact/hooks';
 import type { Model } from '../diagram/model.js';
 import { SameAs } from '../parts/copy.js';
-import { Dialog } from '../parts/dialog.js';
 import { SelectField } from '../parts/select.js';
 import { jsonOf } from '../server/json-text.js';
 import { post } from '../server/request.js';
 import { callText, commandLine } from '../format/commands.js';
 import { counted, numberText } from '../format/numbers.js';
-import { ActionFoot } from './action-foot.js';
+import { ActionDialog } from './action-dialog.js';
 
 export interface MovedElement {
   readonly elementInstanceKey: string;
@@ -60,10 +59,9 @@ export function MoveTokens({ processInstanceKey, running, model, fromId, toId }:
       : { sourceType: 'byKey', sourceElementInstanceKey: from };
   const body = { moveInstructions: [{ sourceElementInstruction, targetElementId: to }] };
   return (
-    <Dialog
+    <ActionDialog
       title="Move tokens"
-      foot={
-        <ActionFoot
+      
           effect={`Cancels ${source?.elementName ?? '…'} and starts ${target?.name ?? '…'}.`}
           action={`Move ${tokens}`}
           isReady={source !== undefined && target !== undefined}
@@ -77,8 +75,6 @@ export function MoveTokens({ processInstanceKey, running, model, fromId, toId }:
               return { text: `Moved to ${target?.name ?? to}.` };
             },
           })}
-        />
-      }
     >
       <SelectField
         label="From"
@@ -96,7 +92,7 @@ export function MoveTokens({ processInstanceKey, running, model, fromId, toId }:
         command={commandLine('move', processInstanceKey, from, to)}
         call={callText('POST', path, jsonOf(body, 2))}
       />
-    </Dialog>
+    </ActionDialog>
   );
 }
 

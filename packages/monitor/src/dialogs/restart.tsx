@@ -16,11 +16,10 @@ import { callText, commandLine } from '../format/commands.js';
 import { formatRejection } from '../format/rejections.js';
 import { Checkbox } from '../parts/checkbox.js';
 import { SameAs } from '../parts/copy.js';
-import { Dialog } from '../parts/dialog.js';
 import { jsonOf } from '../server/json-text.js';
 import { post } from '../server/request.js';
 import { never, useQuery } from '../server/use-query.js';
-import { ActionFoot } from './action-foot.js';
+import { ActionDialog } from './action-dialog.js';
 
 const POINTS: readonly (readonly [RestartPoint, string])[] = [
   ['CANCELLATION', 'Where it stood, with its last variables'],
@@ -68,9 +67,9 @@ export function RestartInstance({ processInstanceKey, isCanceled, model }: Resta
   if (acceptLostCompensation) flags.push('--accept-lost-compensation');
   const isReady = preview !== undefined && refusals.length === 0 && restartedAs === null;
   return (
-    <Dialog
+    <ActionDialog
       title="Restart this instance"
-      foot={<ActionFoot close="Go back" action="Restart instance" isReady={isReady} send={send} />}
+       close="Go back" action="Restart instance" isReady={isReady} send={send}
     >
       <div class="spaced">
         <p>Creates a new instance with the same version, business ID, tags and requester.</p>
@@ -120,6 +119,6 @@ export function RestartInstance({ processInstanceKey, isCanceled, model }: Resta
         command={commandLine('restart', processInstanceKey, ...flags)}
         call={callText('POST', path, jsonOf(body))}
       />
-    </Dialog>
+    </ActionDialog>
   );
 }

@@ -2,10 +2,8 @@
 import { DEFAULT_TENANT } from '../address.js';
 import { callText, commandLine } from '../format/commands.js';
 import { SameAs } from '../parts/copy.js';
-import { Dialog } from '../parts/dialog.js';
 import { jsonOf } from '../server/json-text.js';
-import { post } from '../server/request.js';
-import { ActionFoot } from './action-foot.js';
+import { ActionDialog, postWithNotice } from './action-dialog.js';
 
 const CHANGES = {
   pause: {
@@ -38,13 +36,10 @@ export function ChangeSchedule({ change, tenantId, processDefinitionId, elementI
     ...(elementId === undefined ? [] : ['--element', elementId]),
     ...(tenantId === DEFAULT_TENANT ? [] : ['--tenant', tenantId]),
   );
-  const send = async () => {
-    await post(path, body);
-    return { text: done };
-  };
+  const send = () => postWithNotice(path, body, done);
   return (
-    <Dialog title={`${action} schedule`} foot={<ActionFoot effect={effect} action={action} send={send} />}>
+    <ActionDialog title={`${action} schedule`}  effect={effect} action={action} send={send}>
       <SameAs command={command} call={callText('POST', path, jsonOf(body))} />
-    </Dialog>
+    </ActionDialog>
   );
 }

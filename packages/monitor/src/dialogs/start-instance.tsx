@@ -6,7 +6,6 @@ import type { InstanceAt, InstanceSteps, ProcessDefinition, ProcessInstance, Sea
 import { useContext, useEffect, useRef, useState } from 'preact/hooks';
 import { go, toInstance } from '../address.js';
 import { SameAs } from '../parts/copy.js';
-import { Dialog } from '../parts/dialog.js';
 import { JsonText, jsonOf } from '../server/json-text.js';
 import { get, post } from '../server/request.js';
 import { startInstance } from '../server/start-attempts.js';
@@ -25,7 +24,7 @@ import type { FormViewer } from '../forms/form-viewer.js';
 import type { Notice } from '../parts/stage.js';
 import { never, useQuery } from '../server/use-query.js';
 import { texts } from '../texts/texts.js';
-import { ActionFoot } from './action-foot.js';
+import { ActionDialog } from './action-dialog.js';
 import { DialogForm, LeaveForm } from './dialog-form.js';
 import { JsonInput } from './json-input.js';
 import { VariablesField } from './variables-field.js';
@@ -69,9 +68,9 @@ export function StartInstance(props: StartInstanceProps) {
   if (!wantsForm) return <StartWithVariables {...props} start={start} />;
   const send = async () => start({ processDefinitionKey, tenantId, ...(await collectFrom(viewer)) });
   return (
-    <Dialog
+    <ActionDialog
       {...titlesOf(definition)}
-      foot={<ActionFoot action="Start instance" isReady={isFormOpen} send={send} />}
+       action="Start instance" isReady={isFormOpen} send={send}
     >
       {rejection !== undefined && (
         <>
@@ -89,7 +88,7 @@ export function StartInstance(props: StartInstanceProps) {
           onLeave={() => setWantsForm(false)}
         />
       )}
-    </Dialog>
+    </ActionDialog>
   );
 }
 
@@ -127,9 +126,9 @@ function StartWithVariables({ definition, example = '{}', start }: StartWithVari
     variables: new JsonText(isWrong || variables.trim() === '' ? '{}' : variables),
   };
   return (
-    <Dialog
+    <ActionDialog
       {...titlesOf(definition)}
-      foot={<ActionFoot action="Start instance" isReady={!isWrong} send={() => start(body)} />}
+       action="Start instance" isReady={!isWrong} send={() => start(body)}
     >
       {isForm ? (
         <>
@@ -169,7 +168,7 @@ function StartWithVariables({ definition, example = '{}', start }: StartWithVari
         )}
         call={callText('POST', '/process-instances', jsonOf(body))}
       />
-    </Dialog>
+    </ActionDialog>
   );
 }
 

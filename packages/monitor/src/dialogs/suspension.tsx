@@ -6,10 +6,8 @@ import { counted, numberText } from '../format/numbers.js';
 import { startBatchOperation } from '../operations/start-batch-operation.js';
 import { Checkbox } from '../parts/checkbox.js';
 import { SameAs } from '../parts/copy.js';
-import { Dialog } from '../parts/dialog.js';
 import { jsonOf } from '../server/json-text.js';
-import { post } from '../server/request.js';
-import { ActionFoot } from './action-foot.js';
+import { ActionDialog, postWithNotice } from './action-dialog.js';
 import { useItemCount } from './use-item-count.js';
 
 const CHANGES = {
@@ -45,17 +43,11 @@ export function ChangeSuspension({ change, processInstanceKey, hasCalledInstance
   const path = `/process-instances/${processInstanceKey}/${pathEnd}`;
   const body = withCalled ? { includeCalledInstances: true } : undefined;
   return (
-    <Dialog
+    <ActionDialog
       title={`${verb} this instance`}
-      foot={
-        <ActionFoot
+      
           action={`${verb} instance`}
-          send={async () => {
-            await post(path, body);
-            return { text: `Instance ${done}.` };
-          }}
-        />
-      }
+          send={() => postWithNotice(path, body, `Instance ${done}.`)}
     >
       <p>{effect}</p>
       {hasCalledInstances && <WithCalled change={change} isChecked={withCalled} onChange={setWithCalled} />}
@@ -63,7 +55,7 @@ export function ChangeSuspension({ change, processInstanceKey, hasCalledInstance
         command={withFlag(commandLine(change, processInstanceKey), withCalled)}
         call={callText('POST', path, body && jsonOf(body))}
       />
-    </Dialog>
+    </ActionDialog>
   );
 }
 
@@ -84,15 +76,12 @@ export function ChangeSuspensions({ change, count, filter, terms }: ChangeSuspen
   const { items, status } = useItemCount(path, { filter });
   const title = `${verb} ${items === undefined ? 'instances' : counted(items, 'instance')}`;
   return (
-    <Dialog
+    <ActionDialog
       title={title}
-      foot={
-        <ActionFoot
+      
           action={title}
           isReady={items !== undefined && items > 0}
           send={() => startBatchOperation(path, body)}
-        />
-      }
     >
       <p>{items === undefined ? status : effect}</p>
       {items !== undefined && items < count && (
@@ -106,7 +95,7 @@ export function ChangeSuspensions({ change, count, filter, terms }: ChangeSuspen
         command={withFlag(searchCommand(change, terms), withCalled)}
         call={callText('POST', path, jsonOf(body, 2))}
       />
-    </Dialog>
+    </ActionDialog>
   );
 }
 

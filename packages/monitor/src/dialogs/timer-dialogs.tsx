@@ -3,10 +3,8 @@ import { useState } from 'preact/hooks';
 import { callText } from '../format/commands.js';
 import { timeText } from '../format/times.js';
 import { SameAs } from '../parts/copy.js';
-import { Dialog } from '../parts/dialog.js';
 import { jsonOf } from '../server/json-text.js';
-import { post } from '../server/request.js';
-import { ActionFoot } from './action-foot.js';
+import { ActionDialog, postWithNotice } from './action-dialog.js';
 
 interface TimerProps {
   readonly timerKey: string;
@@ -18,21 +16,15 @@ export function FireTimer({ timerKey, dueDate, repetitions }: TimerProps) {
   const path = `/grevy/timers/${timerKey}/firing`;
   const rest = repetitions === 1 ? '' : ' Later occurrences keep their times.';
   return (
-    <Dialog
+    <ActionDialog
       title="Fire timer"
-      foot={
-        <ActionFoot
+      
           effect={`The timer fires now instead of at ${timeText(dueDate)}.${rest}`}
           action="Fire"
-          send={async () => {
-            await post(path, {});
-            return { text: 'Timer fired.' };
-          }}
-        />
-      }
+          send={() => postWithNotice(path, {}, 'Timer fired.')}
     >
       <SameAs command={undefined} call={callText('POST', path, '{}')} />
-    </Dialog>
+    </ActionDialog>
   );
 }
 
@@ -45,19 +37,13 @@ export function RescheduleTimer({ timerKey, dueDate, repetitions }: TimerProps) 
   const rest =
     repetitions === 1 ? '' : ' An interval continues from the new time; a cron expression keeps its times.';
   return (
-    <Dialog
+    <ActionDialog
       title="Reschedule timer"
-      foot={
-        <ActionFoot
+      
           effect={`A time in the past fires the timer immediately.${rest}`}
           action="Reschedule"
           isReady={isValid}
-          send={async () => {
-            await post(path, body);
-            return { text: `Timer rescheduled to ${timeText(body.dueDate)}.` };
-          }}
-        />
-      }
+          send={() => postWithNotice(path, body, `Timer rescheduled to ${timeText(body.dueDate)}.`)}
     >
       <label class={isValid ? 'field' : 'field wrong'}>
         <span>Due date (local time)</span>
@@ -69,7 +55,7 @@ export function RescheduleTimer({ timerKey, dueDate, repetitions }: TimerProps) 
         />
       </label>
       <SameAs command={undefined} call={callText('POST', path, jsonOf(body))} />
-    </Dialog>
+    </ActionDialog>
   );
 }
 

@@ -1,5 +1,6 @@
 /** The input fields that dialogs share: one for variables as JSON, and one for a line of text. */
 import { validationErrorOfVariables } from '../format/json.js';
+import { JsonText } from '../server/json-text.js';
 
 interface VariablesFieldProps {
   readonly text: string;
@@ -47,4 +48,9 @@ export function TextField({
       {validationError !== undefined && <em>{validationError}</em>}
     </label>
   );
+}
+
+/** Returns the variables that were typed into the field. An empty field means no variables. */
+export function variablesOf(text: string): JsonText {
+  return new JsonText(text.trim() === '' ? '{}' : text);
 }

@@ -5,6 +5,7 @@ import { toCluster } from '../address.js';
 import { SameAs } from '../parts/copy.js';
 import { Dialog } from '../parts/dialog.js';
 import { Icon, type IconName } from '../parts/icon.js';
+import { ListTable } from '../parts/list-table.js';
 import { onConnection } from '../server/changes.js';
 import { noteMasks } from '../server/masks.js';
 import { get, Rejection } from '../server/request.js';
@@ -146,15 +147,7 @@ export function HealthDialog({ health }: { health: Health }) {
       title="Server"
       subtitle={state === 'lost' ? (health.outage ?? 'The server does not respond.') : line}
     >
-      <table class="list partitions">
-        <thead>
-          <tr>
-            <th>Partition</th>
-            <th>State</th>
-            <th class="r">Read model lag</th>
-          </tr>
-        </thead>
-        <tbody>
+      <ListTable class="partitions" headings={['Partition', 'State', ['Read model lag', 'r']]}>
           {partitions.map((partition) => (
             <tr key={partition.partitionId}>
               <td class="num">{partition.partitionId}</td>
@@ -167,8 +160,7 @@ export function HealthDialog({ health }: { health: Health }) {
               </td>
             </tr>
           ))}
-        </tbody>
-      </table>
+        </ListTable>
       <dl class="facts">
         {response?.downBrokerIds !== undefined && (
           <>

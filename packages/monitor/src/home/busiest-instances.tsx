@@ -5,6 +5,7 @@
 import type { BusyInstance, Items } from '@grevy/api';
 import { DEFAULT_TENANT, toInstance } from '../address.js';
 import { numberText } from '../format/numbers.js';
+import { ListTable } from '../parts/list-table.js';
 import { get } from '../server/request.js';
 import { useQuery } from '../server/use-query.js';
 
@@ -20,14 +21,7 @@ export function BusiestInstances() {
   return (
     <>
       <h2>Busiest instances</h2>
-      <table class="list">
-        <thead>
-          <tr>
-            <th>Instance</th>
-            <th class="r">Elements, last 5 min</th>
-          </tr>
-        </thead>
-        <tbody>
+      <ListTable headings={['Instance', ['Elements, last 5 min', 'r']]}>
           {busiest.map(({ processInstanceKey: key, processDefinitionId, tenantId, activatedElements }) => (
             <tr key={key} data-row tabIndex={-1} data-open={toInstance(key)}>
               <td>
@@ -39,8 +33,7 @@ export function BusiestInstances() {
               <td class="r num">at least {numberText(activatedElements)}</td>
             </tr>
           ))}
-        </tbody>
-      </table>
+        </ListTable>
     </>
   );
 }

@@ -9,6 +9,7 @@ import { STATE_WORDS } from '../format/states.js';
 import { SUSPENDED_FILTER, useSuspendedCount } from '../instances/suspended-count.js';
 import { Checkbox } from '../parts/checkbox.js';
 import { State } from '../parts/icon.js';
+import { ListTable } from '../parts/list-table.js';
 import { get, post } from '../server/request.js';
 import { useProblems } from '../server/use-problems.js';
 import { useQuery, useNewDefinitions } from '../server/use-query.js';
@@ -223,16 +224,7 @@ function Processes({ list, definitions }: ProcessesProps) {
           Active only
         </Checkbox>
       </div>
-      <table class="list">
-        <thead>
-          <tr>
-            <th>Process</th>
-            <th class="r">{STATE_WORDS.active}</th>
-            <th class="r">With incident</th>
-            <th class="r wide-only">Finished, last 24 h</th>
-          </tr>
-        </thead>
-        <tbody>
+      <ListTable headings={['Process', [STATE_WORDS.active, 'r'], ['With incident', 'r'], ['Finished, last 24 h', 'r wide-only']]}>
           {shown?.slice(0, drawn).map((process) => (
             <ProcessRow
               key={`${process.processDefinitionId} ${process.tenantId}`}
@@ -241,8 +233,7 @@ function Processes({ list, definitions }: ProcessesProps) {
               finished={finishedOf.get(processOf(process))}
             />
           ))}
-        </tbody>
-      </table>
+        </ListTable>
       {shown !== undefined && shown.length > SHOWN_PROCESSES && (
         <p class="soft more">
           {numberText(shown.length - SHOWN_PROCESSES)} more. Search by name to find them.

@@ -9,10 +9,9 @@ import {
   variableNamesIn,
 } from '@grevy/api/history-exports';
 import { useEffect, useMemo, useState } from 'preact/hooks';
-import { ActionFoot } from '../dialogs/action-foot.js';
+import { ActionDialog } from '../dialogs/action-dialog.js';
 import { callText, exportCommand } from '../format/commands.js';
 import { SameAs } from '../parts/copy.js';
-import { Dialog } from '../parts/dialog.js';
 import { Field } from '../parts/field.js';
 import { saveBlob } from '../parts/save-file.js';
 import { SelectField } from '../parts/select.js';
@@ -68,11 +67,10 @@ export function ExportDialog({ subject, selection, note, processDefinitionId }: 
     }
   };
   return (
-    <Dialog
+    <ActionDialog
       title="Export"
       subtitle={subject}
-      foot={
-        <ActionFoot
+      
           action="Download"
           needs={NEEDS.readInstances(processDefinitionId)}
           progress={
@@ -81,8 +79,6 @@ export function ExportDialog({ subject, selection, note, processDefinitionId }: 
               : `${(receivedBytes / 1e6).toFixed(1)} MB received. Closing this dialog cancels the download.`
           }
           send={send}
-        />
-      }
     >
       {note !== undefined && <p class="soft">{note}</p>}
       <Choice label="Rows" values={EXPORT_CONTENTS} texts={CONTENTS} value={content} onChange={setContent} />
@@ -97,7 +93,7 @@ export function ExportDialog({ subject, selection, note, processDefinitionId }: 
         command={exportCommand(content, selection.terms, variableNames, format)}
         call={callText('POST', exportPath(content), jsonOf(body, 2))}
       />
-    </Dialog>
+    </ActionDialog>
   );
 }
 

@@ -7,6 +7,7 @@ import { timeText } from '../format/times.js';
 import { Dialog } from '../parts/dialog.js';
 import { ErrorMessage } from '../parts/error-message.js';
 import { Key } from '../parts/key.js';
+import { ListTable } from '../parts/list-table.js';
 import { closeDialog, openDialog } from '../parts/stage.js';
 import { post } from '../server/request.js';
 import { usePolledQuery } from '../server/use-polled-query.js';
@@ -76,15 +77,7 @@ function FailedJobs({ title, message, jobs }: { title: string; message: string; 
       }
     >
       <ErrorMessage message={message} />
-      <table class="list failed-jobs" aria-label="Failed jobs">
-        <thead>
-          <tr>
-            <th>Instance</th>
-            <th class="r">Retries left</th>
-            <th>Next retry</th>
-          </tr>
-        </thead>
-        <tbody>
+      <ListTable class="failed-jobs" label="Failed jobs" headings={['Instance', ['Retries left', 'r'], 'Next retry']}>
           {jobs.map(({ jobKey, processInstanceKey, elementId, retries, retryDate }) => (
             <tr key={jobKey}>
               <td>
@@ -96,8 +89,7 @@ function FailedJobs({ title, message, jobs }: { title: string; message: string; 
               <td class="num">{retryDate === null ? '–' : timeText(retryDate)}</td>
             </tr>
           ))}
-        </tbody>
-      </table>
+        </ListTable>
     </Dialog>
   );
 }

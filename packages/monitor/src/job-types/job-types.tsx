@@ -7,6 +7,7 @@ import { containsWords } from '@grevy/api/search';
 import { useEffect, useState } from 'preact/hooks';
 import { counted } from '../format/numbers.js';
 import { formatRejection } from '../format/rejections.js';
+import { ListTable } from '../parts/list-table.js';
 import { LoadingOf } from '../parts/loading.js';
 import { openDialog } from '../parts/stage.js';
 import { WriteButton } from '../parts/write-button.js';
@@ -134,21 +135,7 @@ function Table({ open, activity, problems, policies, filter, onChange }: TablePr
     );
   return (
     <>
-      <table class="list" aria-label="Job types">
-        <thead>
-          <tr>
-            <th>Type</th>
-            <th>Last 30 minutes</th>
-            {['Waiting', 'Active', 'Oldest', 'Failing'].map((title) => (
-              <th key={title} class="r">
-                {title}
-              </th>
-            ))}
-            <th>Workers</th>
-            <th>Policy</th>
-          </tr>
-        </thead>
-        <tbody>
+      <ListTable label="Job types" headings={['Type', 'Last 30 minutes', ['Waiting', 'r'], ['Active', 'r'], ['Oldest', 'r'], ['Failing', 'r'], 'Workers', 'Policy']}>
           {types
             .slice(0, SHOWN_TYPES)
             .sort((one, other) => rankOf(one) - rankOf(other) || one.localeCompare(other))
@@ -163,8 +150,7 @@ function Table({ open, activity, problems, policies, filter, onChange }: TablePr
                 policies={policies}
               />
             ))}
-        </tbody>
-      </table>
+        </ListTable>
       {types.length > SHOWN_TYPES && (
         <p class="nothing">Use the filter to find {counted(types.length - SHOWN_TYPES, 'more type')}.</p>
       )}

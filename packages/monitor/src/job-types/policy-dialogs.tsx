@@ -2,10 +2,9 @@
 import type { JobPolicy } from '@grevy/api';
 import { formatPolicy, formatPolicyName, hasSameScope, type PolicyScope } from '@grevy/api/job-policy-words';
 import { useState } from 'preact/hooks';
-import { ActionFoot } from '../dialogs/action-foot.js';
+import { ActionDialog } from '../dialogs/action-dialog.js';
 import { callText } from '../format/commands.js';
 import { SameAs } from '../parts/copy.js';
-import { Dialog } from '../parts/dialog.js';
 import { Field } from '../parts/field.js';
 import { openDialog } from '../parts/stage.js';
 import { jsonOf } from '../server/json-text.js';
@@ -49,21 +48,18 @@ export function ChangePolicy({ change, isNew, ...props }: ScopeProps & { change:
     return { text: `${done} ${formatPolicyName(scope)}.` };
   };
   return (
-    <Dialog
+    <ActionDialog
       title={action}
-      foot={
-        <ActionFoot
+      
           effect={effect}
           action={action}
           isDangerous={change === 'delete'}
           needs={needsToChange(scope)}
           send={apply}
-        />
-      }
     >
       <Scope scope={scope} isNew={isNew} onChange={setScope} />
       <SameAs command={policyCommand(change, scope)} call={callText('POST', path, jsonOf(scope))} />
-    </Dialog>
+    </ActionDialog>
   );
 }
 
@@ -88,17 +84,14 @@ export function EditPolicy({ policies, isNew, ...props }: ScopeProps & { policie
     return { text: `${formatPolicyName(policy)}: ${formatPolicy(policy) || 'no policy'}.` };
   };
   return (
-    <Dialog
+    <ActionDialog
       title={stored === undefined ? 'New job policy' : 'Edit job policy'}
-      foot={
-        <ActionFoot
+      
           effect={problem ?? 'The policy also applies to the jobs that wait now.'}
           action="Save"
           isReady={problem === undefined && scope.jobType !== ''}
           needs={needsToChange(scope)}
           send={save}
-        />
-      }
     >
       <Scope scope={scope} isNew={isNew} onChange={setScope} />
       <fieldset class="policy-fields">
@@ -126,7 +119,7 @@ export function EditPolicy({ policies, isNew, ...props }: ScopeProps & { policie
       {problem === undefined && (
         <SameAs command={undefined} call={callText('PUT', POLICIES_PATH, jsonOf(body, 2))} />
       )}
-    </Dialog>
+    </ActionDialog>
   );
 }
 

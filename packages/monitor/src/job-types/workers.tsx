@@ -1,11 +1,10 @@
 /** Lists the workers of a job type, and offers a dialog that releases the jobs of a dead worker. */
 import type { JobActivity, RecoveredJobs } from '@grevy/api';
 import { useState } from 'preact/hooks';
-import { ActionFoot } from '../dialogs/action-foot.js';
+import { ActionDialog } from '../dialogs/action-dialog.js';
 import { callText, commandLine } from '../format/commands.js';
 import { counted, numberText } from '../format/numbers.js';
 import { SameAs } from '../parts/copy.js';
-import { Dialog } from '../parts/dialog.js';
 import { openDialog } from '../parts/stage.js';
 import { WriteButton } from '../parts/write-button.js';
 import { jsonOf } from '../server/json-text.js';
@@ -71,16 +70,13 @@ function Release({ jobType, worker, onDone }: { jobType: string; worker: Worker;
     return { text: `Released ${counted(count, 'job')}.` };
   };
   return (
-    <Dialog
+    <ActionDialog
       title="Release jobs"
-      foot={
-        <ActionFoot
+      
           effect="Other workers can take the jobs at once."
           action="Release jobs"
           isDangerous
           send={release}
-        />
-      }
     >
       <p class="policy-scope">
         <b>{worker.name || 'An unnamed worker'}</b> has {counted(worker.activeJobs, 'job')} of the type{' '}
@@ -91,6 +87,6 @@ function Release({ jobType, worker, onDone }: { jobType: string; worker: Worker;
         command={commandLine('release', worker.name, '--type', jobType)}
         call={callText('POST', RELEASE_PATH, jsonOf(body))}
       />
-    </Dialog>
+    </ActionDialog>
   );
 }

@@ -4,6 +4,7 @@ import type { Badge } from '../diagram/badges.js';
 import { Diagram } from '../diagram/diagram.js';
 import type { Model } from '../diagram/model.js';
 import { counted, numberText } from '../format/numbers.js';
+import { ListTable } from '../parts/list-table.js';
 import { mappableIn, type Proposal } from './proposal.js';
 
 /** The target element ID for each source element ID. An empty string leaves the element unmapped. */
@@ -96,16 +97,7 @@ export function MappingTable(props: MappingProps & { proposals: ReadonlyMap<stri
   };
   return (
     <section aria-label="Mapping">
-      <table class="list mapping">
-        <thead>
-          <tr>
-            <th>Source element</th>
-            <th class="r">Tokens</th>
-            <th>Target element</th>
-            <th class="wide-only">Match</th>
-          </tr>
-        </thead>
-        <tbody>
+      <ListTable class="mapping" headings={['Source element', ['Tokens', 'r'], 'Target element', ['Match', 'wide-only']]}>
           {rows.map(({ id, name, type }) => (
             <tr key={id} class={id === selectedId ? 'on' : ''}>
               <td class="wraps" title={id}>
@@ -135,8 +127,7 @@ export function MappingTable(props: MappingProps & { proposals: ReadonlyMap<stri
               <td class="soft wide-only">{reasonOf(id)}</td>
             </tr>
           ))}
-        </tbody>
-      </table>
+        </ListTable>
       {rows.length < all.length && (
         <button type="button" class="link add-variable" onClick={() => setShowsAll(true)}>
           Show {counted(all.length - rows.length, 'unchanged element')}

@@ -10,14 +10,13 @@ import { shellWord } from '@grevy/api/shell-word';
 import type { ComponentChildren } from 'preact';
 import { useMemo, useState } from 'preact/hooks';
 import { modelOf } from '../diagram/model.js';
-import { ActionFoot } from '../dialogs/action-foot.js';
+import { ActionDialog } from '../dialogs/action-dialog.js';
 import { callText, wordsOf } from '../format/commands.js';
 import { counted, numberText } from '../format/numbers.js';
 import { formatRejection } from '../format/rejections.js';
 import type { Selection } from '../instances/selection.js';
 import { startBatchOperation } from '../operations/start-batch-operation.js';
 import { SameAs } from '../parts/copy.js';
-import { Dialog } from '../parts/dialog.js';
 import { useTokens } from '../process/use-tokens.js';
 import { jsonOf } from '../server/json-text.js';
 import { post } from '../server/request.js';
@@ -109,11 +108,10 @@ export function Migrate({ scope, processInstanceKey, selection, count = 0 }: Mig
   const words = source === undefined ? '' : selectionWords(source, processInstanceKey, selection, tenantId);
   const editor = models && { ...models, mapping, tokens, selectedId, onSelect: setSelectedId, onMap };
   return (
-    <Dialog
+    <ActionDialog
       isWide
       title={isSingle ? 'Migrate this instance' : 'Migrate instances'}
-      foot={
-        <ActionFoot
+      
           action={`Migrate ${what}`}
           {...(migratable > 0 &&
             checked > migratable && {
@@ -125,8 +123,6 @@ export function Migrate({ scope, processInstanceKey, selection, count = 0 }: Mig
             text: `Migrating ${what}`,
             held: isSingle ? migrateOne : () => startBatchOperation(path, body),
           })}
-        />
-      }
     >
       {choice}
       {editor !== undefined && source !== undefined && target !== undefined && (
@@ -164,7 +160,7 @@ export function Migrate({ scope, processInstanceKey, selection, count = 0 }: Mig
           </div>
         </>
       )}
-    </Dialog>
+    </ActionDialog>
   );
 }
 

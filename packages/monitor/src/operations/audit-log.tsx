@@ -8,6 +8,7 @@ import { STATE_WORDS } from '../format/states.js';
 import { CaseName, CaseNames } from '../parts/case-names.js';
 import { State } from '../parts/icon.js';
 import { Key } from '../parts/key.js';
+import { ListTable } from '../parts/list-table.js';
 import { LoadingOf } from '../parts/loading.js';
 import { Time } from '../parts/time.js';
 import { UserName } from '../people/names.js';
@@ -44,17 +45,7 @@ export function AuditLogSection() {
     <section>
       <h2>Audit log</h2>
       <AuditFilter filter={filter} actors={actors} processNames={processNames} />
-      <table class="list log">
-        <thead>
-          <tr>
-            <th>Time</th>
-            {hasPeople && <th>User</th>}
-            <th>Action</th>
-            <th>Target</th>
-            <th>Result</th>
-          </tr>
-        </thead>
-        <tbody>
+      <ListTable class="log" headings={['Time', hasPeople && 'User', 'Action', 'Target', 'Result']}>
           <CaseNames
             keys={lines.map(({ group }) =>
               group.processInstanceCount === 1 ? group.processInstanceKeys[0] : null,
@@ -64,8 +55,7 @@ export function AuditLogSection() {
               <Line key={line.group.auditLogKey} line={line} hasPeople={hasPeople} />
             ))}
           </CaseNames>
-        </tbody>
-      </table>
+        </ListTable>
       {value?.hasMore === true && (
         <p class="nothing">
           {lines.length === 0 && 'No recent entries. '}

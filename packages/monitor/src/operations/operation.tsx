@@ -7,6 +7,7 @@ import { numberText } from '../format/numbers.js';
 import { STATE_WORDS } from '../format/states.js';
 import { Checkbox } from '../parts/checkbox.js';
 import { Key } from '../parts/key.js';
+import { ListTable } from '../parts/list-table.js';
 import { LoadingOf } from '../parts/loading.js';
 import { Time } from '../parts/time.js';
 import { post } from '../server/request.js';
@@ -80,15 +81,7 @@ function Items({ operation }: { operation: BatchOperation }) {
           </Checkbox>
         )}
       </div>
-      <table class="list items">
-        <thead>
-          <tr>
-            <th>Instance</th>
-            <th class="wide-only">Time</th>
-            <th>Result</th>
-          </tr>
-        </thead>
-        <tbody>
+      <ListTable class="items" headings={['Instance', ['Time', 'wide-only'], 'Result']}>
           {items.map(({ itemKey, processInstanceKey, state, processedDate, errorMessage }) => (
             <tr key={itemKey}>
               <td>
@@ -107,8 +100,7 @@ function Items({ operation }: { operation: BatchOperation }) {
               </td>
             </tr>
           ))}
-        </tbody>
-      </table>
+        </ListTable>
       {total > ITEMS_PER_PAGE && (
         <div class="act num">
           <button type="button" disabled={from === 0} onClick={() => setFrom(from - ITEMS_PER_PAGE)}>

@@ -4,6 +4,7 @@ import { useState } from 'preact/hooks';
 import { labelOf } from '@grevy/api/unknown-kind';
 import { toOperation } from '../address.js';
 import { State } from '../parts/icon.js';
+import { ListTable } from '../parts/list-table.js';
 import { LoadingOf } from '../parts/loading.js';
 import { Permitted } from '../parts/permitted.js';
 import { Time } from '../parts/time.js';
@@ -75,19 +76,7 @@ function Finished({ operations }: { operations: readonly BatchOperation[] }) {
   return (
     <section>
       <h2>Past batch operations</h2>
-      <table class="list">
-        <thead>
-          <tr>
-            <th>Operation</th>
-            <th class="wide-only">State</th>
-            {hasPeople && <th class="wide-only">Started by</th>}
-            <th class="r">Items</th>
-            <th class="r">Failed</th>
-            <th class="r">Ended</th>
-            <th class="r wide-only">Duration</th>
-          </tr>
-        </thead>
-        <tbody>
+      <ListTable headings={['Operation', ['State', 'wide-only'], hasPeople && ['Started by', 'wide-only'], ['Items', 'r'], ['Failed', 'r'], ['Ended', 'r'], ['Duration', 'r wide-only']]}>
           {operations.map((operation) => (
             <tr
               key={operation.batchOperationKey}
@@ -130,8 +119,7 @@ function Finished({ operations }: { operations: readonly BatchOperation[] }) {
               </td>
             </tr>
           ))}
-        </tbody>
-      </table>
+        </ListTable>
     </section>
   );
 }

@@ -7,6 +7,7 @@ import { formatRejection } from '../format/rejections.js';
 import { STATE_WORDS } from '../format/states.js';
 import { between, durationText } from '../format/times.js';
 import { Key } from '../parts/key.js';
+import { ListTable } from '../parts/list-table.js';
 import { tell } from '../parts/stage.js';
 import { Time } from '../parts/time.js';
 import { WriteButton } from '../parts/write-button.js';
@@ -125,15 +126,7 @@ function Failures({ operationKey }: { operationKey: string }) {
     groups.set(reason, [...(groups.get(reason) ?? []), item]);
   }
   return (
-    <table class="list failures">
-      <thead>
-        <tr>
-          <th class="r">Failed</th>
-          <th>Reason</th>
-          <th class="wide-only">Example</th>
-        </tr>
-      </thead>
-      <tbody>
+    <ListTable class="failures" headings={[['Failed', 'r'], 'Reason', ['Example', 'wide-only']]}>
         {[...groups].map(([reason, group]) => (
           <tr key={reason}>
             <td class="r num">{numberText(group.length)}</td>
@@ -147,8 +140,7 @@ function Failures({ operationKey }: { operationKey: string }) {
             </td>
           </tr>
         ))}
-      </tbody>
-    </table>
+      </ListTable>
   );
 }
 

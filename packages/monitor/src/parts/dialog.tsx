@@ -9,7 +9,7 @@ import { Icon } from './icon.js';
 import { useScrollArea } from './scroll-area.js';
 import { closeDialog } from './stage.js';
 
-interface DialogProps {
+export interface DialogProps {
   readonly title: string;
   readonly subtitle?: ComponentChildren;
   readonly children: ComponentChildren;

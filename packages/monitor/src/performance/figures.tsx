@@ -6,6 +6,7 @@ import type { Cell } from '@grevy/api/csv';
 import type { ComponentChildren } from 'preact';
 import { numberText } from '../format/numbers.js';
 import { roughDurationText } from '../format/times.js';
+import { ListTable } from '../parts/list-table.js';
 import type { TimeRange } from './periods.js';
 
 export const NO_FIGURES: PerformanceFigures = {
@@ -86,18 +87,7 @@ interface FigureTableProps {
 export function FigureTable({ heading, rows }: FigureTableProps) {
   return (
     <div class="wide-table" role="group" aria-label={`Figures by ${heading.toLowerCase()}`} tabIndex={0}>
-      <table class="list">
-        <thead>
-          <tr>
-            <th>{heading}</th>
-            {FIGURES.map(([name]) => (
-              <th key={name} class="r">
-                {name}
-              </th>
-            ))}
-          </tr>
-        </thead>
-        <tbody>
+      <ListTable headings={[heading, ...FIGURES.map(([name]) => [name, 'r'] as const)]}>
           {rows.map((row) => (
             <tr key={row.name}>
               <td class="num">{row.name}</td>
@@ -108,8 +98,7 @@ export function FigureTable({ heading, rows }: FigureTableProps) {
               ))}
             </tr>
           ))}
-        </tbody>
-      </table>
+        </ListTable>
     </div>
   );
 }

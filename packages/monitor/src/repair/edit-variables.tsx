@@ -4,12 +4,11 @@
 import type { SearchPage, Variable } from '@grevy/api';
 import { formatVariablePath } from '@grevy/protocol/variable-path';
 import { useMemo, useState } from 'preact/hooks';
-import { ActionFoot } from '../dialogs/action-foot.js';
+import { ActionDialog } from '../dialogs/action-dialog.js';
 import { callText } from '../format/commands.js';
 import { formatRejection } from '../format/rejections.js';
 import { MAX_EDITED_VARIABLES } from '../limits.js';
 import { SameAs } from '../parts/copy.js';
-import { Dialog } from '../parts/dialog.js';
 import { Loading } from '../parts/loading.js';
 import { jsonOf } from '../server/json-text.js';
 import { hasHiddenPart } from '../server/masks.js';
@@ -110,17 +109,14 @@ export function EditVariables({
     );
   };
   return (
-    <Dialog
+    <ActionDialog
       title={isAdding ? 'Add a variable' : 'Edit variables'}
-      foot={
-        <ActionFoot
+      
           effect={`${formatEdits(entries.edits, added.edits) || 'No changes yet'}.`}
           action="Save"
           needs={NEEDS.repairInstance(processId)}
           isReady={isComplete && !(preview.isCurrent && reasonOf(preview.outcome) !== undefined)}
           send={submit}
-        />
-      }
     >
       {loaded.rejection !== undefined ? (
         <p class="red">{formatRejection(loaded.rejection)}</p>
@@ -158,7 +154,7 @@ export function EditVariables({
             <p>Save the variables of parallel elements one element at a time.</p>
           )}
       </EditPreview>
-    </Dialog>
+    </ActionDialog>
   );
 }
 

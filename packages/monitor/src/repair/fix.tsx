@@ -15,13 +15,12 @@ import { isOverridable } from '@grevy/protocol/correction-words';
 import { formatVariablePath } from '@grevy/protocol/variable-path';
 import { useRef, useState } from 'preact/hooks';
 import type { Model } from '../diagram/model.js';
-import { ActionFoot } from '../dialogs/action-foot.js';
+import { ActionDialog } from '../dialogs/action-dialog.js';
 import { callText } from '../format/commands.js';
 import { counted } from '../format/numbers.js';
 import { formatRejection } from '../format/rejections.js';
 import { MAX_EDITED_VARIABLES } from '../limits.js';
 import { SameAs } from '../parts/copy.js';
-import { Dialog } from '../parts/dialog.js';
 import { ErrorMessage } from '../parts/error-message.js';
 import { Icon } from '../parts/icon.js';
 import { Loading } from '../parts/loading.js';
@@ -126,17 +125,14 @@ export function Fix({ processInstanceKey, processId, scopes, place, others, mode
   const changes = formatEdits(entries.edits, added.edits);
   const how = `${hasOthers ? `${incidents.length} items ` : ''}${retries === 1 ? 'once' : `up to ${retries} times`}`;
   return (
-    <Dialog
+    <ActionDialog
       title={`Fix and retry ${name}`}
-      foot={
-        <ActionFoot
+      
           effect={changes === '' ? `Retries ${how}.` : `${changes}, then retries ${how}.`}
           action="Retry"
           needs={NEEDS.repairInstance(processId)}
           isReady={isValid && !loaded.isLoading && !(preview.isCurrent && rejection !== undefined)}
           send={submit}
-        />
-      }
     >
       <div class="error-box">
         <ErrorMessage message={incidentInPlainWords(reason.errorType, reason.errorMessage)} />
@@ -204,7 +200,7 @@ export function Fix({ processInstanceKey, processId, scopes, place, others, mode
           </Choice>
         )}
       </EditPreview>
-    </Dialog>
+    </ActionDialog>
   );
 }
 

@@ -2,8 +2,7 @@
 import type { SignedInUser } from '@grevy/api';
 import { PASSWORD_PATH } from '@grevy/api/identity';
 import { useState } from 'preact/hooks';
-import { ActionFoot } from '../dialogs/action-foot.js';
-import { Dialog } from '../parts/dialog.js';
+import { ActionDialog } from '../dialogs/action-dialog.js';
 import { Field } from '../parts/field.js';
 import { openDialog } from '../parts/stage.js';
 import { Rejection, send } from '../server/request.js';
@@ -39,9 +38,9 @@ function PasswordDialog({ username }: { username: string }) {
     problem === undefined && currentPassword !== '' && newPassword.trim() !== '' && newPassword === repeated;
   const differs = !newPassword.startsWith(repeated);
   return (
-    <Dialog
+    <ActionDialog
       title={words.title}
-      foot={<ActionFoot effect={words.effect} action={words.title} isReady={isReady} send={change} />}
+       effect={words.effect} action={words.title} isReady={isReady} send={change}
     >
       <Field
         label={words.current}
@@ -65,7 +64,7 @@ function PasswordDialog({ username }: { username: string }) {
       />
       {/* This hidden username tells a password manager which of its entries to update. */}
       <input hidden readOnly autocomplete="username" value={username} />
-    </Dialog>
+    </ActionDialog>
   );
 }
 

@@ -2,8 +2,7 @@
 import type { UserTask } from '@grevy/api';
 import type { ComponentChildren } from 'preact';
 import { useContext, useState } from 'preact/hooks';
-import { ActionFoot } from '../dialogs/action-foot.js';
-import { Dialog } from '../parts/dialog.js';
+import { ActionDialog } from '../dialogs/action-dialog.js';
 import { Field } from '../parts/field.js';
 import { CurrentUser } from '../sign-in/permissions.js';
 import { texts } from '../texts/texts.js';
@@ -56,15 +55,15 @@ export function ChangeDialog({
     return notice;
   };
   return (
-    <Dialog
+    <ActionDialog
       title={title}
       subtitle={tasks.length === 1 && first !== undefined ? nameOf(first) : texts.actions.tasks(tasks.length)}
-      foot={<ActionFoot action={action} isReady={isReady} send={send} />}
+       action={action} isReady={isReady} send={send}
     >
       {children}
       {tasks.every((task) => mayAddNote(user, task)) && (
         <Field label={texts.actions.optionalNote} kind="lines" value={note} onChange={setNote} />
       )}
-    </Dialog>
+    </ActionDialog>
   );
 }

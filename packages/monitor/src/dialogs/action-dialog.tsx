@@ -1,11 +1,13 @@
 /**
- * The footer of every dialog that performs an action. It shows the action's effect or the server's rejection, and the close and
- * confirm buttons.
+ * A dialog that performs an action. Its footer shows the action's effect or the server's rejection, and the close and confirm
+ * buttons.
  */
 import { useState } from 'preact/hooks';
+import { Dialog, type DialogProps } from '../parts/dialog.js';
 import { State } from '../parts/icon.js';
 import { closeDialog, type Notice, tell } from '../parts/stage.js';
 import { formatRejection } from '../format/rejections.js';
+import { post } from '../server/request.js';
 import { useDeniedText } from '../sign-in/denial.js';
 import type { Needs } from '../sign-in/permissions.js';
 import { texts } from '../texts/texts.js';
@@ -32,7 +34,17 @@ interface ActionFootProps {
 
 type Sending = 'no' | 'sending' | 'slow';
 
-export function ActionFoot(props: ActionFootProps) {
+type ActionDialogProps = Omit<DialogProps, 'foot'> & ActionFootProps;
+
+export function ActionDialog({ title, subtitle, isWide = false, children, ...action }: ActionDialogProps) {
+  return (
+    <Dialog title={title} subtitle={subtitle} isWide={isWide} foot={<ActionFoot {...action} />}>
+      {children}
+    </Dialog>
+  );
+}
+
+function ActionFoot(props: ActionFootProps) {
   const { effect, progress, action, close, isDangerous, isReady = true, needs = [], send } = props;
   const denied = useDeniedText(needs);
   const [sending, setSending] = useState<Sending>('no');
@@ -84,4 +96,10 @@ export function ActionFoot(props: ActionFootProps) {
       </button>
     </>
   );
+}
+
+/** Posts a request, and returns `text` as the notice of its success. */
+export async function postWithNotice(path: string, body: object | undefined, text: string): Promise<Notice> {
+  await post(path, body);
+  return { text };
 }
