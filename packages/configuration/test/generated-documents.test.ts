@@ -4,7 +4,9 @@ import { fileURLToPath } from 'node:url';
 import { format, resolveConfig } from 'prettier';
 import { describe, expect, it } from 'vitest';
 import { configurationSchema } from '../src/report/configuration-schema.js';
-import { settingsDocument } from '../src/report/settings-document.js';
+import { SETTING_ENTRIES } from '../src/settings/settings.js';
+import { settingsDocument } from './settings-document.js';
+import { TOPICS } from './topic-texts.js';
 
 const SCHEMA = fileURLToPath(new URL('../../../docs/reference/configuration.schema.json', import.meta.url));
 const SETTINGS_PAGE = fileURLToPath(new URL('../../../docs/reference/settings.md', import.meta.url));
@@ -27,6 +29,11 @@ describe('documents made from the table', () => {
       expect(readFileSync(SCHEMA, 'utf8')).toBe(current);
     },
   );
+
+  it('has a section for the topic of every setting', () => {
+    const withoutSection = SETTING_ENTRIES.filter(([, { topic }]) => topic !== undefined && !(topic in TOPICS));
+    expect(withoutSection.map(([path]) => path)).toEqual([]);
+  });
 
   it('has a current table in docs/reference/settings.md (UPDATE_DOCUMENTS=true writes it)', () => {
     const document = readFileSync(SETTINGS_PAGE, 'utf8');

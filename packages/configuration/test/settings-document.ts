@@ -1,8 +1,9 @@
 /** The table of settings as Markdown, for the documentation. */
-import { variableOf } from '../sources/environment-variables.js';
-import { isTreeSetting, SETTING_ENTRIES, SETTINGS, type AnySetting } from '../settings/settings.js';
-import { type Topic, TOPICS } from '../settings/topics.js';
-import { UNIFIED_NAMES, UNIFIED_SECTIONS } from '../settings/unified-names.js';
+import { variableOf } from '../src/sources/environment-variables.js';
+import { isTreeSetting, SETTING_ENTRIES, SETTINGS, type AnySetting } from '../src/settings/settings.js';
+import type { Topic } from '../src/settings/topics.js';
+import { UNIFIED_NAMES, UNIFIED_SECTIONS } from '../src/settings/unified-names.js';
+import { TOPICS } from './topic-texts.js';
 
 const TOPIC_NAMES = Object.keys(TOPICS) as readonly Topic[];
 const WITHOUT_EFFECT = 'Settings without effect';
