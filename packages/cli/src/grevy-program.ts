@@ -3,6 +3,7 @@
  * small commands start fast.
  */
 import { CommanderError, Option, type Command } from 'commander';
+import { onRest } from './rest/rest-action.js';
 import { isInteger } from './terminal/key-argument.js';
 import { ExitCode, reportOf, UsageFailure } from './terminal/failure.js';
 import { FlagFailure, FlagValues } from './terminal/flag-options.js';
@@ -20,7 +21,7 @@ import type { FeelOptions } from './commands/models/feel.js';
 import { addCompleteCommand, addCompletionCommand } from './completion/completion-commands.js';
 import type { CancelOptions } from './commands/instances/cancel.js';
 import type { DeployOptions } from './commands/deployments/deploy.js';
-import { addMonitoringCommands, onRest } from './commands/monitoring-commands.js';
+import { addMonitoringCommands } from './commands/monitoring-commands.js';
 import { addServerCommands } from './commands/server/server-commands.js';
 import { addJobPolicyCommands } from './commands/jobs/job-policy-commands.js';
 import { addCopyCommands } from './commands/backups/copy-commands.js';
@@ -92,7 +93,7 @@ function addOtherCommands(program: Command): void {
   const own = new Set(program.commands);
   for (const definition of GROUPED_COMMANDS) {
     const command = mountCommand(program, definition, GREVY_CLIENT);
-    if (definition === setVariables) extendZbctlCommand(command, onRest);
+    if (definition === setVariables) extendZbctlCommand(command);
     if (definition === createWorker || definition === setVariables) addServerFlags(command);
     else addGatewayFlags(command);
   }

@@ -1,28 +1,13 @@
 /** Defines the commands that monitor and operate processes through the REST API `/v2`. */
 import { INCIDENT_TERMS, INSTANCE_TERMS, JOB_TERMS, searchHelp, type Terms } from '@grevy/api/search';
 import { Option, type Command } from 'commander';
-import type { RestClient } from '../rest/rest-client.js';
-import { FlagValues } from '../terminal/flag-options.js';
+import { onRest, restAction } from '../rest/rest-action.js';
 import { addServerFlags } from '../terminal/help-layout.js';
-import type { OutputOptions } from '../terminal/output.js';
-import type { AuditOptions } from './history/audit.js';
-import type { InstanceOptions } from './instances/instance.js';
-import type { IncidentsOptions } from './incidents/incidents.js';
-import type { InstancesOptions } from './instances/instances.js';
+import { repeated } from '../terminal/repeated-option.js';
 import { jobCommands } from './jobs/job-commands.js';
-import type { ListingOptions } from './listing.js';
-import type { MessagesOptions } from './events/messages.js';
-import type { MigrateOptions } from './instances/migrate.js';
-import type { ModifyOptions } from './instances/modify.js';
-import type { ResolveOptions, RetryOptions } from './incidents/resolve.js';
-import type { RestartOptions } from './instances/restart.js';
-import type { EraseOptions } from './history/erase.js';
 import type { SuspensionOptions } from './instances/suspend.js';
-import type { CompleteTaskOptions, TasksOptions } from './instances/tasks.js';
 import { addEditOptions, setVariablesCommand } from './variables/variable-commands.js';
-import type { WaitOptions } from './instances/wait.js';
 
-const collect = (value: string, earlier: readonly string[] = []) => [...earlier, value];
 
 export function addMonitoringCommands(program: Command): void {
   const problems = program
@@ -32,29 +17,20 @@ export function addMonitoringCommands(program: Command): void {
       'Show incidents by cause, failing jobs and the other problems. Fails if a kind could not be checked.',
     )
     .option('--json', 'print JSON')
-    .action(async (options: OutputOptions, self: Command) => {
-      const command = await import('./incidents/problems.js');
-      await onRest(self, (rest) => command.listProblems(rest, options));
-    });
+    .action(restAction(async () => (await import('./incidents/problems.js')).listProblems));
   const processes = listing(program, 'processes', 'Show processes and their running instances')
     .description(
       'Show the latest version of each process, or all versions of one, and how many instances run',
     )
     .argument('[process]', 'id of a process')
-    .action(async (process: string | undefined, options: ListingOptions, self: Command) => {
-      const command = await import('./deployments/processes.js');
-      await onRest(self, (rest) => command.processes(process, rest, options));
-    });
+    .action(restAction(async () => (await import('./deployments/processes.js')).processes));
   const instances = searching(program, 'instances', 'Show process instances', INSTANCE_TERMS)
     .option(
       '--sort <column>',
       'started, ended, key, process or businessId, also with :desc (default started:desc)',
     )
     .option('--columns <variables>', 'also show these variables, such as total,customer.city')
-    .action(async (words: readonly string[], options: InstancesOptions, self: Command) => {
-      const command = await import('./instances/instances.js');
-      await onRest(self, (rest) => command.instances(words, rest, options));
-    });
+    .action(restAction(async () => (await import('./instances/instances.js')).instances));
   const instance = program
     .command('instance')
     .summary('Show what has happened in an instance, and what it waits for')
@@ -66,22 +42,13 @@ export function addMonitoringCommands(program: Command): void {
     .option('--limit <number>', 'show so many of the latest events (default 100)')
     .option('--all-steps', 'also show script tasks, gateways and each failed attempt')
     .option('--json', 'print JSON')
-    .action(async (key: string, options: InstanceOptions, self: Command) => {
-      const command = await import('./instances/instance.js');
-      await onRest(self, (rest) => command.instance(key, rest, options));
-    });
+    .action(restAction(async () => (await import('./instances/instance.js')).instance));
   const incidents = searching(program, 'incidents', 'Show incidents and their causes', INCIDENT_TERMS)
     .option('--by-cause', 'show one row for all incidents with the same cause')
     .addOption(new Option('--trace', 'show whole messages with their stack traces').conflicts('byCause'))
-    .action(async (words: readonly string[], options: IncidentsOptions, self: Command) => {
-      const command = await import('./incidents/incidents.js');
-      await onRest(self, (rest) => command.incidents(words, rest, options));
-    });
+    .action(restAction(async () => (await import('./incidents/incidents.js')).incidents));
   const jobs = searching(program, 'jobs', 'Show jobs and their workers', JOB_TERMS).action(
-    async (words: readonly string[], options: ListingOptions, self: Command) => {
-      const command = await import('./jobs/jobs.js');
-      await onRest(self, (rest) => command.jobs(words, rest, options));
-    },
+    restAction(async () => (await import('./jobs/jobs.js')).jobs),
   );
   const messages = program
     .command('messages')
@@ -102,35 +69,23 @@ export function addMonitoringCommands(program: Command): void {
     .option('--instance <key>', 'only what this process instance waits for, or has waited for in vain')
     .option('--limit <number>', 'rows of each table (default 50)')
     .option('--json', 'print the JSON response of the REST API')
-    .action(async (name: string | undefined, options: MessagesOptions, self: Command) => {
-      const command = await import('./events/messages.js');
-      await onRest(self, (rest) => command.messages(name, rest, options));
-    });
+    .action(restAction(async () => (await import('./events/messages.js')).messages));
   const audit = listing(program, 'audit', 'Show who has changed what, or has tried to')
     .option('--actor <name>', 'only the entries of this user or client')
     .option('--failed', 'only changes that were rejected or have failed')
     .option('--process <id>', 'only those of this process')
     .option('--instance <key>', 'only those of this process instance')
-    .action(async (options: AuditOptions, self: Command) => {
-      const command = await import('./history/audit.js');
-      await onRest(self, (rest) => command.audit(rest, options));
-    });
+    .action(restAction(async () => (await import('./history/audit.js')).audit));
   const tasks = taskCommands(program);
   const resolve = changing(program, 'resolve', 'Resolve incidents')
     .description(
       'Resolve incidents: those of an instance, or all that a search finds. Failed jobs are retried.',
     )
-    .action(async (words: readonly string[], options: ResolveOptions, self: Command) => {
-      const command = await import('./incidents/resolve.js');
-      await onRest(self, (rest) => command.resolve(words, rest, options));
-    });
+    .action(restAction(async () => (await import('./incidents/resolve.js')).resolve));
   const retry = changing(program, 'retry', 'Retry failed jobs')
     .description('Retry failed jobs: those of an instance, or all that a search finds')
     .option('--retries <number>', 'retries for each job (default 1)')
-    .action(async (words: readonly string[], options: RetryOptions, self: Command) => {
-      const command = await import('./incidents/resolve.js');
-      await onRest(self, (rest) => command.retry(words, rest, options));
-    });
+    .action(restAction(async () => (await import('./incidents/resolve.js')).retry));
   const move = program
     .command('move')
     .summary('Move tokens of a process instance')
@@ -139,22 +94,16 @@ export function addMonitoringCommands(program: Command): void {
     .argument('<from>', 'id of the element to end, or the key of one element instance')
     .argument('<to>', 'id of the element to start')
     .option('--json', 'print JSON')
-    .action(async (key: string, from: string, to: string, options: OutputOptions, self: Command) => {
-      const command = await import('./instances/move.js');
-      await onRest(self, (rest) => command.move(key, from, to, rest, options));
-    });
+    .action(restAction(async () => (await import('./instances/move.js')).move));
   const modify = program
     .command('modify')
     .summary('Add and end tokens of a process instance')
     .description('Start some elements of a process instance and end others, all in one step')
     .argument('<key>', 'key of the process instance')
-    .option('--activate <id>', 'add a token at this element; repeat it for several', collect)
-    .option('--terminate <id>', 'end the tokens at this element; repeat it for several', collect)
+    .option('--activate <id>', 'add a token at this element; repeat it for several', repeated)
+    .option('--terminate <id>', 'end the tokens at this element; repeat it for several', repeated)
     .option('--json', 'print JSON')
-    .action(async (key: string, options: ModifyOptions, self: Command) => {
-      const command = await import('./instances/modify.js');
-      await onRest(self, (rest) => command.modify(key, rest, options));
-    });
+    .action(restAction(async () => (await import('./instances/modify.js')).modify));
   const migrate = program
     .command('migrate')
     .summary('Migrate process instances to another version')
@@ -170,33 +119,33 @@ export function addMonitoringCommands(program: Command): void {
     .option(
       '--map <source=target>',
       'map an element whose id has changed; repeat it for several. Without a target, the element is not mapped',
-      collect,
+      repeated,
     )
     .option(
       '--resubscribe <id>',
       'let a catch event wait for the message, signal, timer or condition of the target instead of the old one; repeat it for several',
-      collect,
+      repeated,
     )
     .option(
       '--recreate-job <id>',
       'if anything about the job of this element differs, cancel it and create it anew with the changed inputs; repeat it for several',
-      collect,
+      repeated,
     )
     .option(
       '--replace-form <id>',
       'give the open tasks of this user task the form of the target; repeat it for several',
-      collect,
+      repeated,
     )
     .option(
       '--update-task <id>',
       'give the open tasks of this user task the people, dates, headers and inputs that the target has changed; repeat it for several',
-      collect,
+      repeated,
     )
     .option('--strict', 'migrate nothing, and fail, if the dry run finds a rejection or a conflict')
     .option(
       '--accept <id>',
       'let --strict pass the conflict with this id, which the dry run prints in brackets; repeat it for several',
-      collect,
+      repeated,
     )
     .option(
       '--contract <file>',
@@ -208,10 +157,7 @@ export function addMonitoringCommands(program: Command): void {
     )
     .option('--yes', 'do not ask for confirmation')
     .option('--json', 'print JSON')
-    .action(async (words: readonly string[], options: MigrateOptions, self: Command) => {
-      const command = await import('./instances/migrate.js');
-      await onRest(self, (rest) => command.migrate(words, rest, options));
-    });
+    .action(restAction(async () => (await import('./instances/migrate.js')).migrate));
   for (const command of [
     problems,
     processes,
@@ -227,8 +173,8 @@ export function addMonitoringCommands(program: Command): void {
     move,
     modify,
     migrate,
-    setVariablesCommand(program, onRest),
-    ...jobCommands(program, onRest),
+    setVariablesCommand(program),
+    ...jobCommands(program),
     ...suspensionCommands(program),
     restartCommand(program),
     eraseCommand(program),
@@ -241,7 +187,6 @@ export function addMonitoringCommands(program: Command): void {
 }
 
 function waitCommand(program: Command): Command {
-  const repeated = (value: string, earlier: readonly string[] = []) => [...earlier, value];
   return program
     .command('wait')
     .summary('Wait for the next step of a process instance')
@@ -255,10 +200,7 @@ function waitCommand(program: Command): Command {
     .option('--variable <name>', 'show this variable; repeat it for several', repeated)
     .option('--timeout <duration>', 'how long to wait', '1m')
     .option('--json', 'print the JSON response of the REST API')
-    .action(async (key: string, options: WaitOptions, self: Command) => {
-      const command = await import('./instances/wait.js');
-      await onRest(self, (rest) => command.wait(key, rest, options));
-    });
+    .action(restAction(async () => (await import('./instances/wait.js')).wait));
 }
 
 function restartCommand(program: Command): Command {
@@ -276,7 +218,7 @@ function restartCommand(program: Command): Command {
     .option(
       '--rerun <element>',
       'accept that this unfinished call activity, loop or ad-hoc sub-process runs again as a whole; may be repeated',
-      (id: string, ids: readonly string[] | undefined) => [...(ids ?? []), id],
+      repeated,
     )
     .option(
       '--accept-lost-compensation',
@@ -285,10 +227,7 @@ function restartCommand(program: Command): Command {
     .option('--dry-run', 'only show where the instances would continue, and what would differ')
     .option('--yes', 'do not ask for confirmation')
     .option('--json', 'print JSON')
-    .action(async (words: readonly string[], options: RestartOptions, self: Command) => {
-      const command = await import('./instances/restart.js');
-      await onRest(self, (rest) => command.restart(words, rest, options));
-    });
+    .action(restAction(async () => (await import('./instances/restart.js')).restart));
 }
 
 function eraseCommand(program: Command): Command {
@@ -307,10 +246,7 @@ function eraseCommand(program: Command): Command {
     .option('--dry-run', 'only show what would be done')
     .option('--yes', 'do not ask for confirmation')
     .option('--json', 'print JSON')
-    .action(async (words: readonly string[], options: EraseOptions, self: Command) => {
-      const command = await import('./history/erase.js');
-      await onRest(self, (rest) => command.erase(words, rest, options));
-    });
+    .action(restAction(async () => (await import('./history/erase.js')).erase));
 }
 
 /** Defines `grevy suspend` and `grevy resume`. */
@@ -353,20 +289,14 @@ function taskCommands(program: Command): readonly Command[] {
     .option('--group <name>', 'only those with this candidate group')
     .option('--process <id>', 'only those of this process')
     .option('--business-id <id>', 'only those with this business id')
-    .action(async (options: TasksOptions, self: Command) => {
-      const command = await import('./instances/tasks.js');
-      await onRest(self, (rest) => command.tasks(rest, options));
-    });
+    .action(restAction(async () => (await import('./instances/tasks.js')).tasks));
   const claim = tasks
     .command('claim')
     .description('Assign a user task to a person, unless somebody else has it')
     .argument('<key>', 'key of the task')
     .argument('<assignee>', 'name of the person')
     .option('--json', 'print JSON')
-    .action(async (key: string, assignee: string, options: OutputOptions, self: Command) => {
-      const command = await import('./instances/tasks.js');
-      await onRest(self, (rest) => command.claimTask(key, assignee, rest, options));
-    });
+    .action(restAction(async () => (await import('./instances/tasks.js')).claimTask));
   const complete = tasks
     .command('complete')
     .description('Complete a user task')
@@ -374,10 +304,7 @@ function taskCommands(program: Command): readonly Command[] {
     .option('--variables <json>', 'its result: a JSON object, @FILE, or -')
     .option('--action <word>', 'what was done, such as approve; listeners and the audit log see it')
     .option('--json', 'print JSON')
-    .action(async (key: string, options: CompleteTaskOptions, self: Command) => {
-      const command = await import('./instances/tasks.js');
-      await onRest(self, (rest) => command.completeTask(key, rest, options));
-    });
+    .action(restAction(async () => (await import('./instances/tasks.js')).completeTask));
   return [tasks, claim, complete];
 }
 
@@ -390,7 +317,7 @@ function changing(program: Command, name: string, summary: string): Command {
     .option(
       '--refresh <name>',
       'compute this input or loop item again; can be repeated',
-      (name: string, names: readonly string[] | undefined) => [...(names ?? []), name],
+      repeated,
     )
     .option('--force', 'apply a correction that was rejected as a likely mistake')
     .option('--dry-run', 'only show what would change, and the inputs that the failed steps would get')
@@ -413,7 +340,3 @@ function searching(program: Command, name: string, summary: string, terms: Terms
     .description(`${summary}\n\n${searchHelp(terms)}`);
 }
 
-export async function onRest(command: Command, use: (rest: RestClient) => Promise<void>): Promise<void> {
-  const { withRest } = await import('../rest/with-rest.js');
-  await withRest(FlagValues.of(command), use);
-}

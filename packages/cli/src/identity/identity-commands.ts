@@ -15,10 +15,11 @@ import {
 } from '@grevy/api/identity';
 import { type Command, Option } from 'commander';
 import type { ListingOptions } from '../commands/listing.js';
-import { onRest } from '../commands/monitoring-commands.js';
+import { onRest, restAction } from '../rest/rest-action.js';
 import { FlagValues } from '../terminal/flag-options.js';
 import { addServerFlags } from '../terminal/help-layout.js';
 import type { OutputOptions } from '../terminal/output.js';
+import { repeated } from '../terminal/repeated-option.js';
 import type { GrantArguments } from './authorizations.js';
 import type { SaveOptions } from './entities.js';
 import type { RemovalOptions } from './own-admin-role.js';
@@ -26,7 +27,6 @@ import type { RemovalOptions } from './own-admin-role.js';
 const LIMIT = ['--limit <number>', 'number of rows (default 100)'] as const;
 const YES = ['--yes', 'do not ask, even if this ends your own role admin'] as const;
 
-const collect = (id: string, ids: readonly string[] = []) => [...ids, id];
 
 interface ReadyRoleOptions extends OutputOptions {
   readonly process?: readonly string[];
@@ -53,8 +53,7 @@ export function addIdentityCommands(program: Command): void {
       'Change your own password. It asks for the current and the new one, or reads them as two lines from standard input',
     )
     .option('--json', 'print JSON')
-    .action((options: OutputOptions, self: Command) =>
-      onRest(self, async (rest) => (await import('./password.js')).changeOwnPassword(rest, options)),
+    .action(restAction(async () => (await import('./password.js')).changeOwnPassword),
     );
   addServerFlags(password);
 }
@@ -68,12 +67,12 @@ function addReadyRoleCommands(program: Command): void {
       .command(name)
       .description(description)
       .argument('<ready-role>', READY_ROLE_IDS.join(', '))
-      .option('--process <id>', 'only for this process; may be repeated', collect)
-      .option('--decision <id>', 'for an operator: this decision; may be repeated', collect)
+      .option('--process <id>', 'only for this process; may be repeated', repeated)
+      .option('--decision <id>', 'for an operator: this decision; may be repeated', repeated)
       .option(
         '--message <name>',
         'for an operator or a worker: publishing this message; may be repeated',
-        collect,
+        repeated,
       )
       .addHelpText('after', formatReadyRoles)
       .action((role: string, options: ReadyRoleOptions, self: Command) => {
@@ -240,7 +239,7 @@ function commandOnOne(parent: Command, type: StoredType, name: string, descripti
 
 function addOwnerOptions(command: Command, types: readonly OwnerType[], remark: string): void {
   for (const type of types) {
-    command.option(`--${flagOf(type)} <id>`, `a ${IDENTITY_KINDS[type].noun}${remark}`, collect);
+    command.option(`--${flagOf(type)} <id>`, `a ${IDENTITY_KINDS[type].noun}${remark}`, repeated);
   }
 }
 

@@ -1,5 +1,6 @@
 /** The arguments and options of `grevy import read` (spec 37 §1). */
 import type { Command } from 'commander';
+import { repeated } from '../terminal/repeated-option.js';
 import type { ReadOptions } from './read-options.js';
 import { withRecordSourceOptions } from './record-source-options.js';
 import { withSourceApiOptions } from './source-api-options.js';
@@ -23,7 +24,7 @@ export function addReadCommand(group: Command): void {
     .option(
       '--positions <file>',
       'state dumps: the response of GET /actuator/partitions of a paused broker; once for each broker',
-      (file: string, earlier: readonly string[] | undefined) => [...(earlier ?? []), file],
+      repeated,
     )
     .option('--rehearsal', 'state dumps: read them without --positions')
     .option(

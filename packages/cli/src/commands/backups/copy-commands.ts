@@ -1,9 +1,9 @@
 /** Defines the subcommands of `grevy copy`. */
 import type { Command } from 'commander';
+import { onRest } from '../../rest/rest-action.js';
 import { confirmOnTerminal } from '../../terminal/confirm.js';
 import { addServerFlags } from '../../terminal/help-layout.js';
 import { type OutputOptions, printResult } from '../../terminal/output.js';
-import { onRest } from '../monitoring-commands.js';
 
 const QUESTION =
   'A released copy runs connectors, notifies people, exports, and deletes backups and shared documents. This cannot be undone.\n' +

@@ -13,7 +13,7 @@ import type { Column } from '../../terminal/table.js';
 import type { BatchOptions } from '../instances/batch-operation.js';
 import { printItems } from '../listing.js';
 
-export interface DocumentOptions extends BatchOptions {
+interface DocumentOptions extends BatchOptions {
   readonly uploader?: string;
   readonly olderThan?: string;
   readonly unreferenced?: boolean;

@@ -10,7 +10,7 @@ import { tableText } from '../../terminal/table.js';
 import { limitOf, type ListingOptions } from '../listing.js';
 import { formatText } from '../../terminal/format-text.js';
 
-export interface MessagesOptions extends ListingOptions {
+interface MessagesOptions extends ListingOptions {
   readonly key?: string;
   readonly state?: string;
   readonly instance?: string;

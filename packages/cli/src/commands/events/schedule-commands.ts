@@ -1,8 +1,7 @@
 /** Defines the subcommands of `grevy schedules`. */
 import type { Command } from 'commander';
+import { onRest, restAction } from '../../rest/rest-action.js';
 import { addServerFlags } from '../../terminal/help-layout.js';
-import type { OutputOptions } from '../../terminal/output.js';
-import { onRest } from '../monitoring-commands.js';
 import type { ScheduleOptions } from './schedules.js';
 
 const CHANGES = [
@@ -15,10 +14,7 @@ export function addScheduleCommands(program: Command): void {
   group
     .command('list', { isDefault: true })
     .description('Show the timer start events with their next three runs')
-    .action(async (options: OutputOptions, self: Command) => {
-      const command = await import('./schedules.js');
-      await onRest(self, (rest) => command.listSchedules(rest, options));
-    });
+    .action(restAction(async () => (await import('./schedules.js')).listSchedules));
   for (const [change, description] of CHANGES) {
     group
       .command(change)

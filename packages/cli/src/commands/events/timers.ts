@@ -8,7 +8,7 @@ import { isInt64, keyArgument } from '../../terminal/key-argument.js';
 import { lineWidth, printResult, type OutputOptions } from '../../terminal/output.js';
 import { tableText, type Column } from '../../terminal/table.js';
 
-export interface RescheduleOptions extends OutputOptions {
+interface RescheduleOptions extends OutputOptions {
   readonly at?: string;
   readonly in?: string;
 }

@@ -8,7 +8,7 @@ import { keyArgument } from '../../terminal/key-argument.js';
 import type { Column } from '../../terminal/table.js';
 import { limitOf, printListing, type ListingOptions } from '../listing.js';
 
-export interface AuditOptions extends ListingOptions {
+interface AuditOptions extends ListingOptions {
   readonly actor?: string;
   readonly failed?: boolean;
   readonly process?: string;

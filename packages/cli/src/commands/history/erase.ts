@@ -12,7 +12,7 @@ import type { BatchOptions } from '../instances/batch-operation.js';
 import { hasUnreferencedDocuments } from '../documents/documents.js';
 import { selectInstances } from '../instances/instance-selection.js';
 
-export interface EraseOptions extends BatchOptions {
+interface EraseOptions extends BatchOptions {
   readonly withWaitingMessages?: boolean;
   readonly maxCases?: string;
 }

@@ -2,10 +2,10 @@
 import { EXPORT_CONTENTS, EXPORT_FORMATS, type ExportContent } from '@grevy/api/history-exports';
 import { INSTANCE_TERMS, searchHelp } from '@grevy/api/search';
 import { Argument, type Command, Option } from 'commander';
+import { onRest } from '../../rest/rest-action.js';
 import { addServerFlags } from '../../terminal/help-layout.js';
 import type { ExportHistoryOptions } from './export-history.js';
 import type { HistoryOptions } from './history.js';
-import { onRest } from '../monitoring-commands.js';
 import type { RestoreHistoryOptions } from './restore-history.js';
 
 /**

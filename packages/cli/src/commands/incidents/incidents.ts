@@ -11,7 +11,7 @@ import { itemNumbersOf } from './item-numbers.js';
 import { printListing, type ListingOptions } from '../listing.js';
 import { TENANT_COLUMN } from '../tenant-column.js';
 
-export interface IncidentsOptions extends ListingOptions {
+interface IncidentsOptions extends ListingOptions {
   readonly byCause?: boolean;
   readonly trace?: boolean;
 }

@@ -17,9 +17,9 @@ import {
   type Narrowed,
 } from '../instances/batch-operation.js';
 
-export type ResolveOptions = BatchOptions & CorrectionOptions;
+type ResolveOptions = BatchOptions & CorrectionOptions;
 
-export interface RetryOptions extends ResolveOptions {
+interface RetryOptions extends ResolveOptions {
   readonly retries?: string;
 }
 

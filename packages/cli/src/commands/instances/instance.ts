@@ -36,7 +36,7 @@ import { formatEvents } from './format-events.js';
 import { formatState } from './instances.js';
 import { formatNearMisses, searchMessages } from '../events/messages.js';
 
-export interface InstanceOptions extends OutputOptions {
+interface InstanceOptions extends OutputOptions {
   readonly watch?: boolean;
   readonly limit?: string;
   readonly allSteps?: boolean;

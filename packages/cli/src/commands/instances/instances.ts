@@ -43,7 +43,7 @@ export const INSTANCE_COLUMNS: readonly Column<ProcessInstance>[] = [
   { title: 'ENDED', cell: (row) => formatDate(row.endDate) },
 ];
 
-export interface InstancesOptions extends ListingOptions {
+interface InstancesOptions extends ListingOptions {
   readonly sort?: string;
   readonly columns?: string;
 }

@@ -34,7 +34,7 @@ import {
 import { dryRunWithRemedies, migrateInstance, type Plan } from './migration-requests.js';
 import { migrateAsChecked, refusalOf } from './strict-migration.js';
 
-export interface MigrateOptions extends BatchOptions {
+interface MigrateOptions extends BatchOptions {
   /** The target of the migration: `VERSION`, `PROCESS`, `PROCESS:VERSION`, or the key of a process definition. */
   readonly to?: string;
   /** The element mappings. Each entry is `SOURCE=TARGET`, or a comma-separated list of such pairs. */

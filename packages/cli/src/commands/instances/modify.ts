@@ -6,7 +6,7 @@ import { CommandFailure, UsageFailure } from '../../terminal/failure.js';
 import { keyArgument } from '../../terminal/key-argument.js';
 import { printResult, type OutputOptions } from '../../terminal/output.js';
 
-export interface ModifyOptions extends OutputOptions {
+interface ModifyOptions extends OutputOptions {
   readonly activate?: readonly string[];
   readonly terminate?: readonly string[];
 }

@@ -20,7 +20,7 @@ import { selectInstances } from './instance-selection.js';
 import { INSTANCE_COLUMNS } from './instances.js';
 import { joinLines } from '../../terminal/format-text.js';
 
-export interface RestartOptions extends BatchOptions {
+interface RestartOptions extends BatchOptions {
   readonly fromBeginning?: boolean;
   readonly rerun?: readonly string[];
   readonly acceptLostCompensation?: boolean;

@@ -10,7 +10,7 @@ import type { Column } from '../../terminal/table.js';
 import { printListing, type ListingOptions } from '../listing.js';
 import { formatName, formatText } from '../../terminal/format-text.js';
 
-export interface TasksOptions extends ListingOptions {
+interface TasksOptions extends ListingOptions {
   readonly assignee?: string;
   /** Selects the tasks that wait for the user with this name. */
   readonly user?: string;
@@ -20,7 +20,7 @@ export interface TasksOptions extends ListingOptions {
   readonly businessId?: string;
 }
 
-export interface CompleteTaskOptions extends OutputOptions {
+interface CompleteTaskOptions extends OutputOptions {
   readonly variables?: string;
   readonly action?: string;
 }

@@ -11,7 +11,7 @@ import { printResult, type OutputOptions } from '../../terminal/output.js';
 import { instance } from './instance.js';
 import { formatName, joinLines } from '../../terminal/format-text.js';
 
-export interface WaitOptions extends OutputOptions {
+interface WaitOptions extends OutputOptions {
   readonly element?: readonly string[];
   readonly onlyNamed?: true;
   readonly variable?: readonly string[];

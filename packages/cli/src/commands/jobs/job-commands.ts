@@ -1,13 +1,9 @@
 /** Defines the commands that change jobs, and the command that lists the secrets available to jobs. */
 import { Option, type Command } from 'commander';
-import type { RestClient } from '../../rest/rest-client.js';
-import type { RecoveryOptions } from './job-recovery.js';
-import type { EndJobOptions, PrioritizeOptions } from './jobs.js';
-import type { SecretsOptions } from './secrets.js';
+import { restAction } from '../../rest/rest-action.js';
 
-type OnRest = (command: Command, use: (rest: RestClient) => Promise<void>) => Promise<void>;
 
-export function jobCommands(program: Command, onRest: OnRest): readonly Command[] {
+export function jobCommands(program: Command): readonly Command[] {
   const prioritize = program
     .command('prioritize')
     .summary('Change the priority of jobs')
@@ -19,10 +15,7 @@ export function jobCommands(program: Command, onRest: OnRest): readonly Command[
     .option('--dry-run', 'only show what would be done')
     .option('--yes', 'do not ask for confirmation')
     .option('--json', 'print JSON')
-    .action(async (words: readonly string[], options: PrioritizeOptions, self: Command) => {
-      const command = await import('./jobs.js');
-      await onRest(self, (rest) => command.prioritize(words, rest, options));
-    });
+    .action(restAction(async () => (await import('./jobs.js')).prioritize));
   const endJob = program
     .command('end-job')
     .summary('Complete or fail a job in place of its worker')
@@ -32,20 +25,14 @@ export function jobCommands(program: Command, onRest: OnRest): readonly Command[
     .option('--fail <message>', 'fail it without retries, which raises an incident')
     .addOption(new Option('--error <code>', 'throw a BPMN error').conflicts('fail'))
     .option('--json', 'print JSON')
-    .action(async (key: string, options: EndJobOptions, self: Command) => {
-      const command = await import('./jobs.js');
-      await onRest(self, (rest) => command.endJob(key, rest, options));
-    });
+    .action(restAction(async () => (await import('./jobs.js')).endJob));
   const recovery = (name: string, action: 'retryNow' | 'release') =>
     program
       .command(name)
       .option('--process <id>', 'only the jobs of this process')
       .option('--tenant <id>', 'only the jobs of this tenant')
       .option('--json', 'print JSON')
-      .action(async (subject: string, options: RecoveryOptions, self: Command) => {
-        const command = await import('./job-recovery.js');
-        await onRest(self, (rest) => command[action](subject, rest, options));
-      });
+      .action(restAction(async () => (await import('./job-recovery.js'))[action]));
   const retryNow = recovery('retry-now', 'retryNow')
     .description('End the backoff of failed jobs')
     .argument('<type>', 'a job type, or the key of a job or an instance');
@@ -60,9 +47,6 @@ export function jobCommands(program: Command, onRest: OnRest): readonly Command[
     .description('Show the secrets that models can refer to, without their values')
     .option('--tenant <id>', 'those of this tenant instead of the default one')
     .option('--json', 'print JSON')
-    .action(async (options: SecretsOptions, self: Command) => {
-      const command = await import('./secrets.js');
-      await onRest(self, (rest) => command.secrets(rest, options));
-    });
+    .action(restAction(async () => (await import('./secrets.js')).secrets));
   return [prioritize, endJob, retryNow, release, secrets];
 }

@@ -35,7 +35,7 @@ export interface ScopeOptions extends OutputOptions {
 
 const FIELD_FLAGS = ['backoff', 'backoffFactor', 'maxBackoff', 'maxTimeouts', 'maxActive', 'rate'] as const;
 
-export type PolicyOptions = ScopeOptions & Readonly<Partial<Record<(typeof FIELD_FLAGS)[number], string>>>;
+type PolicyOptions = ScopeOptions & Readonly<Partial<Record<(typeof FIELD_FLAGS)[number], string>>>;
 
 export async function listPolicies(rest: RestClient, options: OutputOptions): Promise<void> {
   printItems(await rest.send<Items<JobPolicy>>('GET', PATH), 'job policies', COLUMNS, options);

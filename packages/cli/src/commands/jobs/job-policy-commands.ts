@@ -1,9 +1,8 @@
 /** Defines `grevy job-types` and the subcommands of `grevy job-policy`. */
 import type { Command } from 'commander';
+import { onRest, restAction } from '../../rest/rest-action.js';
 import { addServerFlags } from '../../terminal/help-layout.js';
-import type { OutputOptions } from '../../terminal/output.js';
-import type { PolicyOptions, ScopeOptions } from './job-policies.js';
-import { onRest } from '../monitoring-commands.js';
+import type { ScopeOptions } from './job-policies.js';
 
 const CHANGES = [
   ['pause', 'Stop handing out jobs; the active ones can still finish'],
@@ -16,18 +15,12 @@ export function addJobPolicyCommands(program: Command): void {
     .command('job-types')
     .summary('Show the open jobs by type')
     .description('Show the open jobs by type, with their workers and the reasons for which they wait')
-    .action(async (options: OutputOptions, self: Command) => {
-      const command = await import('./job-types.js');
-      await onRest(self, (rest) => command.listJobTypes(rest, options));
-    });
+    .action(restAction(async () => (await import('./job-types.js')).listJobTypes));
   const group = program.command('job-policy').description('Pause, limit and back off the jobs of a type');
   group
     .command('list')
     .description('Show the job policies')
-    .action(async (options: OutputOptions, self: Command) => {
-      const command = await import('./job-policies.js');
-      await onRest(self, (rest) => command.listPolicies(rest, options));
-    });
+    .action(restAction(async () => (await import('./job-policies.js')).listPolicies));
   const onScope = (name: string, description: string) =>
     group
       .command(name)
@@ -43,10 +36,7 @@ export function addJobPolicyCommands(program: Command): void {
     .option('--max-timeouts <number>', 'the timeout that raises an incident, or "none"')
     .option('--max-active <number>', 'activated jobs in the whole cluster, or "none"')
     .option('--rate <number/duration>', 'activations in the whole cluster, such as 100/1m, or "none"')
-    .action(async (type: string, options: PolicyOptions, self: Command) => {
-      const command = await import('./job-policies.js');
-      await onRest(self, (rest) => command.setPolicy(type, rest, options));
-    });
+    .action(restAction(async () => (await import('./job-policies.js')).setPolicy));
   for (const [change, description] of CHANGES) {
     onScope(change, description).action(async (type: string, options: ScopeOptions, self: Command) => {
       const command = await import('./job-policies.js');

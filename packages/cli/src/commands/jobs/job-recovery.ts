@@ -8,7 +8,7 @@ import { type OutputOptions, printResult } from '../../terminal/output.js';
 import type { BatchOptions } from '../instances/batch-operation.js';
 import { entityOf } from '../entity.js';
 
-export interface RecoveryOptions extends OutputOptions {
+interface RecoveryOptions extends OutputOptions {
   readonly type?: string;
   readonly process?: string;
   readonly tenant?: string;

@@ -54,7 +54,7 @@ export async function jobs(
   );
 }
 
-export interface PrioritizeOptions extends BatchOptions {
+interface PrioritizeOptions extends BatchOptions {
   readonly to: string;
 }
 
@@ -98,7 +98,7 @@ export async function prioritize(
   );
 }
 
-export interface EndJobOptions extends OutputOptions {
+interface EndJobOptions extends OutputOptions {
   readonly variables?: string;
   readonly fail?: string;
   readonly error?: string;

@@ -3,7 +3,7 @@ import type { RestClient } from '../../rest/rest-client.js';
 import { printResult, type OutputOptions } from '../../terminal/output.js';
 import { joinLines } from '../../terminal/format-text.js';
 
-export interface SecretsOptions extends OutputOptions {
+interface SecretsOptions extends OutputOptions {
   readonly tenant?: string;
 }
 

@@ -4,6 +4,7 @@ import { addConnectorOptions, addManagementOptions } from '../../connectors/conn
 import type { DevOptions } from '../../dev/dev-options.js';
 import { FlagValues } from '../../terminal/flag-options.js';
 import { addServerFlags } from '../../terminal/help-layout.js';
+import { repeated } from '../../terminal/repeated-option.js';
 import type { AcceptLossCommandOptions } from '../cluster/accept-loss.js';
 import { addBackupCommands } from '../backups/backup-commands.js';
 import { addClusterCommands } from '../cluster/cluster-commands.js';
@@ -153,7 +154,6 @@ export function addServerCommands(program: Command): void {
 }
 
 function addDevCommand(program: Command): void {
-  const repeated = (path: string, earlier: readonly string[] = []): readonly string[] => [...earlier, path];
   const devCommand = program
     .command('dev')
     .summary('Run a server and your application while you edit')

@@ -7,12 +7,12 @@ import { RECORD_SOURCES_HELP, withRecordSourceOptions } from '../../import/recor
 import type { ShadowRunFlags } from '../../import/shadow-run.js';
 import { TIME_HELP } from '../../import/time-option.js';
 import { UsageFailure } from '../../terminal/failure.js';
+import { repeated } from '../../terminal/repeated-option.js';
 import type { ReplayOptions } from './replay.js';
 
 const FOR_ONE_INSTANCE = ['asTest', 'instance', 'timeZone'];
 
 export function addReplayCommand(program: Command): void {
-  const repeated = (value: string, earlier: readonly string[] = []): readonly string[] => [...earlier, value];
   const command = program
     .command('replay')
     .summary('Repeat recorded process instances')

@@ -1,14 +1,14 @@
 /** Defines the options that edit variables, and `grevy set-variables`, which can also be called as zbctl's `set variables`. */
 import type { Command } from 'commander';
-import type { RestClient } from '../../rest/rest-client.js';
+import { onRest } from '../../rest/rest-action.js';
 import { addFlags, FlagValues } from '../../terminal/flag-options.js';
 import { GREVY_CLIENT } from '../../terminal/gateway-options.js';
 import { isInteger } from '../../terminal/key-argument.js';
+import { repeated } from '../../terminal/repeated-option.js';
 import { runCommand } from '../../zbctl/mount-command.js';
 import { LOCAL_FLAG } from '../../zbctl/set-variables.js';
 import type { SetVariablesOptions } from './set-variables.js';
 
-type OnRest = (command: Command, use: (rest: RestClient) => Promise<void>) => Promise<void>;
 
 const ADDED_OPTIONS = [
   'set',
@@ -23,7 +23,6 @@ const ADDED_OPTIONS = [
 ];
 
 export function addEditOptions(command: Command): Command {
-  const repeated = (value: string, earlier: readonly string[] = []) => [...earlier, value];
   return command
     .option(
       '--set <path=value>',
@@ -35,7 +34,7 @@ export function addEditOptions(command: Command): Command {
     .option('--refresh-copies', 'also give running steps and called processes the new values');
 }
 
-export function setVariablesCommand(program: Command, onRest: OnRest): Command {
+export function setVariablesCommand(program: Command): Command {
   const command = program
     .command('set-variables')
     .summary('Change variables of process instances')
@@ -49,7 +48,7 @@ export function setVariablesCommand(program: Command, onRest: OnRest): Command {
   addOptions(command).option('--variables <json>', 'replace whole variables: a JSON object, @FILE, or -');
   addFlags(command, [LOCAL_FLAG]);
   return command.action((words: readonly string[], options: SetVariablesOptions) =>
-    setOverRest(command, words, options, onRest),
+    setOverRest(command, words, options),
   );
 }
 
@@ -57,7 +56,7 @@ export function setVariablesCommand(program: Command, onRest: OnRest): Command {
  * Extends zbctl's `set variables`. A command line that zbctl accepts keeps its gRPC call and its output, because scripts run it
  * against any gateway.
  */
-export function extendZbctlCommand(command: Command, onRest: OnRest): void {
+export function extendZbctlCommand(command: Command): void {
   addOptions(command).action(async (words: readonly string[], options: SetVariablesOptions) => {
     const flags = FlagValues.of(command);
     const isOfZbctl =
@@ -67,7 +66,7 @@ export function extendZbctlCommand(command: Command, onRest: OnRest): void {
       !/^(@|-$)/.test(flags.text('variables'));
     if (!isOfZbctl && words.length > 0) {
       const json = options.json === true || flags.text('output') === 'json';
-      return setOverRest(command, words, { ...options, json }, onRest);
+      return setOverRest(command, words, { ...options, json });
     }
     const { setVariablesWithWarnings } = await import('./zbctl-warnings.js');
     return runCommand(command, setVariablesWithWarnings, GREVY_CLIENT, words);
@@ -87,7 +86,6 @@ async function setOverRest(
   command: Command,
   words: readonly string[],
   options: SetVariablesOptions,
-  onRest: OnRest,
 ): Promise<void> {
   const { setVariables } = await import('./set-variables.js');
   await onRest(command, (rest) => setVariables(words, rest, options));
