@@ -1,12 +1,8 @@
 /** Draws a decision requirements diagram with dmn-js, in Grevy's colours. It does not draw decision tables. */
 import NavigatedViewer from 'dmn-js/lib/NavigatedViewer';
+import { COLOURS } from '../diagram/colours.js';
 import type { CanvasService, OverlaysService, RegistryService } from '../diagram/services.js';
 
-const COLOURS = {
-  defaultFillColor: 'var(--d-fill)',
-  defaultStrokeColor: 'var(--d-line)',
-  defaultLabelColor: 'var(--d-text)',
-};
 const RESULTS = 'grevy-result';
 const EDGE_PX = 20;
 /** The space below the diagram, which is kept free for the bpmn.io logo and the result badges. */

@@ -10,6 +10,7 @@ import {
   placesOf,
   separateBadges,
 } from './badges.js';
+import { COLOURS } from './colours.js';
 import { fit, type Framing } from './fit.js';
 import { keepWordsWhole, type TextRendererService, textStyles } from './labels.js';
 import { withCompleteDiagram } from './layout.js';
@@ -32,11 +33,6 @@ export interface Opening {
   readonly processId?: string | undefined;
 }
 
-const COLOURS = {
-  defaultFillColor: 'var(--d-fill)',
-  defaultStrokeColor: 'var(--d-line)',
-  defaultLabelColor: 'var(--d-text)',
-};
 const BADGES = 'grevy-badge';
 const ZOOM_STEP = 1.25;
 const FOCUS_PADDING_PX = 12;

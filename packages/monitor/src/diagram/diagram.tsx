@@ -1,6 +1,6 @@
 /** The component that shows a process diagram with markers and badges. It loads bpmn-js on first use. */
 import { useEffect, useRef, useState } from 'preact/hooks';
-import { Icon } from '../parts/icon.js';
+import { Icon, type IconName } from '../parts/icon.js';
 import { Loading } from '../parts/loading.js';
 import { texts } from '../texts/texts.js';
 import type { Badge } from './badges.js';
@@ -109,31 +109,10 @@ export function Diagram({
       {model !== undefined && drawing === 'drawing' && <Loading />}
       <div class="mark-plate" />
       <div class="zoom">
-        <button
-          type="button"
-          class="square"
-          onClick={() => canvas.current?.zoom('in')}
-          aria-label={texts.diagram.larger}
-        >
-          <Icon name="plus" size={12} />
-        </button>
-        <button
-          type="button"
-          class="square"
-          onClick={() => canvas.current?.zoom('out')}
-          aria-label={texts.diagram.smaller}
-        >
-          <Icon name="minus" size={12} />
-        </button>
-        <button
-          type="button"
-          class="square"
-          onClick={() => canvas.current?.showWhole()}
-          aria-label={texts.diagram.whole}
-        >
-          <Icon name="fit" size={12} />
-        </button>
-      </div>
+<ZoomButton icon="plus" label={texts.diagram.larger} onClick={() => canvas.current?.zoom('in')} />
+<ZoomButton icon="minus" label={texts.diagram.smaller} onClick={() => canvas.current?.zoom('out')} />
+<ZoomButton icon="fit" label={texts.diagram.whole} onClick={() => canvas.current?.showWhole()} />
+</div>
     </section>
   );
 }
@@ -146,4 +125,12 @@ async function draw(
 ): Promise<Canvas> {
   const { Canvas } = await loadCanvas();
   return Canvas.draw(box, xml, opening, onPick);
+}
+
+function ZoomButton({ icon, label, onClick }: { icon: IconName; label: string; onClick: () => void }) {
+  return (
+    <button type="button" class="square" onClick={onClick} aria-label={label}>
+      <Icon name={icon} size={12} />
+    </button>
+  );
 }

@@ -32,7 +32,7 @@ export interface CanvasService {
   removeMarker(id: string, name: string): void;
   getRootElement(): Shape | undefined;
   findRoot(id: string): Shape | undefined;
-  setRootElement(root: Shape): void;
+  
 }
 
 export interface RegistryService {

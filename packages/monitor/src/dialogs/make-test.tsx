@@ -3,7 +3,7 @@
  * generates the test.
  */
 import { Copy } from '../parts/copy.js';
-import { Icon } from '../parts/icon.js';
+import { Folded } from '../parts/folded.js';
 import { saveFile } from '../parts/save-file.js';
 import { getText } from '../server/request.js';
 import { ofInstance, useQuery } from '../server/use-query.js';
@@ -42,13 +42,9 @@ export function MakeTest({ processInstanceKey }: { processInstanceKey: string })
           )}
           <h3>2. Generate the test</h3>
           <Copy text={commandLine('replay', file, '--as-test')} />
-          <details class="same">
-            <summary>
-              <Icon name="right" size={10} />
-              Show API request
-            </summary>
+          <Folded summary="Show API request">
             <Copy text={callText('GET', path)} />
-          </details>
+          </Folded>
         </>
       )}
     </ActionDialog>

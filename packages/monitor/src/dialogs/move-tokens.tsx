@@ -1,5 +1,6 @@
 /** Ends an element of an instance and starts another in its place. */
 import type { ModificationResult } from '@grevy/api';
+import { groupBy } from '@grevy/protocol/group-by';
 import { useState } from 'preact/hooks';
 import type { Model } from '../diagram/model.js';
 import { SameAs } from '../parts/copy.js';
@@ -97,10 +98,7 @@ export function MoveTokens({ processInstanceKey, running, model, fromId, toId }:
 }
 
 function sourcesOf(running: readonly MovedElement[]): readonly Source[] {
-  const byId = new Map<string, MovedElement[]>();
-  for (const element of running)
-    byId.set(element.elementId, [...(byId.get(element.elementId) ?? []), element]);
-  return [...byId].flatMap(([elementId, elements]) => {
+  return [...groupBy(running, ({ elementId }) => elementId)].flatMap(([elementId, elements]) => {
     const [{ elementName } = { elementName: elementId }] = elements;
     const each = elements.map(({ elementInstanceKey: value }) => ({
       value,

@@ -2,12 +2,12 @@
 import type { HistoryEntry, Job, SearchPage, UserTask, Variable } from '@grevy/api';
 import { summaryOf } from '@grevy/api/error-messages';
 import { useState } from 'preact/hooks';
-import { toInstance } from '../address.js';
 import type { Model } from '../diagram/model.js';
 import { counted, numberText } from '../format/numbers.js';
 import { STATE_WORDS } from '../format/states.js';
 import { between, durationText } from '../format/times.js';
 import type { InstanceFacts } from '../instance/instance-facts.js';
+import { InstanceLink } from '../parts/instance-link.js';
 import { Key } from '../parts/key.js';
 import { Time } from '../parts/time.js';
 import { post } from '../server/request.js';
@@ -106,9 +106,7 @@ function Run({ run, jobs, task, variables }: RunProps) {
       )}
       {calledProcessInstanceKey !== null && (
         <Fact label="Called instance">
-          <a class="link" href={toInstance(calledProcessInstanceKey)}>
-            <Key value={calledProcessInstanceKey} />
-          </a>
+          <InstanceLink instanceKey={calledProcessInstanceKey} />
         </Fact>
       )}
       {assignee !== null && <Fact label="Assignee">{assignee}</Fact>}

@@ -2,7 +2,7 @@
 import { containsWords } from '@grevy/api/search';
 import { useState } from 'preact/hooks';
 import { setQuery } from '../address.js';
-import { Icon } from '../parts/icon.js';
+import { Folded } from '../parts/folded.js';
 import { Loading } from '../parts/loading.js';
 import { WriteButton } from '../parts/write-button.js';
 import type { Needs } from '../sign-in/permissions.js';
@@ -117,13 +117,9 @@ export function Variables({
                 </div>
                 {shown.filter((variable) => isInScope(variable) && !isFolded(variable)).map(rowOf)}
                 {folded.length > 0 && (
-                  <details class="same" open={text.trim() !== ''}>
-                    <summary>
-                      <Icon name="right" size={10} />
-                      Connector details: {folded.map(({ name }) => name).join(', ')}
-                    </summary>
+                  <Folded isOpen={text.trim() !== ''} summary={`Connector details: ${folded.map(({ name }) => name).join(', ')}`}>
                     {folded.map(rowOf)}
-                  </details>
+                  </Folded>
                 )}
               </div>
             )

@@ -4,7 +4,8 @@ import { useState } from 'preact/hooks';
 import { setQuery } from '../address.js';
 import { drawnIdOf, type Model, nameIn } from '../diagram/model.js';
 import { ActivateElement } from '../dialogs/activate-element.js';
-import { Icon, State } from '../parts/icon.js';
+import { Folded } from '../parts/folded.js';
+import { State } from '../parts/icon.js';
 import { Loading } from '../parts/loading.js';
 import { openDialog } from '../parts/stage.js';
 import { Time } from '../parts/time.js';
@@ -171,14 +172,10 @@ export function Why({
       </ul>
       {showMore(reasons.length)}
       {optional.length > 0 && (
-        <details class="same optional" open={isPlaying}>
-          <summary>
-            <Icon name="right" size={10} />
-            Optional events ({numberText(optional.length)})
-          </summary>
+        <Folded class="optional" isOpen={isPlaying} summary={`Optional events (${numberText(optional.length)})`}>
           <ul>{optional.slice(0, limit).map(reasonOf)}</ul>
           {showMore(optional.length)}
-        </details>
+        </Folded>
       )}
       {facts !== undefined && reasons.length === 0 && past.length === 0 && (
         <p class="nothing">

@@ -7,10 +7,9 @@ import {
   formatMissingVariable,
   MISSING_VARIABLE_ADVICE,
 } from '@grevy/api/migration-words';
-import { toInstance } from '../address.js';
 import { counted, numberText } from '../format/numbers.js';
 import { formatRejection } from '../format/rejections.js';
-import { Key } from '../parts/key.js';
+import { InstanceLink } from '../parts/instance-link.js';
 import type { QueryState } from '../server/use-query.js';
 import { TokenConflicts } from './token-conflicts.js';
 
@@ -43,9 +42,7 @@ export function DryRun({ dryRun: { value, rejection }, selection }: DryRunProps)
         <div key={reason} class="error-box">
           <p>
             {numberText(count)} cannot be migrated, for example{' '}
-            <a class="link" href={toInstance(example)}>
-              <Key value={example} />
-            </a>
+            <InstanceLink instanceKey={example} />
           </p>
           <p class="message">{reason}</p>
         </div>
@@ -61,9 +58,7 @@ export function DryRun({ dryRun: { value, rejection }, selection }: DryRunProps)
           {missingVariables.map(({ processInstanceKeys: [example = ''], ...variable }) => (
             <p key={variable.name}>
               In {counted(variable.count, 'instance')}, {formatMissingVariable(variable)} For example:{' '}
-              <a class="link" href={toInstance(example)}>
-                <Key value={example} />
-              </a>
+              <InstanceLink instanceKey={example} />
             </p>
           ))}
           <p class="soft">{MISSING_VARIABLE_ADVICE}</p>

@@ -6,9 +6,8 @@ import {
   MODIFICATION_ADVICE,
   TOKEN_CONFLICT_ADVICE,
 } from '@grevy/api/migration-words';
-import { toInstance } from '../address.js';
 import { counted } from '../format/numbers.js';
-import { Key } from '../parts/key.js';
+import { InstanceLink } from '../parts/instance-link.js';
 
 export function TokenConflicts({ conflicts }: { readonly conflicts: readonly TokenConflict[] }) {
   if (conflicts.length === 0) return null;
@@ -20,9 +19,7 @@ export function TokenConflicts({ conflicts }: { readonly conflicts: readonly Tok
         return (
           <p key={`${formatTokenConflict(conflict)} ${example}`}>
             {counted(conflict.count, 'instance')}: {formatTokenConflict(conflict)} For example:{' '}
-            <a class="link" href={toInstance(example)}>
-              <Key value={example} />
-            </a>
+            <InstanceLink instanceKey={example} />
             {command !== undefined && (
               <span class="soft">
                 {' '}

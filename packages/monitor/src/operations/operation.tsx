@@ -2,10 +2,10 @@
 import type { BatchOperation, BatchOperationItem, SearchPage } from '@grevy/api';
 import { useState } from 'preact/hooks';
 import { labelOf } from '@grevy/api/unknown-kind';
-import { toInstance } from '../address.js';
 import { numberText } from '../format/numbers.js';
 import { STATE_WORDS } from '../format/states.js';
 import { Checkbox } from '../parts/checkbox.js';
+import { InstanceLink } from '../parts/instance-link.js';
 import { Key } from '../parts/key.js';
 import { ListTable } from '../parts/list-table.js';
 import { LoadingOf } from '../parts/loading.js';
@@ -88,9 +88,7 @@ function Items({ operation }: { operation: BatchOperation }) {
                 {isDeletion && state === 'COMPLETED' ? (
                   <Key value={processInstanceKey} />
                 ) : (
-                  <a class="link" href={toInstance(processInstanceKey)}>
-                    <Key value={processInstanceKey} />
-                  </a>
+                  <InstanceLink instanceKey={processInstanceKey} />
                 )}
               </td>
               <td class="wide-only">{processedDate !== null && <Time date={processedDate} />}</td>

@@ -1,12 +1,13 @@
 /** Shows the progress of a batch operation, its controls while it runs, and its failures grouped by reason. */
 import type { BatchOperation, BatchOperationItem, SearchPage } from '@grevy/api';
 import { labelOf } from '@grevy/api/unknown-kind';
-import { toInstance, toOperation } from '../address.js';
+import { groupBy } from '@grevy/protocol/group-by';
+import { toOperation } from '../address.js';
 import { numberText } from '../format/numbers.js';
 import { formatRejection } from '../format/rejections.js';
 import { STATE_WORDS } from '../format/states.js';
 import { between, durationText } from '../format/times.js';
-import { Key } from '../parts/key.js';
+import { InstanceLink } from '../parts/instance-link.js';
 import { ListTable } from '../parts/list-table.js';
 import { tell } from '../parts/stage.js';
 import { Time } from '../parts/time.js';
@@ -120,11 +121,7 @@ function Figure({ name, value, isBad = false }: { name: string; value: string; i
 function Failures({ operationKey }: { operationKey: string }) {
   const items =
     useQuery(operationKey, (signal) => failedItems(operationKey, signal), anyChange).value?.items ?? [];
-  const groups = new Map<string, BatchOperationItem[]>();
-  for (const item of items) {
-    const reason = formatFailure(item.errorMessage ?? 'Unknown reason').replace(/\d{16,}/g, '…');
-    groups.set(reason, [...(groups.get(reason) ?? []), item]);
-  }
+  const groups = groupBy(items, ({ errorMessage }) => formatFailure(errorMessage ?? 'Unknown reason').replace(/\d{16,}/g, '…'));
   return (
     <ListTable class="failures" headings={[['Failed', 'r'], 'Reason', ['Example', 'wide-only']]}>
         {[...groups].map(([reason, group]) => (
@@ -133,9 +130,7 @@ function Failures({ operationKey }: { operationKey: string }) {
             <td class="wraps">{reason}</td>
             <td class="wide-only">
               {group.slice(0, 1).map(({ processInstanceKey }) => (
-                <a key={processInstanceKey} class="link" href={toInstance(processInstanceKey)}>
-                  <Key value={processInstanceKey} />
-                </a>
+                <InstanceLink key={processInstanceKey} instanceKey={processInstanceKey} />
               ))}
             </td>
           </tr>

@@ -1,6 +1,6 @@
 /** A text with a button that copies it. */
 import { CopyButton } from './copy-button.js';
-import { Icon } from './icon.js';
+import { Folded } from './folded.js';
 
 export function Copy({ text }: { text: string }) {
   return (
@@ -25,13 +25,9 @@ export function SameAs({
   call,
 }: Pick<SameAction, 'call'> & { readonly command: string | undefined }) {
   return (
-    <details class="same">
-      <summary>
-        <Icon name="right" size={10} />
-        {command === undefined ? 'Show API request' : 'Show CLI command and API request'}
-      </summary>
+    <Folded summary={command === undefined ? 'Show API request' : 'Show CLI command and API request'}>
       {command !== undefined && <Copy text={command} />}
       <Copy text={call} />
-    </details>
+    </Folded>
   );
 }

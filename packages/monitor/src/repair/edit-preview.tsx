@@ -9,7 +9,7 @@ import { useContext, useEffect } from 'preact/hooks';
 import { labelOf } from '@grevy/api/unknown-kind';
 import { counted } from '../format/numbers.js';
 import { formatRejection } from '../format/rejections.js';
-import { Icon } from '../parts/icon.js';
+import { Folded } from '../parts/folded.js';
 import { Rejection } from '../server/request.js';
 import { deniedChangeText } from '../sign-in/denial.js';
 import { NEEDS } from '../sign-in/needs.js';
@@ -157,13 +157,9 @@ function StepInputs({ step: { inputs, isIncomplete }, name }: { step: CorrectedS
       </p>
       <Inputs inputs={changed} />
       {same.length > 0 && (
-        <details class="same">
-          <summary>
-            <Icon name="right" size={10} />
-            {counted(same.length, 'unchanged input')}
-          </summary>
+        <Folded summary={counted(same.length, 'unchanged input')}>
           <Inputs inputs={same} />
-        </details>
+        </Folded>
       )}
       {isIncomplete && <p class="soft">Some inputs are not shown.</p>}
     </div>

@@ -22,6 +22,7 @@ import { formatRejection } from '../format/rejections.js';
 import { MAX_EDITED_VARIABLES } from '../limits.js';
 import { SameAs } from '../parts/copy.js';
 import { ErrorMessage } from '../parts/error-message.js';
+import { Folded } from '../parts/folded.js';
 import { Icon } from '../parts/icon.js';
 import { Loading } from '../parts/loading.js';
 import { jsonOf } from '../server/json-text.js';
@@ -155,16 +156,12 @@ export function Fix({ processInstanceKey, processId, scopes, place, others, mode
         </fieldset>
       )}
       {copies.length > 0 && (
-        <details class="same">
-          <summary>
-            <Icon name="right" size={10} />
-            The step’s own copies
-          </summary>
+        <Folded summary="The step’s own copies">
           <p class="warning">
             Editing a copy does not correct the case. Later steps still get the old value.
           </p>
           <ValueFields fields={copies} entries={entries} />
-        </details>
+        </Folded>
       )}
       <NewVariableRows variables={added} scopes={scopes} />
       {reason.jobKey !== null && <Tries tries={retries} onChange={setRetries} />}
