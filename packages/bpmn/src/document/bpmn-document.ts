@@ -3,6 +3,7 @@
  * share. Invariant: the file follows the schema (schema/bpmn-schema.ts), so required attributes exist and ids are unique.
  */
 import type { XmlDocument, XmlElement } from '@grevy/xml';
+import { append } from '../group-by.js';
 import { BPMN_NAMESPACE, ZEEBE_NAMESPACE } from './namespaces.js';
 import { Semantics } from './semantics.js';
 
@@ -155,10 +156,7 @@ export class BpmnDocument {
 }
 
 function addByReference(lists: Map<string, XmlElement[]>, element: XmlElement, attribute: string): void {
-  const id = localPart(element.attribute(attribute) ?? '');
-  const list = lists.get(id);
-  if (list === undefined) lists.set(id, [element]);
-  else list.push(element);
+  append(lists, localPart(element.attribute(attribute) ?? ''), element);
 }
 
 export function isBpmn(element: XmlElement, name: string): boolean {

@@ -5,6 +5,7 @@
 import type { XmlElement } from '@grevy/xml';
 import { activatableChildrenOf } from '../document/ad-hoc-sub-process.js';
 import { childOf, childrenOf, idOf, type BpmnDocument } from '../document/bpmn-document.js';
+import { append } from '../group-by.js';
 
 /** Marks a node that more than one activatable element leads to. */
 const SEVERAL = Symbol('several');
@@ -60,11 +61,7 @@ function originsOf(
 
 function grouped(pairs: readonly (readonly [string, string])[]): ReadonlyMap<string, readonly string[]> {
   const groups = new Map<string, string[]>();
-  for (const [key, item] of pairs) {
-    const group = groups.get(key);
-    if (group === undefined) groups.set(key, [item]);
-    else group.push(item);
-  }
+  for (const [key, item] of pairs) append(groups, key, item);
   return groups;
 }
 

@@ -1,12 +1,12 @@
 /** An aggregator (DMN clause 8.2.11) combines the collected outputs of a decision table into one value. */
-import { isNumber, quotedText, type FeelNumber, type FeelValue } from '@grevy/feel';
+import { add, compareNumbers, type FeelNumber, type FeelValue, isNumber, quotedText } from '@grevy/feel';
 import { failure, success, type Outcome } from '../evaluation/outcome.js';
 
 /** Combines the collected outputs into one value. `values` is never empty. */
 export type Aggregator = (values: readonly FeelValue[]) => Outcome;
 
 /** Returns an aggregator that combines numbers from left to right. It fails at the first value that is not a number. */
-export function ofNumbers(combine: (left: FeelNumber, right: FeelNumber) => FeelNumber): Aggregator {
+function ofNumbers(combine: (left: FeelNumber, right: FeelNumber) => FeelNumber): Aggregator {
   return (values) => {
     let result: FeelNumber | null = null;
     for (const value of values) {
@@ -16,3 +16,15 @@ export function ofNumbers(combine: (left: FeelNumber, right: FeelNumber) => Feel
     return success(result);
   };
 }
+
+/** The COUNT aggregator counts the matching rules, regardless of their outputs. */
+export const COUNT: Aggregator = (values) => success(values.length);
+
+/** SUM of the collected numbers. */
+export const SUM = ofNumbers(add);
+
+/** The MIN aggregator returns the smallest collected number. If several are equal, it returns the first. */
+export const MIN = ofNumbers((left, right) => (compareNumbers(right, left) < 0 ? right : left));
+
+/** The MAX aggregator returns the largest collected number. If several are equal, it returns the first. */
+export const MAX = ofNumbers((left, right) => (compareNumbers(right, left) > 0 ? right : left));

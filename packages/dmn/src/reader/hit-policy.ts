@@ -1,10 +1,6 @@
 /** Maps the attributes of a decision table to its hit policy and aggregator. */
 import type { XmlElement } from '@grevy/xml';
-import type { Aggregator } from '../aggregation/aggregator.js';
-import { COUNT } from '../aggregation/count.js';
-import { MAX } from '../aggregation/max.js';
-import { MIN } from '../aggregation/min.js';
-import { SUM } from '../aggregation/sum.js';
+import { type Aggregator, COUNT, MAX, MIN, SUM } from '../aggregation/aggregator.js';
 import { ANY } from '../hit-policy/any.js';
 import { COLLECT, collectWith } from '../hit-policy/collect.js';
 import { FIRST } from '../hit-policy/first.js';

@@ -56,35 +56,30 @@ export function* duplicateConditions(events: readonly XmlElement[]): Generator<s
   }
 }
 
-export function* duplicateErrorCodes(
+/** Checks the catch events of one activity or scope for equal message names, signal names, error codes and escalation codes. */
+export function* duplicateTriggers(events: readonly XmlElement[], document: BpmnDocument): Generator<string> {
+  yield* duplicateMessageNames(events, document);
+  yield* duplicateSignalNames(events, document);
+  yield* duplicateCodes('error', events, document);
+  yield* duplicateCodes('escalation', events, document);
+}
+
+function* duplicateCodes(
+  kind: 'error' | 'escalation',
   events: readonly XmlElement[],
   document: BpmnDocument,
 ): Generator<string> {
-  const errors = definitionsOf(events, 'errorEventDefinition').map((definition) =>
-    document.reference(definition, 'errorRef', 'error'),
+  const referenced = definitionsOf(events, `${kind}EventDefinition`).map((definition) =>
+    document.reference(definition, `${kind}Ref`, kind),
   );
-  for (const code of duplicatesOf(errors.map((error) => error?.attribute('errorCode')))) {
-    yield `Multiple error catch events with the same error code '${code}' are not supported on the same scope.`;
+  for (const code of duplicatesOf(referenced.map((element) => element?.attribute(`${kind}Code`)))) {
+    yield `Multiple ${kind} catch events with the same ${kind} code '${code}' are not supported on the same scope.`;
   }
-  if (hasSeveralCatchAll(errors, 'errorCode')) {
-    yield 'The same scope can not contain more than one error catch event without error code. An error catch event without error code catches all errors.';
+  if (hasSeveralCatchAll(referenced, `${kind}Code`)) {
+    yield `The same scope can not contain more than one ${kind} catch event without ${kind} code. An ${kind} catch event without ${kind} code catches all ${kind}s.`;
   }
 }
 
-export function* duplicateEscalationCodes(
-  events: readonly XmlElement[],
-  document: BpmnDocument,
-): Generator<string> {
-  const escalations = definitionsOf(events, 'escalationEventDefinition').map((definition) =>
-    document.reference(definition, 'escalationRef', 'escalation'),
-  );
-  for (const code of duplicatesOf(escalations.map((escalation) => escalation?.attribute('escalationCode')))) {
-    yield `Multiple escalation catch events with the same escalation code '${code}' are not supported on the same scope.`;
-  }
-  if (hasSeveralCatchAll(escalations, 'escalationCode')) {
-    yield 'The same scope can not contain more than one escalation catch event without escalation code. An escalation catch event without escalation code catches all escalations.';
-  }
-}
 
 /**
  * Whether several events catch every code. As in Zeebe, an event without a reference does not conflict with one whose reference
