@@ -16,7 +16,6 @@ export {
 export { documentSourceOf } from './target/documents.js';
 export { abortImport, releaseImport } from './target/end-import.js';
 export { exportServer, liftHold } from './target/export-server.js';
-export { ImportError } from './target/import-error.js';
 export type { ImportStep, OnProgress } from './target/import-progress.js';
 export { formatStored, type ImportState, readImportState } from './target/import-status.js';
 export { ServerConnection, ServerError } from './target/server-connection.js';
@@ -24,12 +23,7 @@ export type { Note } from './target/shared-data/shared-data.js';
 export * from './target/transport.js';
 export { verifyBundle, type VerifyResult } from './target/verify-bundle.js';
 export { MergedSource, openRecordSource, type RecordSourceOptions } from './records/open-records.js';
-export {
-  UnreadableSource,
-  type RecordedPartition,
-  type RecordSelection,
-  type RecordSource,
-} from './records/record-source.js';
+export type { RecordSelection, RecordSource } from './records/record-source.js';
 export { SortedSpill, type SortedLine } from './records/sorted-spill.js';
 export { shadowRun, type ShadowRunOptions } from './shadow-run.js';
 export { readRecords, type RecordOptions } from './readers/records/read-records.js';

@@ -1,5 +1,6 @@
 /** Hands an event to the engine, for the elements of all versions that have accepted it (spec 34 §4.2, ADR 160). */
 import { GatewayError, type JsonObject } from '@grevy/client';
+import { append } from '@grevy/protocol/group-by';
 import type { RestGateway } from '../gateway/rest-gateway.js';
 import type { Correlation } from '../inbound-connector.js';
 import { SYNCHRONOUS_RESULT_TIMEOUT_MS } from '../limits.js';
@@ -120,9 +121,7 @@ function byMessage(acceptances: readonly Acceptance[]): readonly Receivers[] {
   const groups = new Map<string, [Acceptance, ...Acceptance[]]>();
   for (const acceptance of new Set(acceptances)) {
     const address = JSON.stringify([acceptance.message?.name, acceptance.message?.correlationKey]);
-    const group = groups.get(address);
-    if (group === undefined) groups.set(address, [acceptance]);
-    else group.push(acceptance);
+    append(groups, address, acceptance);
   }
   return [...groups.values()];
 }

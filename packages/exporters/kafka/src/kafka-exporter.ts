@@ -15,6 +15,7 @@ import type {
   RecordBatch,
   RefusedRecord,
 } from '@grevy/exporter-api';
+import { append } from '@grevy/protocol/group-by';
 import { type ISocketFactory, Kafka, logLevel, type Message, type Producer } from 'kafkajs';
 import { readClientProperties } from './client-properties.js';
 import { correctKafkaJs } from './library-corrections.js';
@@ -158,10 +159,7 @@ function recordsByTopic(
   const byTopic = new Map<string, ExportedRecord[]>();
   for (const exported of records) {
     const topic = topicOf(configuration, exported.envelope);
-    if (topic === undefined) continue;
-    const ofTopic = byTopic.get(topic) ?? [];
-    byTopic.set(topic, ofTopic);
-    ofTopic.push(exported);
+    if (topic !== undefined) append(byTopic, topic, exported);
   }
   return byTopic;
 }

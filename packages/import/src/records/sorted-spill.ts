@@ -7,6 +7,7 @@ import { closeSync, openSync, readSync, unlinkSync, writeFileSync } from 'node:f
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { deflateRawSync, inflateRawSync } from 'node:zlib';
+import { append } from '@grevy/protocol/group-by';
 import { messageOf } from '@grevy/protocol/message-of';
 import { MAX_MERGED_RUNS, MAX_SORTED_IN_MEMORY } from '../limits.js';
 import { UnreadableSource } from './record-source.js';
@@ -43,9 +44,7 @@ export class SortedSpill {
    * @param list the id of the list; each list is sorted and read separately
    */
   add(list: number, order: number, text: string): void {
-    const lines = this.#pending.get(list) ?? [];
-    this.#pending.set(list, lines);
-    lines.push({ order, text });
+    append(this.#pending, list, { order, text });
     this.#pendingLength += text.length;
     if (this.#pendingLength > this.#maxInMemory) this.#flush();
   }
@@ -72,11 +71,7 @@ export class SortedSpill {
   }
 
   #flush(): void {
-    for (const [list, lines] of this.#pending) {
-      const runs = this.#runs.get(list) ?? [];
-      this.#runs.set(list, runs);
-      runs.push(this.#write(sorted(lines)));
-    }
+    for (const [list, lines] of this.#pending) append(this.#runs, list, this.#write(sorted(lines)));
     this.#pending.clear();
     this.#pendingLength = 0;
   }

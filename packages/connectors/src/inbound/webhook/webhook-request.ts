@@ -1,6 +1,7 @@
 /** A request to a webhook, and the content of its body (spec 34 §5). */
 import { isUtf8 } from 'node:buffer';
 import type { JsonValue } from '@grevy/client';
+import { append } from '@grevy/protocol/group-by';
 import type { NewDocument } from '../../gateway/documents.js';
 import { JsonLimitError, parseJson } from '../../json.js';
 import { decodeText } from '../../network/http-message.js';
@@ -116,11 +117,7 @@ function fieldText(bytes: Buffer, contentType: string): string {
 /** Converts form fields to a context. A repeated field becomes a list. */
 function fieldsOf(fields: Iterable<readonly [string, string]>): JsonValue {
   const byName = new Map<string, [string, ...string[]]>();
-  for (const [name, value] of fields) {
-    const values = byName.get(name);
-    if (values === undefined) byName.set(name, [value]);
-    else values.push(value);
-  }
+  for (const [name, value] of fields) append(byName, name, value);
   return Object.fromEntries(
     [...byName].map(([name, values]) => [name, values.length === 1 ? values[0] : values]),
   );

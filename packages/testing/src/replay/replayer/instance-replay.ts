@@ -11,6 +11,7 @@ import {
   type RecordOf,
   type ValueType,
 } from '@grevy/protocol';
+import { append } from '@grevy/protocol/group-by';
 import { MAX_SURPLUS_EVENTS } from '../../limits.js';
 import {
   clipped,
@@ -170,10 +171,7 @@ export class InstanceReplay implements InputContext {
     if (signature === undefined || isRewrite(event, this.#ownValues)) return;
     if (event.intent === 'SEQUENCE_FLOW_TAKEN' && !this.facts.hasSequenceFlows) return;
     const placed = { event, place };
-    const id = `${signature.ownerKey} ${signature.text}`;
-    const same = this.#bySignature.get(id) ?? [];
-    this.#bySignature.set(id, same);
-    same.push(placed);
+    append(this.#bySignature, `${signature.ownerKey} ${signature.text}`, placed);
     if (!isIntermediate(event) && this.#isRequired(event)) this.#unmatched.add(placed);
   }
 
