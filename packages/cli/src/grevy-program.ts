@@ -11,13 +11,9 @@ import { GrevyCommand } from './terminal/flag-spelling.js';
 import { GREVY_CLIENT, gatewayOptions, type GatewayOptions } from './terminal/gateway-options.js';
 import { addGatewayFlags, addServerFlags } from './terminal/help-layout.js';
 import { addHelp } from './help/format-help.js';
+import { lazyAction } from './terminal/lazy-action.js';
 import { printFailure, type OutputOptions } from './terminal/output.js';
-import type { ContractOptions } from './commands/models/contract.js';
-import type { TypesOptions } from './commands/models/types.js';
-import type { CheckOptions } from './commands/models/check.js';
 import type { CreateOptions } from './commands/instances/create.js';
-import type { DmnOptions } from './commands/models/dmn.js';
-import type { FeelOptions } from './commands/models/feel.js';
 import { addCompleteCommand, addCompletionCommand } from './completion/completion-commands.js';
 import type { CancelOptions } from './commands/instances/cancel.js';
 import type { DeployOptions } from './commands/deployments/deploy.js';
@@ -30,12 +26,7 @@ import { addScheduleCommands } from './commands/events/schedule-commands.js';
 import { addTimerCommands } from './commands/events/timer-commands.js';
 import { extendZbctlCommand } from './commands/variables/variable-commands.js';
 import { TEMPLATE_NAMES, type TemplateName } from './init/templates.js';
-import type { CoverageOptions } from './commands/testing/coverage.js';
-import type { LayoutOptions } from './commands/models/layout.js';
-import type { PreviewOptions } from './commands/models/preview.js';
 import { addReplayCommand } from './commands/testing/replay-command.js';
-import type { SimulateOptions } from './commands/testing/simulate.js';
-import type { TestEngineOptions } from './commands/testing/test-engine.js';
 import { addIdentityCommands } from './identity/identity-commands.js';
 import { addImportCommands } from './import/import-commands.js';
 import { buildVersion, GREVY_VERSION } from './version.js';
@@ -161,10 +152,7 @@ function addTestCommands(program: Command): void {
     .option('--min <percent>', 'fail if the coverage is lower', '0')
     .option('--output <directory>', 'where index.html and lcov.info are written', 'coverage/processes')
     .passThroughOptions()
-    .action(async (command: readonly string[], options: CoverageOptions) => {
-      const { coverage } = await import('./commands/testing/coverage.js');
-      await coverage(command, options);
-    });
+    .action(lazyAction(async () => (await import('./commands/testing/coverage.js')).coverage));
   program
     .command('simulate')
     .summary('Simulate a process to find dead ends')
@@ -180,10 +168,7 @@ function addTestCommands(program: Command): void {
     .option('--as-test', 'write this path as a test for grevy/testing')
     .option('--message-ttl <duration>', 'time to live of messages, such as 1h', '0s')
     .option('--json', 'print JSON')
-    .action(async (files: readonly string[], options: SimulateOptions) => {
-      const { simulate } = await import('./commands/testing/simulate.js');
-      await simulate(files, options);
-    });
+    .action(lazyAction(async () => (await import('./commands/testing/simulate.js')).simulate));
   addReplayCommand(program);
   program
     .command('test-engine')
@@ -197,10 +182,7 @@ function addTestCommands(program: Command): void {
     .option('--camunda-process-test', 'serve Camunda Process Test instead; the next two flags imply it')
     .option('--rest-port <port>', 'port for the REST API and the monitor (default 8080)')
     .option('--management-port <port>', 'port for the clock and the purge (default 9600)')
-    .action(async (options: TestEngineOptions) => {
-      const { testEngine } = await import('./commands/testing/test-engine.js');
-      await testEngine(options);
-    });
+    .action(lazyAction(async () => (await import('./commands/testing/test-engine.js')).testEngine));
 }
 
 function addGatewayCommands(program: Command): void {
@@ -222,10 +204,7 @@ function addGatewayCommands(program: Command): void {
     .argument('[files...]', 'files, or folders with such files (default: models, or else the current folder)')
     .option('--print', 'print the draft instead of writing it')
     .option('--json', 'print JSON')
-    .action(async (files: readonly string[], options: ContractOptions) => {
-      const { contract } = await import('./commands/models/contract.js');
-      await contract(files, options);
-    });
+    .action(lazyAction(async () => (await import('./commands/models/contract.js')).contract));
   program
     .command('types')
     .summary('Generate TypeScript types from the models')
@@ -236,10 +215,7 @@ function addGatewayCommands(program: Command): void {
     .option('--out <file>', 'the file to write', 'grevy-types.d.ts')
     .option('--check', 'write nothing, and exit with 1 if the file is out of date')
     .option('--json', 'print JSON')
-    .action(async (files: readonly string[], options: TypesOptions) => {
-      const { types } = await import('./commands/models/types.js');
-      await types(files, options);
-    });
+    .action(lazyAction(async () => (await import('./commands/models/types.js')).types));
   program
     .command('check')
     .summary('Check files without a server')
@@ -249,10 +225,7 @@ function addGatewayCommands(program: Command): void {
     .argument('<files...>', 'files, or folders with such files')
     .option('--strict', 'exit with 1 for a warning, too')
     .option('--json', 'print JSON')
-    .action(async (files: readonly string[], options: CheckOptions) => {
-      const { check } = await import('./commands/models/check.js');
-      await check(files, options);
-    });
+    .action(lazyAction(async () => (await import('./commands/models/check.js')).check));
   program
     .command('layout')
     .summary('Complete the diagrams of BPMN files')
@@ -262,10 +235,7 @@ function addGatewayCommands(program: Command): void {
     .argument('[files...]', 'files, or folders with such files (default: models, or else the current folder)')
     .option('--check', 'change nothing, and exit with 1 if a diagram is incomplete')
     .option('--json', 'print JSON')
-    .action(async (files: readonly string[], options: LayoutOptions) => {
-      const { layout } = await import('./commands/models/layout.js');
-      await layout(files, options);
-    });
+    .action(lazyAction(async () => (await import('./commands/models/layout.js')).layout));
   program
     .command('preview')
     .summary('Show files in the browser while you edit them')
@@ -276,10 +246,7 @@ function addGatewayCommands(program: Command): void {
     .option('--port <number>', 'port on 127.0.0.1 (default: 8070, or a free one if that is taken)')
     .option('--form-origins <origins>', 'origins whose images and pages forms may show, separated by commas')
     .option('--json', 'print JSON')
-    .action(async (files: readonly string[], options: PreviewOptions) => {
-      const { preview } = await import('./commands/models/preview.js');
-      await preview(files, options);
-    });
+    .action(lazyAction(async () => (await import('./commands/models/preview.js')).preview));
   const deploy = program
     .command('deploy')
     .summary('Deploy files')
@@ -399,10 +366,7 @@ function addLanguageCommands(program: Command): void {
     .option('--now <moment>', 'the present, such as 2024-02-29T14:14:15+01:00[Europe/Berlin]')
     .option('--jsonl', 'process requests from standard input, one JSON object per line')
     .option('--json', 'print JSON')
-    .action(async (expression: string | undefined, options: FeelOptions) => {
-      const { feel } = await import('./commands/models/feel.js');
-      await feel(expression, options);
-    });
+    .action(lazyAction(async () => (await import('./commands/models/feel.js')).feel));
   program
     .command('dmn')
     .summary('Evaluate DMN decisions')
@@ -414,8 +378,5 @@ function addLanguageCommands(program: Command): void {
     .option('--now <moment>', 'the present, such as 2024-02-29T14:14:15+01:00[Europe/Berlin]')
     .option('--jsonl', 'process requests from standard input, one JSON object per line')
     .option('--json', 'print JSON')
-    .action(async (file: string | undefined, options: DmnOptions) => {
-      const { dmn } = await import('./commands/models/dmn.js');
-      await dmn(file, options);
-    });
+    .action(lazyAction(async () => (await import('./commands/models/dmn.js')).dmn));
 }

@@ -1,7 +1,6 @@
 /** Defines the command group `grevy backup`. The code of each command is loaded only when it runs. */
 import type { Command } from 'commander';
-import type { BackupOptions, CreateBackupOptions } from './backup.js';
-import type { VerifyBackupOptions } from './verify-backup.js';
+import { lazyAction } from '../../terminal/lazy-action.js';
 
 /**
  * Adds the group `grevy backup` to the program.
@@ -19,25 +18,16 @@ export function addBackupCommands(program: Command): Command {
     .description('Take a backup while the server keeps working, and wait until it is complete')
     .argument('[id]', 'a number that is higher than the id of every earlier backup (default: the time in ms)')
     .option('--no-wait', 'return as soon as the backup has started')
-    .action(async (id: string | undefined, options: CreateBackupOptions) => {
-      const { createBackup } = await import('./backup.js');
-      await createBackup(id, options);
-    });
+    .action(lazyAction(async () => (await import('./backup.js')).createBackup));
   backup
     .command('list')
     .description('List the backups, the newest first')
-    .action(async (options: BackupOptions) => {
-      const { listBackups } = await import('./backup.js');
-      await listBackups(options);
-    });
+    .action(lazyAction(async () => (await import('./backup.js')).listBackups));
   backup
     .command('delete')
     .description('Delete a backup from the store')
     .argument('<id>', 'the backup, as "grevy backup list" shows it')
-    .action(async (id: string, options: BackupOptions) => {
-      const { deleteBackup } = await import('./backup.js');
-      await deleteBackup(id, options);
-    });
+    .action(lazyAction(async () => (await import('./backup.js')).deleteBackup));
   for (const command of backup.commands) {
     command
       .option('--management-address <address>', 'management port of a broker', '127.0.0.1:9600')
@@ -50,8 +40,5 @@ export function addBackupCommands(program: Command): Command {
     )
     .argument('[id]', 'the backup, as "grevy backup list" shows it (default: the newest completed one)')
     .option('--json', 'print JSON')
-    .action(async (id: string | undefined, options: VerifyBackupOptions) => {
-      const { verifyBackup } = await import('./verify-backup.js');
-      await verifyBackup(id, options);
-    });
+    .action(lazyAction(async () => (await import('./verify-backup.js')).verifyBackup));
 }

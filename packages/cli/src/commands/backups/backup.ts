@@ -13,9 +13,9 @@ import {
   type MissingPeriod,
 } from '../history/format-missing-history.js';
 
-export interface BackupOptions extends ManagementOptions, OutputOptions {}
+interface BackupOptions extends ManagementOptions, OutputOptions {}
 
-export interface CreateBackupOptions extends BackupOptions {
+interface CreateBackupOptions extends BackupOptions {
   readonly wait: boolean;
 }
 

@@ -6,7 +6,7 @@ import { ProgressBar } from '../../terminal/progress-bar.js';
 import { deferStopSignals } from '../../terminal/stop-signals.js';
 import { failCommand, settingsOfServer, type StoppedServerOptions } from '../server/stopped-server.js';
 
-export interface RestoreCommandOptions extends StoppedServerOptions {
+interface RestoreCommandOptions extends StoppedServerOptions {
   readonly backupId: string;
   readonly copy?: boolean;
   readonly yes?: boolean;

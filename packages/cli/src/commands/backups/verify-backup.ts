@@ -7,7 +7,7 @@ import { formatMissingPeriods } from '../history/format-missing-history.js';
 import { restoreSettings } from './restore.js';
 import { failCommand, type StoppedServerOptions } from '../server/stopped-server.js';
 
-export interface VerifyBackupOptions extends StoppedServerOptions, OutputOptions {}
+interface VerifyBackupOptions extends StoppedServerOptions, OutputOptions {}
 
 /**
  * Verifies a backup in the backup store, and prints the result.

@@ -5,7 +5,7 @@ import { UsageFailure } from '../../terminal/failure.js';
 import { deferStopSignals } from '../../terminal/stop-signals.js';
 import { failCommand, settingsOfServer, type StoppedServerOptions } from '../server/stopped-server.js';
 
-export interface AcceptLossCommandOptions extends StoppedServerOptions {
+interface AcceptLossCommandOptions extends StoppedServerOptions {
   readonly partition?: string;
 }
 

@@ -1,6 +1,6 @@
 /** `grevy notifications`: the commands for the channels of notifications. */
 import type { Command } from 'commander';
-import type { TestNotificationOptions } from './test-notification.js';
+import { lazyAction } from '../../terminal/lazy-action.js';
 
 /**
  * Adds the group `grevy notifications` to the program.
@@ -17,8 +17,5 @@ export function addNotificationCommands(program: Command): Command {
       'Send a test notification through each channel that the settings have. It needs no running server; run it with the settings and the environment of one.',
     )
     .option('--to <address>', 'recipient of the e-mail (default: its sender)')
-    .action(async (options: TestNotificationOptions) => {
-      const { testNotification } = await import('./test-notification.js');
-      await testNotification(options);
-    });
+    .action(lazyAction(async () => (await import('./test-notification.js')).testNotification));
 }

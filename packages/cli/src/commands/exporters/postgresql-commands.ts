@@ -1,6 +1,6 @@
 /** `grevy postgresql`: the commands for the export of the history to PostgreSQL. */
 import type { Command } from 'commander';
-import type { PostgresqlSchemaOptions } from './postgresql-schema.js';
+import { lazyAction } from '../../terminal/lazy-action.js';
 
 /**
  * Adds the group `grevy postgresql` to the program.
@@ -21,8 +21,5 @@ export function addPostgresqlCommands(program: Command): Command {
     .option('--schema <name>', 'name of the schema (GREVY_POSTGRESQL_SCHEMA, default grevy)')
     .option('--writer <role>', 'also grant this role what the export needs')
     .option('--reader <role>', 'also let this role read all tables and views')
-    .action(async (options: PostgresqlSchemaOptions) => {
-      const { printPostgresqlSchema } = await import('./postgresql-schema.js');
-      printPostgresqlSchema(options);
-    });
+    .action(lazyAction(async () => (await import('./postgresql-schema.js')).printPostgresqlSchema));
 }

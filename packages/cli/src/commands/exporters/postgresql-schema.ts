@@ -5,7 +5,7 @@ import { SettingError } from '@grevy/exporter-postgresql/settings';
 import { configurationSources } from '@grevy/server/configuration';
 import { UsageFailure } from '../../terminal/failure.js';
 
-export interface PostgresqlSchemaOptions extends SchemaRoles {
+interface PostgresqlSchemaOptions extends SchemaRoles {
   readonly schema?: string;
   readonly config?: string;
 }

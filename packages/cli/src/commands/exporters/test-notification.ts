@@ -5,7 +5,7 @@ import { isEmailAddress, sendTestNotification } from '@grevy/server/test-notific
 import { CommandFailure, UsageFailure } from '../../terminal/failure.js';
 import { loadSettings } from '../server/config.js';
 
-export interface TestNotificationOptions {
+interface TestNotificationOptions {
   readonly config?: string;
   readonly to?: string;
 }

@@ -4,9 +4,8 @@ import { INSTANCE_TERMS, searchHelp } from '@grevy/api/search';
 import { Argument, type Command, Option } from 'commander';
 import { onRest } from '../../rest/rest-action.js';
 import { addServerFlags } from '../../terminal/help-layout.js';
+import { lazyAction } from '../../terminal/lazy-action.js';
 import type { ExportHistoryOptions } from './export-history.js';
-import type { HistoryOptions } from './history.js';
-import type { RestoreHistoryOptions } from './restore-history.js';
 
 /**
  * Adds the group `grevy history` to the program.
@@ -25,10 +24,7 @@ export function addHistoryCommands(program: Command): Command {
     .description(
       'List the periods that the history of a running server lacks. It needs MANAGEMENT_ENDPOINT_HISTORY_ENABLED=true.',
     )
-    .action(async (options: HistoryOptions) => {
-      const { showMissingHistory } = await import('./history.js');
-      await showMissingHistory(options);
-    });
+    .action(lazyAction(async () => (await import('./history.js')).showMissingHistory));
   const restore = history
     .command('restore')
     .summary('Add the missing history from a backup')
@@ -37,20 +33,14 @@ export function addHistoryCommands(program: Command): Command {
     )
     .option('--backup-id <number>', 'the backup (default: the newest one with complete history)')
     .option('--json', 'print JSON')
-    .action(async (options: RestoreHistoryOptions) => {
-      const { restoreHistory } = await import('./restore-history.js');
-      await restoreHistory(options);
-    });
+    .action(lazyAction(async () => (await import('./restore-history.js')).restoreHistory));
   const acceptLoss = history
     .command('accept-loss')
     .summary('Stop reporting the missing history')
     .description(
       'Stop reporting what the history of a running server lacks now. Retention may then delete the last backup that has it. It needs MANAGEMENT_ENDPOINT_HISTORY_ENABLED=true.',
     )
-    .action(async (options: HistoryOptions) => {
-      const { acceptHistoryLoss } = await import('./history.js');
-      await acceptHistoryLoss(options);
-    });
+    .action(lazyAction(async () => (await import('./history.js')).acceptHistoryLoss));
   for (const command of [status, acceptLoss]) {
     command
       .option('--management-address <address>', 'management port of a broker', '127.0.0.1:9600')

@@ -3,7 +3,7 @@ import { managementRequest, type ManagementOptions } from '../../management/mana
 import { printResult, type OutputOptions } from '../../terminal/output.js';
 import { formatMissingPeriods, type MissingPeriod } from './format-missing-history.js';
 
-export interface HistoryOptions extends ManagementOptions, OutputOptions {}
+interface HistoryOptions extends ManagementOptions, OutputOptions {}
 
 interface Report {
   readonly missingHistory: readonly MissingPeriod[];

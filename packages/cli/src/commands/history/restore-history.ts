@@ -8,7 +8,7 @@ import { formatMissingPeriods } from './format-missing-history.js';
 import { backupIdOf, restoreSettings } from '../backups/restore.js';
 import { failCommand, type StoppedServerOptions } from '../server/stopped-server.js';
 
-export interface RestoreHistoryOptions extends StoppedServerOptions, OutputOptions {
+interface RestoreHistoryOptions extends StoppedServerOptions, OutputOptions {
   readonly backupId?: string;
 }
 

@@ -10,7 +10,7 @@ import { CommandFailure } from '../../terminal/failure.js';
 import { formatLines } from '../../terminal/format-text.js';
 import { printResult, type OutputOptions } from '../../terminal/output.js';
 
-export interface ContractOptions extends OutputOptions {
+interface ContractOptions extends OutputOptions {
   readonly print?: boolean;
 }
 

@@ -21,7 +21,7 @@ import { feelRuntime } from '../../feel/feel-runtime.js';
 import { jsonText } from '../../feel/json-text.js';
 import { formatValue } from '../../feel/format-value.js';
 
-export interface DmnOptions {
+interface DmnOptions {
   readonly decision?: string;
   readonly context?: string;
   readonly audit?: boolean;

@@ -18,7 +18,7 @@ import { feelRuntime } from '../../feel/feel-runtime.js';
 import { jsonText } from '../../feel/json-text.js';
 import { formatValue, formatWarning } from '../../feel/format-value.js';
 
-export interface FeelOptions {
+interface FeelOptions {
   readonly context?: string;
   /** The input, as JSON, against which the expression is evaluated as unary tests. */
   readonly unary?: string;

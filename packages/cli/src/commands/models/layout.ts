@@ -11,7 +11,7 @@ import { CommandFailure } from '../../terminal/failure.js';
 import { printResult, type OutputOptions } from '../../terminal/output.js';
 import { SilentFailure } from '../../zbctl/zbctl-command.js';
 
-export interface LayoutOptions extends OutputOptions {
+interface LayoutOptions extends OutputOptions {
   readonly check?: boolean;
 }
 

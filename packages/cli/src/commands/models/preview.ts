@@ -10,7 +10,7 @@ import { pauseUntilStopped } from '../../terminal/file-poller.js';
 import { printResult, type OutputOptions } from '../../terminal/output.js';
 import { portArgument } from '../../terminal/port-argument.js';
 
-export interface PreviewOptions extends OutputOptions {
+interface PreviewOptions extends OutputOptions {
   readonly port?: string;
   readonly formOrigins?: string;
 }

@@ -9,7 +9,7 @@ import { CommandFailure } from '../../terminal/failure.js';
 import { printResult, type OutputOptions } from '../../terminal/output.js';
 import { formatDeclarations, GENERATED_MARK } from '../../types/declarations.js';
 
-export interface TypesOptions extends OutputOptions {
+interface TypesOptions extends OutputOptions {
   readonly out: string;
   readonly check?: boolean;
 }

@@ -7,7 +7,7 @@ import {
   type LoadedConfiguration,
 } from '@grevy/server/configuration';
 
-export interface ConfigOptions {
+interface ConfigOptions {
   readonly config?: string;
   readonly schema?: boolean;
   readonly json?: boolean;

@@ -11,7 +11,7 @@ import { ExitCode, reportOf } from '../../terminal/failure.js';
 import { printFailure, printResult, type OutputOptions } from '../../terminal/output.js';
 import { portArgument } from '../../terminal/port-argument.js';
 
-export interface DemoOptions extends OutputOptions {
+interface DemoOptions extends OutputOptions {
   readonly port?: string;
   readonly restPort?: string;
 }

@@ -1,21 +1,17 @@
 /** The commands that run a server, or work on its data and settings. Each is loaded when it runs. */
 import type { Command } from 'commander';
 import { addConnectorOptions, addManagementOptions } from '../../connectors/connector-options.js';
-import type { DevOptions } from '../../dev/dev-options.js';
 import { FlagValues } from '../../terminal/flag-options.js';
 import { addServerFlags } from '../../terminal/help-layout.js';
+import { lazyAction } from '../../terminal/lazy-action.js';
 import { repeated } from '../../terminal/repeated-option.js';
-import type { AcceptLossCommandOptions } from '../cluster/accept-loss.js';
 import { addBackupCommands } from '../backups/backup-commands.js';
 import { addClusterCommands } from '../cluster/cluster-commands.js';
-import type { ConfigOptions } from './config.js';
 import type { ConnectorsCommandOptions } from './connectors.js';
-import type { DemoOptions } from './demo.js';
 import { addHistoryCommands } from '../history/history-commands.js';
 import { addNotificationCommands } from '../exporters/notification-commands.js';
 import { addPostgresqlCommands } from '../exporters/postgresql-commands.js';
 import { addRefusedCommands } from '../exporters/refused-commands.js';
-import type { RestoreCommandOptions } from '../backups/restore.js';
 import type { StartOptions } from './start-flags.js';
 
 const DATA = [
@@ -52,10 +48,7 @@ export function addServerCommands(program: Command): void {
     .option('--nats-url <list>', 'servers of an external NATS (GREVY_NATS_URL)')
     .option('--json', 'write the log as lines of JSON')
     .option(...CONFIG)
-    .action(async (options: StartOptions) => {
-      const { start } = await import('./start.js');
-      await start(options);
-    });
+    .action(lazyAction(async () => (await import('./start.js')).start));
   addConnectorOptions(startCommand);
   addDevCommand(program);
   program
@@ -70,10 +63,7 @@ export function addServerCommands(program: Command): void {
       'port for the monitor, the task list and the REST API (default: 8090, or a free one if that is taken)',
     )
     .option('--json', 'print the addresses as JSON')
-    .action(async (options: DemoOptions) => {
-      const { demo } = await import('./demo.js');
-      await demo(options);
-    });
+    .action(lazyAction(async () => (await import('./demo.js')).demo));
   program
     .command('gateway')
     .summary('Run a standalone gateway')
@@ -112,10 +102,7 @@ export function addServerCommands(program: Command): void {
     .option('--yes', 'do not ask on a terminal whether it replaces the original')
     .option(...DATA)
     .option(...CONFIG)
-    .action(async (options: RestoreCommandOptions) => {
-      const { restore } = await import('../backups/restore.js');
-      await restore(options);
-    });
+    .action(lazyAction(async () => (await import('../backups/restore.js')).restore));
   addHistoryCommands(program)
     .option(...DATA)
     .option(...CONFIG);
@@ -131,10 +118,7 @@ export function addServerCommands(program: Command): void {
     .option('--partition <number>', 'the partition whose log has lost records (default: all)')
     .option(...DATA)
     .option(...CONFIG)
-    .action(async (options: AcceptLossCommandOptions) => {
-      const { acceptLoss } = await import('../cluster/accept-loss.js');
-      await acceptLoss(options);
-    });
+    .action(lazyAction(async () => (await import('../cluster/accept-loss.js')).acceptLoss));
   addRefusedCommands(program);
   addNotificationCommands(program).option(...CONFIG);
   addPostgresqlCommands(program).option(...CONFIG);
@@ -147,10 +131,7 @@ export function addServerCommands(program: Command): void {
     .option(...CONFIG)
     .option('--schema', 'print a JSON schema of the file instead')
     .option('--json', 'print JSON')
-    .action(async (options: ConfigOptions) => {
-      const { config } = await import('./config.js');
-      config(options);
-    });
+    .action(lazyAction(async () => (await import('./config.js')).config));
 }
 
 function addDevCommand(program: Command): void {
@@ -177,10 +158,7 @@ function addDevCommand(program: Command): void {
     .option('--connectors', 'run the connectors too, such as REST calls and webhooks')
     .option(...CONFIG)
     .passThroughOptions()
-    .action(async (command: readonly string[], options: DevOptions) => {
-      const { dev } = await import('../projects/dev.js');
-      await dev(command, options);
-    });
+    .action(lazyAction(async () => (await import('../projects/dev.js')).dev));
   addConnectorOptions(devCommand);
 }
 

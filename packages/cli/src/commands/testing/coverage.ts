@@ -22,7 +22,7 @@ import { formatLines, formatName } from '../../terminal/format-text.js';
 import { reportPage } from '../../terminal/report-page.js';
 import { tableText } from '../../terminal/table.js';
 
-export interface CoverageOptions {
+interface CoverageOptions {
   readonly min: string;
   readonly output: string;
 }

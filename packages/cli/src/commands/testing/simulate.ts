@@ -21,7 +21,7 @@ import { printResult, type OutputOptions } from '../../terminal/output.js';
 import { readResources, testingPackage, writeTest } from './test-files.js';
 import { formatName, joinLines } from '../../terminal/format-text.js';
 
-export interface SimulateOptions extends OutputOptions {
+interface SimulateOptions extends OutputOptions {
   readonly paths?: string;
   readonly seed?: string;
   readonly messageTtl: string;

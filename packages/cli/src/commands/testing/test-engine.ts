@@ -2,7 +2,7 @@
 import { CommandFailure, reportOf, UsageFailure } from '../../terminal/failure.js';
 import { stopSignal } from '../../terminal/stop-signals.js';
 
-export interface TestEngineOptions {
+interface TestEngineOptions {
   readonly host: string;
   readonly port: string;
   readonly controlPort?: string;
