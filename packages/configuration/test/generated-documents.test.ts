@@ -31,7 +31,9 @@ describe('documents made from the table', () => {
   );
 
   it('has a section for the topic of every setting', () => {
-    const withoutSection = SETTING_ENTRIES.filter(([, { topic }]) => topic !== undefined && !(topic in TOPICS));
+    const withoutSection = SETTING_ENTRIES.filter(
+      ([, { topic }]) => topic !== undefined && !(topic in TOPICS),
+    );
     expect(withoutSection.map(([path]) => path)).toEqual([]);
   });
 

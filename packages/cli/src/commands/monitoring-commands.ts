@@ -8,7 +8,6 @@ import { jobCommands } from './jobs/job-commands.js';
 import type { SuspensionOptions } from './instances/suspend.js';
 import { addEditOptions, setVariablesCommand } from './variables/variable-commands.js';
 
-
 export function addMonitoringCommands(program: Command): void {
   const problems = program
     .command('problems')
@@ -314,11 +313,7 @@ function changing(program: Command, name: string, summary: string): Command {
     .argument('<key...>', 'key of an instance, incident or job, or search terms as for "grevy incidents"')
     .option('--variables <json>', 'replace whole variables: a JSON object, @FILE, or -')
     .option('--variable-scope <id>', 'ID or key of the process or element whose variables are meant')
-    .option(
-      '--refresh <name>',
-      'compute this input or loop item again; can be repeated',
-      repeated,
-    )
+    .option('--refresh <name>', 'compute this input or loop item again; can be repeated', repeated)
     .option('--force', 'apply a correction that was rejected as a likely mistake')
     .option('--dry-run', 'only show what would change, and the inputs that the failed steps would get')
     .option('--yes', 'do not ask for confirmation')
@@ -339,4 +334,3 @@ function searching(program: Command, name: string, summary: string, terms: Terms
     .argument('[search...]', 'search terms, such as process:order')
     .description(`${summary}\n\n${searchHelp(terms)}`);
 }
-

@@ -27,7 +27,6 @@ import type { RemovalOptions } from './own-admin-role.js';
 const LIMIT = ['--limit <number>', 'number of rows (default 100)'] as const;
 const YES = ['--yes', 'do not ask, even if this ends your own role admin'] as const;
 
-
 interface ReadyRoleOptions extends OutputOptions {
   readonly process?: readonly string[];
   readonly decision?: readonly string[];
@@ -53,8 +52,7 @@ export function addIdentityCommands(program: Command): void {
       'Change your own password. It asks for the current and the new one, or reads them as two lines from standard input',
     )
     .option('--json', 'print JSON')
-    .action(restAction(async () => (await import('./password.js')).changeOwnPassword),
-    );
+    .action(restAction(async () => (await import('./password.js')).changeOwnPassword));
   addServerFlags(password);
 }
 

@@ -35,7 +35,7 @@ export function DepartureButton({ person: { username, name, departureDate } }: {
     return { text: `${title}.` };
   };
   const dialog = (
-    <ActionDialog title={title}  action={action} send={send}>
+    <ActionDialog title={title} action={action} send={send}>
       <p>{text}</p>
     </ActionDialog>
   );

@@ -52,7 +52,10 @@ export function EditDialog({ type, item }: { type: StoredType; item?: IdentityIt
   return (
     <ActionDialog
       title={isNew ? `New ${noun}` : `Edit the ${formatIdentity(identity)}`}
-       action={isNew ? 'Create' : 'Save'} isReady={isReady} needs={needs} send={save}
+      action={isNew ? 'Create' : 'Save'}
+      isReady={isReady}
+      needs={needs}
+      send={save}
     >
       {(isNew ? [idField, ...fields] : fields).map(({ name, label }) => (
         <Field

@@ -56,7 +56,9 @@ export function GrantDialog({ owner: given }: { owner?: Identity<OwnerType> }) {
   return (
     <ActionDialog
       title={given === undefined ? 'Grant permissions' : `Grant permissions to the ${formatIdentity(given)}`}
-       action="Grant" isReady={isReady} send={send}
+      action="Grant"
+      isReady={isReady}
+      send={send}
     >
       {given === undefined && (
         <IdentityChoice label="To a" types={OWNER_TYPES} value={owner} onChange={setOwner} />
@@ -94,11 +96,11 @@ export function ChangeGrantDialog({ authorization }: { authorization: Authorizat
     <ActionDialog
       title={capitalized(formatIdentity(owner))}
       subtitle={`On ${formatResource(resourceType, resource)}`}
-      
-          action={isRevoked ? 'Revoke all' : 'Save'}
-          isDangerous={isRevoked}
-          needs={[['AUTHORIZATION', isRevoked ? 'DELETE' : 'UPDATE', '*']]}
-          send={send}
+
+      action={isRevoked ? 'Revoke all' : 'Save'}
+      isDangerous={isRevoked}
+      needs={[['AUTHORIZATION', isRevoked ? 'DELETE' : 'UPDATE', '*']]}
+      send={send}
     >
       <Permissions resourceType={resourceType} chosen={permissions} onChange={setPermissions} />
     </ActionDialog>

@@ -38,15 +38,11 @@ export function JoinDialog({ member }: { member: Identity<OwnerType> }) {
   const types = CONTAINER_TYPES.filter((type) => IDENTITY_KINDS[type].memberTypes.includes(member.type));
   const [container, setContainer] = useState<Identity<ContainerType>>({ type: types[0] ?? 'TENANT', id: '' });
   return (
-    <ActionDialog
-      title={`Add the ${formatIdentity(member)}`}
-      {...addAction(trimmed(container), member)}
-    >
+    <ActionDialog title={`Add the ${formatIdentity(member)}`} {...addAction(trimmed(container), member)}>
       <IdentityChoice label="To a" types={types} value={container} onChange={setContainer} />
     </ActionDialog>
   );
 }
-
 
 function addAction(container: Identity<ContainerType>, member: Identity) {
   const needs: Needs = [[container.type, 'UPDATE', container.id === '' ? undefined : container.id]];

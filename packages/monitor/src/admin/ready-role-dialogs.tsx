@@ -72,7 +72,9 @@ export function GrantRoleDialog(given: { owner?: Identity<OwnerType>; role?: Rea
           ? `Grant a ready role to the ${formatIdentity(owner)}`
           : `Grant the ready role ${role}`
       }
-       action="Grant" isReady={owner.id !== '' && scopes.length > 0} send={send}
+      action="Grant"
+      isReady={owner.id !== '' && scopes.length > 0}
+      send={send}
     >
       {given.role === undefined && (
         <Choice
@@ -129,7 +131,10 @@ export function RevokeRoleDialog({ held }: { held: HeldReadyRole }) {
     <ActionDialog
       title={`Revoke the ready role ${role}`}
       subtitle={`From the ${formatIdentity(owner)}${hasChoice ? '' : `, for ${formatScopes(scopes)}`}`}
-       action="Revoke" isDangerous isReady={revoked.length > 0} send={send}
+      action="Revoke"
+      isDangerous
+      isReady={revoked.length > 0}
+      send={send}
     >
       <p>This removes the permissions of the role, except those that another of their ready roles needs.</p>
       {hasChoice && (

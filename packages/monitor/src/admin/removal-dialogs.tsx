@@ -79,10 +79,7 @@ function RemovalDialog({ title, text, action, removal, security, send }: Removal
   const [isAccepted, setAccepted] = useState(false);
   const isOwnLoss = endsAdminRole(security.ownMemberships, removal);
   return (
-    <ActionDialog
-      title={title}
-       action={action} isDangerous isReady={!isOwnLoss || isAccepted} send={send}
-    >
+    <ActionDialog title={title} action={action} isDangerous isReady={!isOwnLoss || isAccepted} send={send}>
       <p>{text}</p>
       {isOwnLoss && (
         <div class="error-box own-loss">

@@ -35,27 +35,27 @@ export function Backups() {
       {value !== undefined && <p class="soft">{summaryOf(value)}</p>}
       {items.length > 0 && (
         <ListTable headings={['Backup', 'State', ['Started', 'r']]}>
-            {items
-              .slice(0, SHOWN_BACKUPS)
-              .map(({ backupId, state, failureReason, missingHistory = [], startDate }) => (
-                <tr key={backupId}>
-                  <td class="num">{backupId}</td>
-                  <td
-                    class={
-                      (state === 'COMPLETED' || state === 'IN_PROGRESS') && missingHistory.length === 0
-                        ? ''
-                        : 'red wraps'
-                    }
-                  >
-                    {labelOf(STATES, state)}
-                    {failureReason !== null && `: ${failureReason}`}
-                    {missingHistory.length > 0 &&
-                      `, with incomplete history: ${missingHistory.map(missingHistoryText).join(', ')}`}
-                  </td>
-                  <td class="r">{startDate !== null && <Time date={startDate} />}</td>
-                </tr>
-              ))}
-          </ListTable>
+          {items
+            .slice(0, SHOWN_BACKUPS)
+            .map(({ backupId, state, failureReason, missingHistory = [], startDate }) => (
+              <tr key={backupId}>
+                <td class="num">{backupId}</td>
+                <td
+                  class={
+                    (state === 'COMPLETED' || state === 'IN_PROGRESS') && missingHistory.length === 0
+                      ? ''
+                      : 'red wraps'
+                  }
+                >
+                  {labelOf(STATES, state)}
+                  {failureReason !== null && `: ${failureReason}`}
+                  {missingHistory.length > 0 &&
+                    `, with incomplete history: ${missingHistory.map(missingHistoryText).join(', ')}`}
+                </td>
+                <td class="r">{startDate !== null && <Time date={startDate} />}</td>
+              </tr>
+            ))}
+        </ListTable>
       )}
     </section>
   );

@@ -91,18 +91,20 @@ function Brokers({ cluster: { brokers, partitions } }: { cluster: ClusterStatus 
   return (
     <section aria-label="Brokers">
       <h2>Brokers</h2>
-      <ListTable headings={['Broker', 'State', ['Host', 'wide-only'], 'Leader of', 'Follower of', ['Free disk', 'r']]}>
-          {brokers.map(({ nodeId, state, host, disk }) => (
-            <tr key={nodeId}>
-              <td class="num">{nodeId}</td>
-              <td class={state === 'UP' ? '' : 'red'}>{labelOf(BROKER_STATES, state)}</td>
-              <td class="wide-only">{host ?? '–'}</td>
-              <td class="num">{partitionsOf(nodeId, 'LEADER')}</td>
-              <td class="num">{partitionsOf(nodeId, 'FOLLOWER')}</td>
-              <td class="r">{disk === null ? '–' : gigabytes(disk.freeBytes)}</td>
-            </tr>
-          ))}
-        </ListTable>
+      <ListTable
+        headings={['Broker', 'State', ['Host', 'wide-only'], 'Leader of', 'Follower of', ['Free disk', 'r']]}
+      >
+        {brokers.map(({ nodeId, state, host, disk }) => (
+          <tr key={nodeId}>
+            <td class="num">{nodeId}</td>
+            <td class={state === 'UP' ? '' : 'red'}>{labelOf(BROKER_STATES, state)}</td>
+            <td class="wide-only">{host ?? '–'}</td>
+            <td class="num">{partitionsOf(nodeId, 'LEADER')}</td>
+            <td class="num">{partitionsOf(nodeId, 'FOLLOWER')}</td>
+            <td class="r">{disk === null ? '–' : gigabytes(disk.freeBytes)}</td>
+          </tr>
+        ))}
+      </ListTable>
     </section>
   );
 }
@@ -112,29 +114,29 @@ function Partitions({ partitions }: { partitions: readonly ClusterPartition[] })
     <section aria-label="Partitions">
       <h2>Partitions</h2>
       <ListTable headings={['Partition', 'Leader', 'Followers', ['Position', 'r']]}>
-          {partitions.map(({ partitionId, position, replicas }) => {
-            const leader = replicas.find(({ role }) => role === 'LEADER');
-            const followers = replicas.filter((each) => each !== leader);
-            return (
-              <tr key={partitionId}>
-                <td class="num">{partitionId}</td>
-                <td class={leader?.health === 'HEALTHY' ? '' : 'red'}>
-                  {leader === undefined ? 'None' : `Broker ${leader.nodeId}`}
-                  {leader !== undefined && leader.health !== 'HEALTHY' && `, ${leader.health.toLowerCase()}`}
-                </td>
-                <td class="num">
-                  {followers.length === 0 && '–'}
-                  {followers.map(({ nodeId, health, lag }) => (
-                    <span key={nodeId} class={health === 'HEALTHY' ? 'follower' : 'follower red'}>
-                      Broker {nodeId}, {health === 'HEALTHY' ? lagText(lag) : health.toLowerCase()}
-                    </span>
-                  ))}
-                </td>
-                <td class="r">{position === null ? '–' : numberText(position)}</td>
-              </tr>
-            );
-          })}
-        </ListTable>
+        {partitions.map(({ partitionId, position, replicas }) => {
+          const leader = replicas.find(({ role }) => role === 'LEADER');
+          const followers = replicas.filter((each) => each !== leader);
+          return (
+            <tr key={partitionId}>
+              <td class="num">{partitionId}</td>
+              <td class={leader?.health === 'HEALTHY' ? '' : 'red'}>
+                {leader === undefined ? 'None' : `Broker ${leader.nodeId}`}
+                {leader !== undefined && leader.health !== 'HEALTHY' && `, ${leader.health.toLowerCase()}`}
+              </td>
+              <td class="num">
+                {followers.length === 0 && '–'}
+                {followers.map(({ nodeId, health, lag }) => (
+                  <span key={nodeId} class={health === 'HEALTHY' ? 'follower' : 'follower red'}>
+                    Broker {nodeId}, {health === 'HEALTHY' ? lagText(lag) : health.toLowerCase()}
+                  </span>
+                ))}
+              </td>
+              <td class="r">{position === null ? '–' : numberText(position)}</td>
+            </tr>
+          );
+        })}
+      </ListTable>
     </section>
   );
 }
@@ -150,17 +152,17 @@ function Exporters({ partitions }: { partitions: readonly ClusterPartition[] }) 
         <p class="soft">No exporters are reported.</p>
       ) : (
         <ListTable headings={['Exporter', 'Partition', 'State', ['Records behind', 'r']]}>
-            {rows.map(({ exporterId, partitionId, state, lag }) => (
-              <tr key={`${exporterId} ${partitionId}`}>
-                <td>{exporterName(exporterId)}</td>
-                <td class="num">{partitionId}</td>
-                <td class={state === 'BLOCKED' || state === 'STOPPED' ? 'red' : ''}>
-                  {labelOf(EXPORTER_STATES, state)}
-                </td>
-                <td class="r">{numberText(lag)}</td>
-              </tr>
-            ))}
-          </ListTable>
+          {rows.map(({ exporterId, partitionId, state, lag }) => (
+            <tr key={`${exporterId} ${partitionId}`}>
+              <td>{exporterName(exporterId)}</td>
+              <td class="num">{partitionId}</td>
+              <td class={state === 'BLOCKED' || state === 'STOPPED' ? 'red' : ''}>
+                {labelOf(EXPORTER_STATES, state)}
+              </td>
+              <td class="r">{numberText(lag)}</td>
+            </tr>
+          ))}
+        </ListTable>
       )}
     </section>
   );

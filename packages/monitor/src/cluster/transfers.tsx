@@ -19,18 +19,18 @@ export function Transfers({ brokers }: { brokers: readonly ClusterBroker[] }) {
     <section aria-label="Transfers">
       <h2>Transfers</h2>
       <ListTable headings={['Broker', 'Partition', 'Data', ['Progress', 'r']]}>
-          {rows.map((row, index) => (
-            <tr key={index}>
-              <td class="num">{row.nodeId}</td>
-              <td class="num">{row.partitionId}</td>
-              <td>{labelOf(KINDS, row.kind)}</td>
-              <td class="r">
-                {formatProgress(row)}
-                <progress class="wide-only" aria-hidden value={row.doneBytes} max={row.totalBytes} />
-              </td>
-            </tr>
-          ))}
-        </ListTable>
+        {rows.map((row, index) => (
+          <tr key={index}>
+            <td class="num">{row.nodeId}</td>
+            <td class="num">{row.partitionId}</td>
+            <td>{labelOf(KINDS, row.kind)}</td>
+            <td class="r">
+              {formatProgress(row)}
+              <progress class="wide-only" aria-hidden value={row.doneBytes} max={row.totalBytes} />
+            </td>
+          </tr>
+        ))}
+      </ListTable>
     </section>
   );
 }

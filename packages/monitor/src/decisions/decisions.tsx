@@ -103,12 +103,12 @@ export function Decisions({ query }: { query: URLSearchParams }) {
       <Permitted needs={toRead} denial="You cannot view evaluations.">
         <div class="rows">
           <ListTable class="evaluations" headings={['Time', 'Decision', 'Result', 'Case']}>
-              <CaseNames keys={value?.items.map(({ processInstanceKey }) => processInstanceKey)}>
-                {value?.items.map((decision) => (
-                  <DecisionRow key={decision.decisionEvaluationInstanceKey} decision={decision} />
-                ))}
-              </CaseNames>
-            </ListTable>
+            <CaseNames keys={value?.items.map(({ processInstanceKey }) => processInstanceKey)}>
+              {value?.items.map((decision) => (
+                <DecisionRow key={decision.decisionEvaluationInstanceKey} decision={decision} />
+              ))}
+            </CaseNames>
+          </ListTable>
           <LoadingOf value={value} rejection={rejection} />
           {value?.items.length === 0 && value.searchedSince === undefined && (
             <p class="nothing">No evaluations found.</p>

@@ -109,10 +109,10 @@ export function Diagram({
       {model !== undefined && drawing === 'drawing' && <Loading />}
       <div class="mark-plate" />
       <div class="zoom">
-<ZoomButton icon="plus" label={texts.diagram.larger} onClick={() => canvas.current?.zoom('in')} />
-<ZoomButton icon="minus" label={texts.diagram.smaller} onClick={() => canvas.current?.zoom('out')} />
-<ZoomButton icon="fit" label={texts.diagram.whole} onClick={() => canvas.current?.showWhole()} />
-</div>
+        <ZoomButton icon="plus" label={texts.diagram.larger} onClick={() => canvas.current?.zoom('in')} />
+        <ZoomButton icon="minus" label={texts.diagram.smaller} onClick={() => canvas.current?.zoom('out')} />
+        <ZoomButton icon="fit" label={texts.diagram.whole} onClick={() => canvas.current?.showWhole()} />
+      </div>
     </section>
   );
 }

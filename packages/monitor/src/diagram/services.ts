@@ -32,7 +32,6 @@ export interface CanvasService {
   removeMarker(id: string, name: string): void;
   getRootElement(): Shape | undefined;
   findRoot(id: string): Shape | undefined;
-  
 }
 
 export interface RegistryService {

@@ -13,11 +13,11 @@ export function AssignBusinessId({ processInstanceKey }: { processInstanceKey: s
   return (
     <ActionDialog
       title="Assign a business ID"
-      
-          effect="The ID cannot be changed later. Jobs, tasks and message subscriptions that exist already do not get it."
-          action="Assign"
-          isReady={businessId !== ''}
-          send={() => postWithNotice(path, { businessId }, 'Business ID assigned.')}
+
+      effect="The ID cannot be changed later. Jobs, tasks and message subscriptions that exist already do not get it."
+      action="Assign"
+      isReady={businessId !== ''}
+      send={() => postWithNotice(path, { businessId }, 'Business ID assigned.')}
     >
       <TextField name="Business ID" value={typed} onChange={setTyped} />
       <SameAs

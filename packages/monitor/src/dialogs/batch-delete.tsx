@@ -20,15 +20,15 @@ export function DeleteInstances({ count, filter }: { count: number; filter: obje
   return (
     <ActionDialog
       title={`Delete ${instances}`}
-      
-          isDangerous
-          close="Go back"
-          action={`Delete ${instances}`}
-          isReady={items !== undefined && items > 0}
-          send={async () => ({
-            text: `Deleting ${instances}`,
-            held: () => startBatchOperation(PATH, body),
-          })}
+
+      isDangerous
+      close="Go back"
+      action={`Delete ${instances}`}
+      isReady={items !== undefined && items > 0}
+      send={async () => ({
+        text: `Deleting ${instances}`,
+        held: () => startBatchOperation(PATH, body),
+      })}
     >
       {items === undefined && <p>{status}</p>}
       {items !== undefined && items > 0 && (

@@ -41,17 +41,17 @@ export function MoveInstances({ scope, selection }: { scope: ProcessScope; selec
   return (
     <ActionDialog
       title="Move tokens"
-      
-          {...(fromId !== undefined &&
-            toId !== undefined && {
-              effect: `Cancels ${nameIn(model, fromId)} and starts ${nameIn(model, toId)} in ${instances}.`,
-            })}
-          action={`Move tokens in ${instances}`}
-          isReady={toId !== undefined && count !== undefined && count > 0}
-          send={async () => ({
-            text: `Moving tokens in ${instances}`,
-            held: () => startBatchOperation(PATH, body),
-          })}
+
+      {...(fromId !== undefined &&
+        toId !== undefined && {
+          effect: `Cancels ${nameIn(model, fromId)} and starts ${nameIn(model, toId)} in ${instances}.`,
+        })}
+      action={`Move tokens in ${instances}`}
+      isReady={toId !== undefined && count !== undefined && count > 0}
+      send={async () => ({
+        text: `Moving tokens in ${instances}`,
+        held: () => startBatchOperation(PATH, body),
+      })}
     >
       {versions !== undefined && versions.length > 1 && (
         <DefinitionChoice

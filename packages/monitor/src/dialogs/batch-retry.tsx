@@ -57,13 +57,13 @@ export function RetryInstances({ count, filter, where, message, command }: Retry
     <ActionDialog
       title={`Retry ${incidents}`}
       subtitle={where}
-      
-          action={`Retry ${incidents}`}
-          isReady={items !== undefined && items > 0}
-          send={async () => ({
-            text: `Retrying ${incidents}`,
-            held: () => startBatchOperation(path, body),
-          })}
+
+      action={`Retry ${incidents}`}
+      isReady={items !== undefined && items > 0}
+      send={async () => ({
+        text: `Retrying ${incidents}`,
+        held: () => startBatchOperation(path, body),
+      })}
     >
       {message !== undefined && (
         <div class="error-box">

@@ -29,14 +29,14 @@ export function CancelInstance({ processInstanceKey, running, calledCount }: Can
   return (
     <ActionDialog
       title="Cancel this instance"
-      
-          isDangerous
-          close="Go back"
-          action="Cancel instance"
-          send={async () => ({
-            text: 'Canceling the instance',
-            held: () => postWithNotice(path, option, 'Instance canceled.'),
-          })}
+
+      isDangerous
+      close="Go back"
+      action="Cancel instance"
+      send={async () => ({
+        text: 'Canceling the instance',
+        held: () => postWithNotice(path, option, 'Instance canceled.'),
+      })}
     >
       <p>
         Cancels the instance{running.length > 0 && ` at ${namesText(running)}`}. {called} {UNDO}
@@ -75,15 +75,15 @@ export function CancelInstances({ count, filter, terms }: CancelInstancesProps) 
   return (
     <ActionDialog
       title={`Cancel ${instances}`}
-      
-          isDangerous
-          close="Go back"
-          action={`Cancel ${instances}`}
-          isReady={items !== undefined && items > 0}
-          send={async () => ({
-            text: `Canceling ${instances}`,
-            held: () => startBatchOperation(path, body),
-          })}
+
+      isDangerous
+      close="Go back"
+      action={`Cancel ${instances}`}
+      isReady={items !== undefined && items > 0}
+      send={async () => ({
+        text: `Canceling ${instances}`,
+        held: () => startBatchOperation(path, body),
+      })}
     >
       {items === undefined && <p>{status}</p>}
       {items !== undefined && items > 0 && (

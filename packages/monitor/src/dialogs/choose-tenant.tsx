@@ -28,7 +28,7 @@ function ChooseTenant({ tenantIds, verb, action }: ChooseTenantProps) {
     return Promise.resolve(undefined);
   };
   return (
-    <ActionDialog title="Choose a tenant"  action={verb} isReady={tenantId !== ''} send={send}>
+    <ActionDialog title="Choose a tenant" action={verb} isReady={tenantId !== ''} send={send}>
       <label class="field">
         <span>Tenant</span>
         <select value={tenantId} onChange={({ currentTarget }) => setTenantId(currentTarget.value)}>

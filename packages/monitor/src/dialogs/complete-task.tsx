@@ -52,14 +52,14 @@ function CompleteTask({ userTaskKey, elementName, form }: CompleteTaskProps) {
     <ActionDialog
       title="Complete task"
       subtitle={elementName}
-      
-          effect="The instance continues as if the assignee had completed the task."
-          action="Complete task"
-          isReady={shownForm === undefined ? validationErrorOfVariables(text) === undefined : isFormOpen}
-          send={async () => {
-            await post(path, shownForm === undefined ? { variables: typed } : await collectFrom(viewer));
-            return { text: 'Task completed.' };
-          }}
+
+      effect="The instance continues as if the assignee had completed the task."
+      action="Complete task"
+      isReady={shownForm === undefined ? validationErrorOfVariables(text) === undefined : isFormOpen}
+      send={async () => {
+        await post(path, shownForm === undefined ? { variables: typed } : await collectFrom(viewer));
+        return { text: 'Task completed.' };
+      }}
     >
       {shownForm === undefined ? (
         <>

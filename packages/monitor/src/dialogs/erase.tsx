@@ -37,10 +37,7 @@ export function EraseCases({ filter, onErased }: { filter: object; onErased?: ()
     return { text: [summary, ...formatLinked(result, counted)].join(' ') };
   };
   return (
-    <ActionDialog
-      title={action}
-       isDangerous close="Go back" action={action} isReady={isReady} send={send}
-    >
+    <ActionDialog title={action} isDangerous close="Go back" action={action} isReady={isReady} send={send}>
       {preview === undefined && <p>{rejection === undefined ? 'Counting…' : formatRejection(rejection)}</p>}
       {isReady && <p>Permanently erases {formatErased(preview.erased, counted)}. You cannot undo this.</p>}
       {preview !== undefined &&

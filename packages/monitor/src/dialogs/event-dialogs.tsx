@@ -37,12 +37,12 @@ export function PublishMessage({
   return (
     <ActionDialog
       title="Publish message"
-      
-          effect="In each process, the message is correlated to one instance that is waiting for this name and key."
-          action="Publish"
-          needs={NEEDS.publishMessage(name === '' ? undefined : name)}
-          isReady={whyNot(name) === undefined && validationErrorOfVariables(variables) === undefined}
-          send={() => postWithNotice(path, body, 'Message published.')}
+
+      effect="In each process, the message is correlated to one instance that is waiting for this name and key."
+      action="Publish"
+      needs={NEEDS.publishMessage(name === '' ? undefined : name)}
+      isReady={whyNot(name) === undefined && validationErrorOfVariables(variables) === undefined}
+      send={() => postWithNotice(path, body, 'Message published.')}
     >
       <TextField name="Name" value={name} onChange={setName} validationError={whyNot(name)} />
       <TextField name="Correlation key" value={key} onChange={setKey} />
@@ -82,11 +82,11 @@ export function BroadcastSignal({ signalName, tenantId }: { signalName: string; 
   return (
     <ActionDialog
       title="Broadcast signal"
-      
-          effect="The signal triggers every instance that is waiting for it, and every process that starts with it."
-          action="Broadcast"
-          isReady={whyNot(name) === undefined && validationErrorOfVariables(variables) === undefined}
-          send={() => postWithNotice(path, body, 'Signal broadcast.')}
+
+      effect="The signal triggers every instance that is waiting for it, and every process that starts with it."
+      action="Broadcast"
+      isReady={whyNot(name) === undefined && validationErrorOfVariables(variables) === undefined}
+      send={() => postWithNotice(path, body, 'Signal broadcast.')}
     >
       <TextField name="Name" value={name} onChange={setName} validationError={whyNot(name)} />
       <VariablesField text={variables} onChange={setVariables} />
@@ -102,14 +102,14 @@ export function MeetCondition({ condition, scopeKey }: { condition: string; scop
   return (
     <ActionDialog
       title="Set variables"
-      
-          effect={`The event is triggered if this condition becomes true: ${condition}`}
-          action="Set variables"
-          isReady={validationErrorOfVariables(variables) === undefined}
-          send={async () => {
-            await send('PUT', path, body);
-            return { text: 'Variables set.' };
-          }}
+
+      effect={`The event is triggered if this condition becomes true: ${condition}`}
+      action="Set variables"
+      isReady={validationErrorOfVariables(variables) === undefined}
+      send={async () => {
+        await send('PUT', path, body);
+        return { text: 'Variables set.' };
+      }}
     >
       <VariablesField text={variables} onChange={setVariables} />
       <SameAs

@@ -21,7 +21,6 @@ interface JobDialogProps {
 
 const MAX_PRIORITY = 2 ** 31 - 1;
 
-
 interface CompleteJobProps extends JobDialogProps {
   /** The job result to send with the completion. Only the job of an ad-hoc sub-process has one. */
   readonly result: object | undefined;
@@ -39,15 +38,15 @@ export function CompleteJob({ jobKey, elementName, isLeased, result }: CompleteJ
     <ActionDialog
       title="Complete job"
       subtitle={elementName}
-      
-          effect={
-            result === undefined
-              ? 'The instance continues as if a worker had completed the job.'
-              : 'The ad-hoc sub-process completes when all its active elements have ended.'
-          }
-          action="Complete job"
-          isReady={validationErrorOfVariables(variables) === undefined}
-          send={() => postWithNotice(path, body, 'Job completed.')}
+
+      effect={
+        result === undefined
+          ? 'The instance continues as if a worker had completed the job.'
+          : 'The ad-hoc sub-process completes when all its active elements have ended.'
+      }
+      action="Complete job"
+      isReady={validationErrorOfVariables(variables) === undefined}
+      send={() => postWithNotice(path, body, 'Job completed.')}
     >
       <VariablesField text={variables} onChange={setVariables} />
       <SameAs
@@ -77,15 +76,15 @@ export function FailJob({ jobKey, elementName, isLeased }: JobDialogProps) {
     <ActionDialog
       title="Fail job"
       subtitle={elementName}
-      
-          effect={
-            retries === 0
-              ? 'Raises an incident, because no retries are left.'
-              : 'The job is available to workers again immediately.'
-          }
-          action="Fail job"
-          isReady={retries !== undefined}
-          send={() => postWithNotice(path, body, 'Job marked as failed.')}
+
+      effect={
+        retries === 0
+          ? 'Raises an incident, because no retries are left.'
+          : 'The job is available to workers again immediately.'
+      }
+      action="Fail job"
+      isReady={retries !== undefined}
+      send={() => postWithNotice(path, body, 'Job marked as failed.')}
     >
       <TextField name="Reason" value={reason} onChange={setReason} />
       <TextField
@@ -115,11 +114,11 @@ export function ThrowError({ jobKey, elementName, isLeased }: JobDialogProps) {
     <ActionDialog
       title="Throw error"
       subtitle={elementName}
-      
-          effect="An error event with this code catches the error. Without one, an incident is raised."
-          action="Throw error"
-          isReady={errorCode !== ''}
-          send={() => postWithNotice(path, body, 'Error thrown.')}
+
+      effect="An error event with this code catches the error. Without one, an incident is raised."
+      action="Throw error"
+      isReady={errorCode !== ''}
+      send={() => postWithNotice(path, body, 'Error thrown.')}
     >
       <TextField name="Error code" value={errorCode} onChange={setErrorCode} />
       <TextField name="Message" value={errorMessage} onChange={setErrorMessage} />
@@ -160,11 +159,11 @@ export function ChangePriority({
     <ActionDialog
       title="Change priority"
       subtitle={elementName}
-      
-          effect="Workers that poll get jobs with a higher priority first."
-          action="Change priority"
-          isReady={isValid}
-          send={change}
+
+      effect="Workers that poll get jobs with a higher priority first."
+      action="Change priority"
+      isReady={isValid}
+      send={change}
     >
       <TextField
         name="Priority"
@@ -179,4 +178,3 @@ export function ChangePriority({
     </ActionDialog>
   );
 }
-

@@ -19,14 +19,14 @@ export function MakeTest({ processInstanceKey }: { processInstanceKey: string })
   return (
     <ActionDialog
       title="Make a test"
-      
-          effect="This does not change the instance."
-          action="Download"
-          isReady={records !== undefined}
-          send={() => {
-            saveFile(file, records ?? '', 'application/x-ndjson');
-            return Promise.resolve(undefined);
-          }}
+
+      effect="This does not change the instance."
+      action="Download"
+      isReady={records !== undefined}
+      send={() => {
+        saveFile(file, records ?? '', 'application/x-ndjson');
+        return Promise.resolve(undefined);
+      }}
     >
       <p>The test takes the same path as this instance, with the same process, without a server.</p>
       {rejection !== undefined ? (

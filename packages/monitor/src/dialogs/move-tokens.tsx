@@ -62,20 +62,19 @@ export function MoveTokens({ processInstanceKey, running, model, fromId, toId }:
   return (
     <ActionDialog
       title="Move tokens"
-      
-          effect={`Cancels ${source?.elementName ?? '…'} and starts ${target?.name ?? '…'}.`}
-          action={`Move ${tokens}`}
-          isReady={source !== undefined && target !== undefined}
-          send={async () => ({
-            text: `Moving ${tokens}`,
-            held: async () => {
-              // Uses Grevy's own endpoint, because the standard one does not report whether a token was actually moved.
-              const { activatedElements } = await post<ModificationResult>(`/grevy${path}`, body);
-              if (activatedElements === 0)
-                return { text: 'Nothing was moved. The element is no longer active.' };
-              return { text: `Moved to ${target?.name ?? to}.` };
-            },
-          })}
+
+      effect={`Cancels ${source?.elementName ?? '…'} and starts ${target?.name ?? '…'}.`}
+      action={`Move ${tokens}`}
+      isReady={source !== undefined && target !== undefined}
+      send={async () => ({
+        text: `Moving ${tokens}`,
+        held: async () => {
+          // Uses Grevy's own endpoint, because the standard one does not report whether a token was actually moved.
+          const { activatedElements } = await post<ModificationResult>(`/grevy${path}`, body);
+          if (activatedElements === 0) return { text: 'Nothing was moved. The element is no longer active.' };
+          return { text: `Moved to ${target?.name ?? to}.` };
+        },
+      })}
     >
       <SelectField
         label="From"

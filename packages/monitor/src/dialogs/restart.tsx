@@ -69,7 +69,10 @@ export function RestartInstance({ processInstanceKey, isCanceled, model }: Resta
   return (
     <ActionDialog
       title="Restart this instance"
-       close="Go back" action="Restart instance" isReady={isReady} send={send}
+      close="Go back"
+      action="Restart instance"
+      isReady={isReady}
+      send={send}
     >
       <div class="spaced">
         <p>Creates a new instance with the same version, business ID, tags and requester.</p>

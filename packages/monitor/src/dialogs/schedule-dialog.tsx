@@ -38,7 +38,7 @@ export function ChangeSchedule({ change, tenantId, processDefinitionId, elementI
   );
   const send = () => postWithNotice(path, body, done);
   return (
-    <ActionDialog title={`${action} schedule`}  effect={effect} action={action} send={send}>
+    <ActionDialog title={`${action} schedule`} effect={effect} action={action} send={send}>
       <SameAs command={command} call={callText('POST', path, jsonOf(body))} />
     </ActionDialog>
   );

@@ -68,10 +68,7 @@ export function StartInstance(props: StartInstanceProps) {
   if (!wantsForm) return <StartWithVariables {...props} start={start} />;
   const send = async () => start({ processDefinitionKey, tenantId, ...(await collectFrom(viewer)) });
   return (
-    <ActionDialog
-      {...titlesOf(definition)}
-       action="Start instance" isReady={isFormOpen} send={send}
-    >
+    <ActionDialog {...titlesOf(definition)} action="Start instance" isReady={isFormOpen} send={send}>
       {rejection !== undefined && (
         <>
           <p class="red" role="alert">
@@ -128,7 +125,9 @@ function StartWithVariables({ definition, example = '{}', start }: StartWithVari
   return (
     <ActionDialog
       {...titlesOf(definition)}
-       action="Start instance" isReady={!isWrong} send={() => start(body)}
+      action="Start instance"
+      isReady={!isWrong}
+      send={() => start(body)}
     >
       {isForm ? (
         <>

@@ -45,9 +45,9 @@ export function ChangeSuspension({ change, processInstanceKey, hasCalledInstance
   return (
     <ActionDialog
       title={`${verb} this instance`}
-      
-          action={`${verb} instance`}
-          send={() => postWithNotice(path, body, `Instance ${done}.`)}
+
+      action={`${verb} instance`}
+      send={() => postWithNotice(path, body, `Instance ${done}.`)}
     >
       <p>{effect}</p>
       {hasCalledInstances && <WithCalled change={change} isChecked={withCalled} onChange={setWithCalled} />}
@@ -78,10 +78,10 @@ export function ChangeSuspensions({ change, count, filter, terms }: ChangeSuspen
   return (
     <ActionDialog
       title={title}
-      
-          action={title}
-          isReady={items !== undefined && items > 0}
-          send={() => startBatchOperation(path, body)}
+
+      action={title}
+      isReady={items !== undefined && items > 0}
+      send={() => startBatchOperation(path, body)}
     >
       <p>{items === undefined ? status : effect}</p>
       {items !== undefined && items < count && (

@@ -18,10 +18,10 @@ export function FireTimer({ timerKey, dueDate, repetitions }: TimerProps) {
   return (
     <ActionDialog
       title="Fire timer"
-      
-          effect={`The timer fires now instead of at ${timeText(dueDate)}.${rest}`}
-          action="Fire"
-          send={() => postWithNotice(path, {}, 'Timer fired.')}
+
+      effect={`The timer fires now instead of at ${timeText(dueDate)}.${rest}`}
+      action="Fire"
+      send={() => postWithNotice(path, {}, 'Timer fired.')}
     >
       <SameAs command={undefined} call={callText('POST', path, '{}')} />
     </ActionDialog>
@@ -39,11 +39,11 @@ export function RescheduleTimer({ timerKey, dueDate, repetitions }: TimerProps) 
   return (
     <ActionDialog
       title="Reschedule timer"
-      
-          effect={`A time in the past fires the timer immediately.${rest}`}
-          action="Reschedule"
-          isReady={isValid}
-          send={() => postWithNotice(path, body, `Timer rescheduled to ${timeText(body.dueDate)}.`)}
+
+      effect={`A time in the past fires the timer immediately.${rest}`}
+      action="Reschedule"
+      isReady={isValid}
+      send={() => postWithNotice(path, body, `Timer rescheduled to ${timeText(body.dueDate)}.`)}
     >
       <label class={isValid ? 'field' : 'field wrong'}>
         <span>Due date (local time)</span>

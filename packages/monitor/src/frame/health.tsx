@@ -148,19 +148,19 @@ export function HealthDialog({ health }: { health: Health }) {
       subtitle={state === 'lost' ? (health.outage ?? 'The server does not respond.') : line}
     >
       <ListTable class="partitions" headings={['Partition', 'State', ['Read model lag', 'r']]}>
-          {partitions.map((partition) => (
-            <tr key={partition.partitionId}>
-              <td class="num">{partition.partitionId}</td>
-              <td class={partition.health === 'HEALTHY' ? '' : 'red'}>{partition.health.toLowerCase()}</td>
-              <td class="r num">
-                {durationText(partition.behindMs)}
-                {partition.behindMs >= BEHIND_FROM_MS && (
-                  <small>{numberText(partition.position - partition.shownPosition)} records</small>
-                )}
-              </td>
-            </tr>
-          ))}
-        </ListTable>
+        {partitions.map((partition) => (
+          <tr key={partition.partitionId}>
+            <td class="num">{partition.partitionId}</td>
+            <td class={partition.health === 'HEALTHY' ? '' : 'red'}>{partition.health.toLowerCase()}</td>
+            <td class="r num">
+              {durationText(partition.behindMs)}
+              {partition.behindMs >= BEHIND_FROM_MS && (
+                <small>{numberText(partition.position - partition.shownPosition)} records</small>
+              )}
+            </td>
+          </tr>
+        ))}
+      </ListTable>
       <dl class="facts">
         {response?.downBrokerIds !== undefined && (
           <>

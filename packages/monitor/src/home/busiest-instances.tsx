@@ -22,18 +22,18 @@ export function BusiestInstances() {
     <>
       <h2>Busiest instances</h2>
       <ListTable headings={['Instance', ['Elements, last 5 min', 'r']]}>
-          {busiest.map(({ processInstanceKey: key, processDefinitionId, tenantId, activatedElements }) => (
-            <tr key={key} data-row tabIndex={-1} data-open={toInstance(key)}>
-              <td>
-                <a href={toInstance(key)}>
-                  {processDefinitionId} <span class="soft num">{key}</span>
-                </a>
-                {tenantId !== DEFAULT_TENANT && <span class="soft"> · {tenantId}</span>}
-              </td>
-              <td class="r num">at least {numberText(activatedElements)}</td>
-            </tr>
-          ))}
-        </ListTable>
+        {busiest.map(({ processInstanceKey: key, processDefinitionId, tenantId, activatedElements }) => (
+          <tr key={key} data-row tabIndex={-1} data-open={toInstance(key)}>
+            <td>
+              <a href={toInstance(key)}>
+                {processDefinitionId} <span class="soft num">{key}</span>
+              </a>
+              {tenantId !== DEFAULT_TENANT && <span class="soft"> · {tenantId}</span>}
+            </td>
+            <td class="r num">at least {numberText(activatedElements)}</td>
+          </tr>
+        ))}
+      </ListTable>
     </>
   );
 }

@@ -224,16 +224,23 @@ function Processes({ list, definitions }: ProcessesProps) {
           Active only
         </Checkbox>
       </div>
-      <ListTable headings={['Process', [STATE_WORDS.active, 'r'], ['With incident', 'r'], ['Finished, last 24 h', 'r wide-only']]}>
-          {shown?.slice(0, drawn).map((process) => (
-            <ProcessRow
-              key={`${process.processDefinitionId} ${process.tenantId}`}
-              process={process}
-              version={versions.get(processOf(process))}
-              finished={finishedOf.get(processOf(process))}
-            />
-          ))}
-        </ListTable>
+      <ListTable
+        headings={[
+          'Process',
+          [STATE_WORDS.active, 'r'],
+          ['With incident', 'r'],
+          ['Finished, last 24 h', 'r wide-only'],
+        ]}
+      >
+        {shown?.slice(0, drawn).map((process) => (
+          <ProcessRow
+            key={`${process.processDefinitionId} ${process.tenantId}`}
+            process={process}
+            version={versions.get(processOf(process))}
+            finished={finishedOf.get(processOf(process))}
+          />
+        ))}
+      </ListTable>
       {shown !== undefined && shown.length > SHOWN_PROCESSES && (
         <p class="soft more">
           {numberText(shown.length - SHOWN_PROCESSES)} more. Search by name to find them.

@@ -117,7 +117,10 @@ export function Variables({
                 </div>
                 {shown.filter((variable) => isInScope(variable) && !isFolded(variable)).map(rowOf)}
                 {folded.length > 0 && (
-                  <Folded isOpen={text.trim() !== ''} summary={`Connector details: ${folded.map(({ name }) => name).join(', ')}`}>
+                  <Folded
+                    isOpen={text.trim() !== ''}
+                    summary={`Connector details: ${folded.map(({ name }) => name).join(', ')}`}
+                  >
                     {folded.map(rowOf)}
                   </Folded>
                 )}

@@ -172,7 +172,11 @@ export function Why({
       </ul>
       {showMore(reasons.length)}
       {optional.length > 0 && (
-        <Folded class="optional" isOpen={isPlaying} summary={`Optional events (${numberText(optional.length)})`}>
+        <Folded
+          class="optional"
+          isOpen={isPlaying}
+          summary={`Optional events (${numberText(optional.length)})`}
+        >
           <ul>{optional.slice(0, limit).map(reasonOf)}</ul>
           {showMore(optional.length)}
         </Folded>

@@ -70,15 +70,15 @@ export function ExportDialog({ subject, selection, note, processDefinitionId }: 
     <ActionDialog
       title="Export"
       subtitle={subject}
-      
-          action="Download"
-          needs={NEEDS.readInstances(processDefinitionId)}
-          progress={
-            receivedBytes === undefined
-              ? undefined
-              : `${(receivedBytes / 1e6).toFixed(1)} MB received. Closing this dialog cancels the download.`
-          }
-          send={send}
+
+      action="Download"
+      needs={NEEDS.readInstances(processDefinitionId)}
+      progress={
+        receivedBytes === undefined
+          ? undefined
+          : `${(receivedBytes / 1e6).toFixed(1)} MB received. Closing this dialog cancels the download.`
+      }
+      send={send}
     >
       {note !== undefined && <p class="soft">{note}</p>}
       <Choice label="Rows" values={EXPORT_CONTENTS} texts={CONTENTS} value={content} onChange={setContent} />

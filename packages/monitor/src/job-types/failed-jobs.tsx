@@ -77,19 +77,23 @@ function FailedJobs({ title, message, jobs }: { title: string; message: string; 
       }
     >
       <ErrorMessage message={message} />
-      <ListTable class="failed-jobs" label="Failed jobs" headings={['Instance', ['Retries left', 'r'], 'Next retry']}>
-          {jobs.map(({ jobKey, processInstanceKey, elementId, retries, retryDate }) => (
-            <tr key={jobKey}>
-              <td>
-                <a class="link" href={toInstance(processInstanceKey, { element: elementId ?? '' })}>
-                  <Key value={processInstanceKey} />
-                </a>
-              </td>
-              <td class="r num">{retries}</td>
-              <td class="num">{retryDate === null ? '–' : timeText(retryDate)}</td>
-            </tr>
-          ))}
-        </ListTable>
+      <ListTable
+        class="failed-jobs"
+        label="Failed jobs"
+        headings={['Instance', ['Retries left', 'r'], 'Next retry']}
+      >
+        {jobs.map(({ jobKey, processInstanceKey, elementId, retries, retryDate }) => (
+          <tr key={jobKey}>
+            <td>
+              <a class="link" href={toInstance(processInstanceKey, { element: elementId ?? '' })}>
+                <Key value={processInstanceKey} />
+              </a>
+            </td>
+            <td class="r num">{retries}</td>
+            <td class="num">{retryDate === null ? '–' : timeText(retryDate)}</td>
+          </tr>
+        ))}
+      </ListTable>
     </Dialog>
   );
 }

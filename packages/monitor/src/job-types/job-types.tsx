@@ -135,22 +135,34 @@ function Table({ open, activity, problems, policies, filter, onChange }: TablePr
     );
   return (
     <>
-      <ListTable label="Job types" headings={['Type', 'Last 30 minutes', ['Waiting', 'r'], ['Active', 'r'], ['Oldest', 'r'], ['Failing', 'r'], 'Workers', 'Policy']}>
-          {types
-            .slice(0, SHOWN_TYPES)
-            .sort((one, other) => rankOf(one) - rankOf(other) || one.localeCompare(other))
-            .map((type) => (
-              <JobTypeRow
-                key={type}
-                type={type}
-                status={statuses.get(type)}
-                activity={activities.get(type)}
-                problems={problemsByType.get(type) ?? []}
-                onChange={onChange}
-                policies={policies}
-              />
-            ))}
-        </ListTable>
+      <ListTable
+        label="Job types"
+        headings={[
+          'Type',
+          'Last 30 minutes',
+          ['Waiting', 'r'],
+          ['Active', 'r'],
+          ['Oldest', 'r'],
+          ['Failing', 'r'],
+          'Workers',
+          'Policy',
+        ]}
+      >
+        {types
+          .slice(0, SHOWN_TYPES)
+          .sort((one, other) => rankOf(one) - rankOf(other) || one.localeCompare(other))
+          .map((type) => (
+            <JobTypeRow
+              key={type}
+              type={type}
+              status={statuses.get(type)}
+              activity={activities.get(type)}
+              problems={problemsByType.get(type) ?? []}
+              onChange={onChange}
+              policies={policies}
+            />
+          ))}
+      </ListTable>
       {types.length > SHOWN_TYPES && (
         <p class="nothing">Use the filter to find {counted(types.length - SHOWN_TYPES, 'more type')}.</p>
       )}

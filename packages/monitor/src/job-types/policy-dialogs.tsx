@@ -50,12 +50,12 @@ export function ChangePolicy({ change, isNew, ...props }: ScopeProps & { change:
   return (
     <ActionDialog
       title={action}
-      
-          effect={effect}
-          action={action}
-          isDangerous={change === 'delete'}
-          needs={needsToChange(scope)}
-          send={apply}
+
+      effect={effect}
+      action={action}
+      isDangerous={change === 'delete'}
+      needs={needsToChange(scope)}
+      send={apply}
     >
       <Scope scope={scope} isNew={isNew} onChange={setScope} />
       <SameAs command={policyCommand(change, scope)} call={callText('POST', path, jsonOf(scope))} />
@@ -86,12 +86,12 @@ export function EditPolicy({ policies, isNew, ...props }: ScopeProps & { policie
   return (
     <ActionDialog
       title={stored === undefined ? 'New job policy' : 'Edit job policy'}
-      
-          effect={problem ?? 'The policy also applies to the jobs that wait now.'}
-          action="Save"
-          isReady={problem === undefined && scope.jobType !== ''}
-          needs={needsToChange(scope)}
-          send={save}
+
+      effect={problem ?? 'The policy also applies to the jobs that wait now.'}
+      action="Save"
+      isReady={problem === undefined && scope.jobType !== ''}
+      needs={needsToChange(scope)}
+      send={save}
     >
       <Scope scope={scope} isNew={isNew} onChange={setScope} />
       <fieldset class="policy-fields">

@@ -72,11 +72,11 @@ function Release({ jobType, worker, onDone }: { jobType: string; worker: Worker;
   return (
     <ActionDialog
       title="Release jobs"
-      
-          effect="Other workers can take the jobs at once."
-          action="Release jobs"
-          isDangerous
-          send={release}
+
+      effect="Other workers can take the jobs at once."
+      action="Release jobs"
+      isDangerous
+      send={release}
     >
       <p class="policy-scope">
         <b>{worker.name || 'An unnamed worker'}</b> has {counted(worker.activeJobs, 'job')} of the type{' '}

@@ -41,8 +41,7 @@ export function DryRun({ dryRun: { value, rejection }, selection }: DryRunProps)
       {rejections.map(({ reason, count, processInstanceKeys: [example = ''] }) => (
         <div key={reason} class="error-box">
           <p>
-            {numberText(count)} cannot be migrated, for example{' '}
-            <InstanceLink instanceKey={example} />
+            {numberText(count)} cannot be migrated, for example <InstanceLink instanceKey={example} />
           </p>
           <p class="message">{reason}</p>
         </div>

@@ -97,37 +97,40 @@ export function MappingTable(props: MappingProps & { proposals: ReadonlyMap<stri
   };
   return (
     <section aria-label="Mapping">
-      <ListTable class="mapping" headings={['Source element', ['Tokens', 'r'], 'Target element', ['Match', 'wide-only']]}>
-          {rows.map(({ id, name, type }) => (
-            <tr key={id} class={id === selectedId ? 'on' : ''}>
-              <td class="wraps" title={id}>
-                {name}
-              </td>
-              <td class={mapping.get(id) === '' && tokens.has(id) ? 'r red' : 'r'}>
-                {tokens.has(id) && numberText(tokens.get(id) ?? 0)}
-              </td>
-              <td>
-                <select
-                  aria-label={`Target of ${name}`}
-                  value={mapping.get(id)}
-                  onFocus={() => onSelect(id)}
-                  onChange={({ currentTarget }) => onMap(id, currentTarget.value)}
-                >
-                  <option value="">Not mapped</option>
-                  {candidates
-                    .filter((candidate) => candidate.type === type)
-                    .map((candidate) => (
-                      <option key={candidate.id} value={candidate.id}>
-                        {candidate.name}
-                        {candidate.id !== id && candidate.id !== candidate.name && ` (${candidate.id})`}
-                      </option>
-                    ))}
-                </select>
-              </td>
-              <td class="soft wide-only">{reasonOf(id)}</td>
-            </tr>
-          ))}
-        </ListTable>
+      <ListTable
+        class="mapping"
+        headings={['Source element', ['Tokens', 'r'], 'Target element', ['Match', 'wide-only']]}
+      >
+        {rows.map(({ id, name, type }) => (
+          <tr key={id} class={id === selectedId ? 'on' : ''}>
+            <td class="wraps" title={id}>
+              {name}
+            </td>
+            <td class={mapping.get(id) === '' && tokens.has(id) ? 'r red' : 'r'}>
+              {tokens.has(id) && numberText(tokens.get(id) ?? 0)}
+            </td>
+            <td>
+              <select
+                aria-label={`Target of ${name}`}
+                value={mapping.get(id)}
+                onFocus={() => onSelect(id)}
+                onChange={({ currentTarget }) => onMap(id, currentTarget.value)}
+              >
+                <option value="">Not mapped</option>
+                {candidates
+                  .filter((candidate) => candidate.type === type)
+                  .map((candidate) => (
+                    <option key={candidate.id} value={candidate.id}>
+                      {candidate.name}
+                      {candidate.id !== id && candidate.id !== candidate.name && ` (${candidate.id})`}
+                    </option>
+                  ))}
+              </select>
+            </td>
+            <td class="soft wide-only">{reasonOf(id)}</td>
+          </tr>
+        ))}
+      </ListTable>
       {rows.length < all.length && (
         <button type="button" class="link add-variable" onClick={() => setShowsAll(true)}>
           Show {counted(all.length - rows.length, 'unchanged element')}

@@ -111,18 +111,18 @@ export function Migrate({ scope, processInstanceKey, selection, count = 0 }: Mig
     <ActionDialog
       isWide
       title={isSingle ? 'Migrate this instance' : 'Migrate instances'}
-      
-          action={`Migrate ${what}`}
-          {...(migratable > 0 &&
-            checked > migratable && {
-              effect: 'The other instances stay on their version and are reported as failed.',
-            })}
-          needs={needs}
-          isReady={migratable > 0}
-          send={async () => ({
-            text: `Migrating ${what}`,
-            held: isSingle ? migrateOne : () => startBatchOperation(path, body),
-          })}
+
+      action={`Migrate ${what}`}
+      {...(migratable > 0 &&
+        checked > migratable && {
+          effect: 'The other instances stay on their version and are reported as failed.',
+        })}
+      needs={needs}
+      isReady={migratable > 0}
+      send={async () => ({
+        text: `Migrating ${what}`,
+        held: isSingle ? migrateOne : () => startBatchOperation(path, body),
+      })}
     >
       {choice}
       {editor !== undefined && source !== undefined && target !== undefined && (

@@ -46,16 +46,16 @@ export function AuditLogSection() {
       <h2>Audit log</h2>
       <AuditFilter filter={filter} actors={actors} processNames={processNames} />
       <ListTable class="log" headings={['Time', hasPeople && 'User', 'Action', 'Target', 'Result']}>
-          <CaseNames
-            keys={lines.map(({ group }) =>
-              group.processInstanceCount === 1 ? group.processInstanceKeys[0] : null,
-            )}
-          >
-            {lines.map((line) => (
-              <Line key={line.group.auditLogKey} line={line} hasPeople={hasPeople} />
-            ))}
-          </CaseNames>
-        </ListTable>
+        <CaseNames
+          keys={lines.map(({ group }) =>
+            group.processInstanceCount === 1 ? group.processInstanceKeys[0] : null,
+          )}
+        >
+          {lines.map((line) => (
+            <Line key={line.group.auditLogKey} line={line} hasPeople={hasPeople} />
+          ))}
+        </CaseNames>
+      </ListTable>
       {value?.hasMore === true && (
         <p class="nothing">
           {lines.length === 0 && 'No recent entries. '}

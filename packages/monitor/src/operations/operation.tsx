@@ -82,23 +82,23 @@ function Items({ operation }: { operation: BatchOperation }) {
         )}
       </div>
       <ListTable class="items" headings={['Instance', ['Time', 'wide-only'], 'Result']}>
-          {items.map(({ itemKey, processInstanceKey, state, processedDate, errorMessage }) => (
-            <tr key={itemKey}>
-              <td>
-                {isDeletion && state === 'COMPLETED' ? (
-                  <Key value={processInstanceKey} />
-                ) : (
-                  <InstanceLink instanceKey={processInstanceKey} />
-                )}
-              </td>
-              <td class="wide-only">{processedDate !== null && <Time date={processedDate} />}</td>
-              <td class={state === 'FAILED' ? 'red wraps' : 'wraps'}>
-                {labelOf(ITEM_STATES, state)}
-                {errorMessage !== null && `: ${formatFailure(errorMessage)}`}
-              </td>
-            </tr>
-          ))}
-        </ListTable>
+        {items.map(({ itemKey, processInstanceKey, state, processedDate, errorMessage }) => (
+          <tr key={itemKey}>
+            <td>
+              {isDeletion && state === 'COMPLETED' ? (
+                <Key value={processInstanceKey} />
+              ) : (
+                <InstanceLink instanceKey={processInstanceKey} />
+              )}
+            </td>
+            <td class="wide-only">{processedDate !== null && <Time date={processedDate} />}</td>
+            <td class={state === 'FAILED' ? 'red wraps' : 'wraps'}>
+              {labelOf(ITEM_STATES, state)}
+              {errorMessage !== null && `: ${formatFailure(errorMessage)}`}
+            </td>
+          </tr>
+        ))}
+      </ListTable>
       {total > ITEMS_PER_PAGE && (
         <div class="act num">
           <button type="button" disabled={from === 0} onClick={() => setFrom(from - ITEMS_PER_PAGE)}>

@@ -76,50 +76,60 @@ function Finished({ operations }: { operations: readonly BatchOperation[] }) {
   return (
     <section>
       <h2>Past batch operations</h2>
-      <ListTable headings={['Operation', ['State', 'wide-only'], hasPeople && ['Started by', 'wide-only'], ['Items', 'r'], ['Failed', 'r'], ['Ended', 'r'], ['Duration', 'r wide-only']]}>
-          {operations.map((operation) => (
-            <tr
-              key={operation.batchOperationKey}
-              data-row
-              tabIndex={-1}
-              data-open={toOperation(operation.batchOperationKey)}
-            >
-              <td>
-                <a class="link" href={toOperation(operation.batchOperationKey)}>
-                  {formatOperation(operation)}
-                </a>
-                {operation.errors.map(({ message }) => (
-                  <div key={message} class="red">
-                    {message}
-                  </div>
-                ))}
+      <ListTable
+        headings={[
+          'Operation',
+          ['State', 'wide-only'],
+          hasPeople && ['Started by', 'wide-only'],
+          ['Items', 'r'],
+          ['Failed', 'r'],
+          ['Ended', 'r'],
+          ['Duration', 'r wide-only'],
+        ]}
+      >
+        {operations.map((operation) => (
+          <tr
+            key={operation.batchOperationKey}
+            data-row
+            tabIndex={-1}
+            data-open={toOperation(operation.batchOperationKey)}
+          >
+            <td>
+              <a class="link" href={toOperation(operation.batchOperationKey)}>
+                {formatOperation(operation)}
+              </a>
+              {operation.errors.map(({ message }) => (
+                <div key={message} class="red">
+                  {message}
+                </div>
+              ))}
+            </td>
+            <td class="wide-only">{labelOf(STATE_LABELS, operation.state)}</td>
+            {hasPeople && (
+              <td class="wide-only c-user">
+                {operation.actorId !== null && <UserName username={operation.actorId} />}
               </td>
-              <td class="wide-only">{labelOf(STATE_LABELS, operation.state)}</td>
-              {hasPeople && (
-                <td class="wide-only c-user">
-                  {operation.actorId !== null && <UserName username={operation.actorId} />}
-                </td>
+            )}
+            <td class="r num">{numberText(operation.operationsTotalCount)}</td>
+            <td class="r num">
+              {operation.operationsFailedCount === 0 ? (
+                <span class="zero">0</span>
+              ) : (
+                <span class="red">
+                  <State name="incident" size={10} label="" />
+                  {numberText(operation.operationsFailedCount)}
+                </span>
               )}
-              <td class="r num">{numberText(operation.operationsTotalCount)}</td>
-              <td class="r num">
-                {operation.operationsFailedCount === 0 ? (
-                  <span class="zero">0</span>
-                ) : (
-                  <span class="red">
-                    <State name="incident" size={10} label="" />
-                    {numberText(operation.operationsFailedCount)}
-                  </span>
-                )}
-              </td>
-              <td class="r num">{operation.endDate !== null && <Time date={operation.endDate} />}</td>
-              <td class="r num wide-only">
-                {operation.startDate !== null &&
-                  operation.endDate !== null &&
-                  durationText(between(operation.startDate, operation.endDate))}
-              </td>
-            </tr>
-          ))}
-        </ListTable>
+            </td>
+            <td class="r num">{operation.endDate !== null && <Time date={operation.endDate} />}</td>
+            <td class="r num wide-only">
+              {operation.startDate !== null &&
+                operation.endDate !== null &&
+                durationText(between(operation.startDate, operation.endDate))}
+            </td>
+          </tr>
+        ))}
+      </ListTable>
     </section>
   );
 }

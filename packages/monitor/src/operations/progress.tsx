@@ -121,21 +121,23 @@ function Figure({ name, value, isBad = false }: { name: string; value: string; i
 function Failures({ operationKey }: { operationKey: string }) {
   const items =
     useQuery(operationKey, (signal) => failedItems(operationKey, signal), anyChange).value?.items ?? [];
-  const groups = groupBy(items, ({ errorMessage }) => formatFailure(errorMessage ?? 'Unknown reason').replace(/\d{16,}/g, '…'));
+  const groups = groupBy(items, ({ errorMessage }) =>
+    formatFailure(errorMessage ?? 'Unknown reason').replace(/\d{16,}/g, '…'),
+  );
   return (
     <ListTable class="failures" headings={[['Failed', 'r'], 'Reason', ['Example', 'wide-only']]}>
-        {[...groups].map(([reason, group]) => (
-          <tr key={reason}>
-            <td class="r num">{numberText(group.length)}</td>
-            <td class="wraps">{reason}</td>
-            <td class="wide-only">
-              {group.slice(0, 1).map(({ processInstanceKey }) => (
-                <InstanceLink key={processInstanceKey} instanceKey={processInstanceKey} />
-              ))}
-            </td>
-          </tr>
-        ))}
-      </ListTable>
+      {[...groups].map(([reason, group]) => (
+        <tr key={reason}>
+          <td class="r num">{numberText(group.length)}</td>
+          <td class="wraps">{reason}</td>
+          <td class="wide-only">
+            {group.slice(0, 1).map(({ processInstanceKey }) => (
+              <InstanceLink key={processInstanceKey} instanceKey={processInstanceKey} />
+            ))}
+          </td>
+        </tr>
+      ))}
+    </ListTable>
   );
 }
 

@@ -16,7 +16,9 @@ interface ListTableProps {
 export function ListTable({ headings, class: className, label, children }: ListTableProps) {
   const cells = headings
     .filter((heading) => heading !== false)
-    .map((heading) => (typeof heading === 'string' ? <th>{heading}</th> : <th class={heading[1]}>{heading[0]}</th>));
+    .map((heading) =>
+      typeof heading === 'string' ? <th>{heading}</th> : <th class={heading[1]}>{heading[0]}</th>,
+    );
   return (
     <table class={className === undefined ? 'list' : `list ${className}`} aria-label={label}>
       <thead>

@@ -88,17 +88,17 @@ export function FigureTable({ heading, rows }: FigureTableProps) {
   return (
     <div class="wide-table" role="group" aria-label={`Figures by ${heading.toLowerCase()}`} tabIndex={0}>
       <ListTable headings={[heading, ...FIGURES.map(([name]) => [name, 'r'] as const)]}>
-          {rows.map((row) => (
-            <tr key={row.name}>
-              <td class="num">{row.name}</td>
-              {FIGURES.map(([name, show]) => (
-                <td key={name} class="r">
-                  {show(row)}
-                </td>
-              ))}
-            </tr>
-          ))}
-        </ListTable>
+        {rows.map((row) => (
+          <tr key={row.name}>
+            <td class="num">{row.name}</td>
+            {FIGURES.map(([name, show]) => (
+              <td key={name} class="r">
+                {show(row)}
+              </td>
+            ))}
+          </tr>
+        ))}
+      </ListTable>
     </div>
   );
 }

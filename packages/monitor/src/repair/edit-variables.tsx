@@ -111,12 +111,12 @@ export function EditVariables({
   return (
     <ActionDialog
       title={isAdding ? 'Add a variable' : 'Edit variables'}
-      
-          effect={`${formatEdits(entries.edits, added.edits) || 'No changes yet'}.`}
-          action="Save"
-          needs={NEEDS.repairInstance(processId)}
-          isReady={isComplete && !(preview.isCurrent && reasonOf(preview.outcome) !== undefined)}
-          send={submit}
+
+      effect={`${formatEdits(entries.edits, added.edits) || 'No changes yet'}.`}
+      action="Save"
+      needs={NEEDS.repairInstance(processId)}
+      isReady={isComplete && !(preview.isCurrent && reasonOf(preview.outcome) !== undefined)}
+      send={submit}
     >
       {loaded.rejection !== undefined ? (
         <p class="red">{formatRejection(loaded.rejection)}</p>

@@ -128,12 +128,12 @@ export function Fix({ processInstanceKey, processId, scopes, place, others, mode
   return (
     <ActionDialog
       title={`Fix and retry ${name}`}
-      
-          effect={changes === '' ? `Retries ${how}.` : `${changes}, then retries ${how}.`}
-          action="Retry"
-          needs={NEEDS.repairInstance(processId)}
-          isReady={isValid && !loaded.isLoading && !(preview.isCurrent && rejection !== undefined)}
-          send={submit}
+
+      effect={changes === '' ? `Retries ${how}.` : `${changes}, then retries ${how}.`}
+      action="Retry"
+      needs={NEEDS.repairInstance(processId)}
+      isReady={isValid && !loaded.isLoading && !(preview.isCurrent && rejection !== undefined)}
+      send={submit}
     >
       <div class="error-box">
         <ErrorMessage message={incidentInPlainWords(reason.errorType, reason.errorMessage)} />

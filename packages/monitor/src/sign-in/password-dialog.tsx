@@ -40,7 +40,10 @@ function PasswordDialog({ username }: { username: string }) {
   return (
     <ActionDialog
       title={words.title}
-       effect={words.effect} action={words.title} isReady={isReady} send={change}
+      effect={words.effect}
+      action={words.title}
+      isReady={isReady}
+      send={change}
     >
       <Field
         label={words.current}

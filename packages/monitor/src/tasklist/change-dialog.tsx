@@ -58,7 +58,9 @@ export function ChangeDialog({
     <ActionDialog
       title={title}
       subtitle={tasks.length === 1 && first !== undefined ? nameOf(first) : texts.actions.tasks(tasks.length)}
-       action={action} isReady={isReady} send={send}
+      action={action}
+      isReady={isReady}
+      send={send}
     >
       {children}
       {tasks.every((task) => mayAddNote(user, task)) && (

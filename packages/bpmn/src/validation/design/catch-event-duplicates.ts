@@ -80,7 +80,6 @@ function* duplicateCodes(
   }
 }
 
-
 /**
  * Whether several events catch every code. As in Zeebe, an event without a reference does not conflict with one whose reference
  * has no code.

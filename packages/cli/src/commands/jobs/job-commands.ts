@@ -2,7 +2,6 @@
 import { Option, type Command } from 'commander';
 import { restAction } from '../../rest/rest-action.js';
 
-
 export function jobCommands(program: Command): readonly Command[] {
   const prioritize = program
     .command('prioritize')

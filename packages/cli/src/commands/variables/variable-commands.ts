@@ -9,7 +9,6 @@ import { runCommand } from '../../zbctl/mount-command.js';
 import { LOCAL_FLAG } from '../../zbctl/set-variables.js';
 import type { SetVariablesOptions } from './set-variables.js';
 
-
 const ADDED_OPTIONS = [
   'set',
   'unset',
