@@ -20,7 +20,7 @@ function ofNumbers(combine: (left: FeelNumber, right: FeelNumber) => FeelNumber)
 /** The COUNT aggregator counts the matching rules, regardless of their outputs. */
 export const COUNT: Aggregator = (values) => success(values.length);
 
-/** SUM of the collected numbers. */
+/** The SUM aggregator adds up the collected numbers. */
 export const SUM = ofNumbers(add);
 
 /** The MIN aggregator returns the smallest collected number. If several are equal, it returns the first. */

@@ -96,7 +96,6 @@ export function ChangeGrantDialog({ authorization }: { authorization: Authorizat
     <ActionDialog
       title={capitalized(formatIdentity(owner))}
       subtitle={`On ${formatResource(resourceType, resource)}`}
-
       action={isRevoked ? 'Revoke all' : 'Save'}
       isDangerous={isRevoked}
       needs={[['AUTHORIZATION', isRevoked ? 'DELETE' : 'UPDATE', '*']]}

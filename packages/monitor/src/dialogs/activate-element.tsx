@@ -25,7 +25,6 @@ export function ActivateElement({ model, subProcessId, subProcessKey }: Activate
     <ActionDialog
       title="Activate element"
       subtitle={nameIn(model, subProcessId)}
-
       effect="The element starts in addition to any active ones. The variables are local to it."
       action="Activate"
       isReady={elementId !== '' && validationErrorOfVariables(variables) === undefined}

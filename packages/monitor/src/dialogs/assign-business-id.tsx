@@ -13,7 +13,6 @@ export function AssignBusinessId({ processInstanceKey }: { processInstanceKey: s
   return (
     <ActionDialog
       title="Assign a business ID"
-
       effect="The ID cannot be changed later. Jobs, tasks and message subscriptions that exist already do not get it."
       action="Assign"
       isReady={businessId !== ''}

@@ -20,7 +20,6 @@ export function DeleteInstances({ count, filter }: { count: number; filter: obje
   return (
     <ActionDialog
       title={`Delete ${instances}`}
-
       isDangerous
       close="Go back"
       action={`Delete ${instances}`}

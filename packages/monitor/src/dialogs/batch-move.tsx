@@ -41,7 +41,6 @@ export function MoveInstances({ scope, selection }: { scope: ProcessScope; selec
   return (
     <ActionDialog
       title="Move tokens"
-
       {...(fromId !== undefined &&
         toId !== undefined && {
           effect: `Cancels ${nameIn(model, fromId)} and starts ${nameIn(model, toId)} in ${instances}.`,

@@ -57,7 +57,6 @@ export function RetryInstances({ count, filter, where, message, command }: Retry
     <ActionDialog
       title={`Retry ${incidents}`}
       subtitle={where}
-
       action={`Retry ${incidents}`}
       isReady={items !== undefined && items > 0}
       send={async () => ({

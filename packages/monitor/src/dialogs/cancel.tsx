@@ -29,7 +29,6 @@ export function CancelInstance({ processInstanceKey, running, calledCount }: Can
   return (
     <ActionDialog
       title="Cancel this instance"
-
       isDangerous
       close="Go back"
       action="Cancel instance"
@@ -75,7 +74,6 @@ export function CancelInstances({ count, filter, terms }: CancelInstancesProps) 
   return (
     <ActionDialog
       title={`Cancel ${instances}`}
-
       isDangerous
       close="Go back"
       action={`Cancel ${instances}`}

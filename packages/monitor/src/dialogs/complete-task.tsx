@@ -52,7 +52,6 @@ function CompleteTask({ userTaskKey, elementName, form }: CompleteTaskProps) {
     <ActionDialog
       title="Complete task"
       subtitle={elementName}
-
       effect="The instance continues as if the assignee had completed the task."
       action="Complete task"
       isReady={shownForm === undefined ? validationErrorOfVariables(text) === undefined : isFormOpen}

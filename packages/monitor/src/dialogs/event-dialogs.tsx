@@ -37,7 +37,6 @@ export function PublishMessage({
   return (
     <ActionDialog
       title="Publish message"
-
       effect="In each process, the message is correlated to one instance that is waiting for this name and key."
       action="Publish"
       needs={NEEDS.publishMessage(name === '' ? undefined : name)}
@@ -82,7 +81,6 @@ export function BroadcastSignal({ signalName, tenantId }: { signalName: string; 
   return (
     <ActionDialog
       title="Broadcast signal"
-
       effect="The signal triggers every instance that is waiting for it, and every process that starts with it."
       action="Broadcast"
       isReady={whyNot(name) === undefined && validationErrorOfVariables(variables) === undefined}
@@ -102,7 +100,6 @@ export function MeetCondition({ condition, scopeKey }: { condition: string; scop
   return (
     <ActionDialog
       title="Set variables"
-
       effect={`The event is triggered if this condition becomes true: ${condition}`}
       action="Set variables"
       isReady={validationErrorOfVariables(variables) === undefined}

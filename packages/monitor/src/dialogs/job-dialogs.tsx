@@ -38,7 +38,6 @@ export function CompleteJob({ jobKey, elementName, isLeased, result }: CompleteJ
     <ActionDialog
       title="Complete job"
       subtitle={elementName}
-
       effect={
         result === undefined
           ? 'The instance continues as if a worker had completed the job.'
@@ -76,7 +75,6 @@ export function FailJob({ jobKey, elementName, isLeased }: JobDialogProps) {
     <ActionDialog
       title="Fail job"
       subtitle={elementName}
-
       effect={
         retries === 0
           ? 'Raises an incident, because no retries are left.'
@@ -114,7 +112,6 @@ export function ThrowError({ jobKey, elementName, isLeased }: JobDialogProps) {
     <ActionDialog
       title="Throw error"
       subtitle={elementName}
-
       effect="An error event with this code catches the error. Without one, an incident is raised."
       action="Throw error"
       isReady={errorCode !== ''}
@@ -159,7 +156,6 @@ export function ChangePriority({
     <ActionDialog
       title="Change priority"
       subtitle={elementName}
-
       effect="Workers that poll get jobs with a higher priority first."
       action="Change priority"
       isReady={isValid}

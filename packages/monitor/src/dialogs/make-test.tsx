@@ -19,7 +19,6 @@ export function MakeTest({ processInstanceKey }: { processInstanceKey: string })
   return (
     <ActionDialog
       title="Make a test"
-
       effect="This does not change the instance."
       action="Download"
       isReady={records !== undefined}

@@ -62,7 +62,6 @@ export function MoveTokens({ processInstanceKey, running, model, fromId, toId }:
   return (
     <ActionDialog
       title="Move tokens"
-
       effect={`Cancels ${source?.elementName ?? '…'} and starts ${target?.name ?? '…'}.`}
       action={`Move ${tokens}`}
       isReady={source !== undefined && target !== undefined}

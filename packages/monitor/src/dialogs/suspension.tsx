@@ -45,7 +45,6 @@ export function ChangeSuspension({ change, processInstanceKey, hasCalledInstance
   return (
     <ActionDialog
       title={`${verb} this instance`}
-
       action={`${verb} instance`}
       send={() => postWithNotice(path, body, `Instance ${done}.`)}
     >
@@ -78,7 +77,6 @@ export function ChangeSuspensions({ change, count, filter, terms }: ChangeSuspen
   return (
     <ActionDialog
       title={title}
-
       action={title}
       isReady={items !== undefined && items > 0}
       send={() => startBatchOperation(path, body)}

@@ -18,7 +18,6 @@ export function FireTimer({ timerKey, dueDate, repetitions }: TimerProps) {
   return (
     <ActionDialog
       title="Fire timer"
-
       effect={`The timer fires now instead of at ${timeText(dueDate)}.${rest}`}
       action="Fire"
       send={() => postWithNotice(path, {}, 'Timer fired.')}
@@ -39,7 +38,6 @@ export function RescheduleTimer({ timerKey, dueDate, repetitions }: TimerProps) 
   return (
     <ActionDialog
       title="Reschedule timer"
-
       effect={`A time in the past fires the timer immediately.${rest}`}
       action="Reschedule"
       isReady={isValid}

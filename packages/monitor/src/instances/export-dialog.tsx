@@ -70,7 +70,6 @@ export function ExportDialog({ subject, selection, note, processDefinitionId }: 
     <ActionDialog
       title="Export"
       subtitle={subject}
-
       action="Download"
       needs={NEEDS.readInstances(processDefinitionId)}
       progress={

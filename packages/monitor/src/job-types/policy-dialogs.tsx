@@ -50,7 +50,6 @@ export function ChangePolicy({ change, isNew, ...props }: ScopeProps & { change:
   return (
     <ActionDialog
       title={action}
-
       effect={effect}
       action={action}
       isDangerous={change === 'delete'}
@@ -86,7 +85,6 @@ export function EditPolicy({ policies, isNew, ...props }: ScopeProps & { policie
   return (
     <ActionDialog
       title={stored === undefined ? 'New job policy' : 'Edit job policy'}
-
       effect={problem ?? 'The policy also applies to the jobs that wait now.'}
       action="Save"
       isReady={problem === undefined && scope.jobType !== ''}

@@ -72,7 +72,6 @@ function Release({ jobType, worker, onDone }: { jobType: string; worker: Worker;
   return (
     <ActionDialog
       title="Release jobs"
-
       effect="Other workers can take the jobs at once."
       action="Release jobs"
       isDangerous

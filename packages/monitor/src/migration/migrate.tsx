@@ -111,7 +111,6 @@ export function Migrate({ scope, processInstanceKey, selection, count = 0 }: Mig
     <ActionDialog
       isWide
       title={isSingle ? 'Migrate this instance' : 'Migrate instances'}
-
       action={`Migrate ${what}`}
       {...(migratable > 0 &&
         checked > migratable && {

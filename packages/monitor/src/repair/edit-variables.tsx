@@ -111,7 +111,6 @@ export function EditVariables({
   return (
     <ActionDialog
       title={isAdding ? 'Add a variable' : 'Edit variables'}
-
       effect={`${formatEdits(entries.edits, added.edits) || 'No changes yet'}.`}
       action="Save"
       needs={NEEDS.repairInstance(processId)}

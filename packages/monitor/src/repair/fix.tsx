@@ -128,7 +128,6 @@ export function Fix({ processInstanceKey, processId, scopes, place, others, mode
   return (
     <ActionDialog
       title={`Fix and retry ${name}`}
-
       effect={changes === '' ? `Retries ${how}.` : `${changes}, then retries ${how}.`}
       action="Retry"
       needs={NEEDS.repairInstance(processId)}
