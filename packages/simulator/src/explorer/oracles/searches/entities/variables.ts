@@ -135,7 +135,7 @@ function valuesOf(events: Group<RecordOf<'VARIABLE'>>): readonly string[] {
   for (const { intent, value } of events) {
     if (intent === 'ITEM_UPDATED') {
       const list = listIn(JSON.parse(values.at(-1) ?? '[]') as Json).map((item) => JSON.stringify(item));
-      values.push(`[${list.with(value.itemIndex - 1, value.value).join(',')}]`);
+      values.push(`[${list.toSpliced(value.itemIndex, 1, value.value).join(',')}]`);
     } else if (intent !== 'MIGRATED' && intent !== 'DELETED') values.push(value.value);
   }
   return values;
