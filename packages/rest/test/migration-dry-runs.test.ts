@@ -103,3 +103,17 @@ it('starts a batch with the findings of a sample, for a caller who may update it
     changedJobs: [{ elementId: 'pay', kept: 'a', target: 'b', count: 1 }],
   });
 });
+
+it('reports a timer that the migration has fired, even if there is no other finding', async () => {
+  const key = await start('overdue', 'wait: intermediateCatchEvent timeDate=2999-01-01T00:00:00Z');
+  const targetProcessDefinitionKey = await deploy(
+    'overdue',
+    'wait: intermediateCatchEvent timeDate=2001-01-01T00:00:00Z',
+  );
+  const plan = { targetProcessDefinitionKey, resubscribeElementIds: ['wait'], recreateJobElementIds: [] };
+
+  expect(await post(`/grevy/process-instances/${key}/migration`, plan)).toMatchObject({
+    status: 200,
+    body: { keptProperties: [], immediateEvents: [{ elementId: 'wait' }] },
+  });
+});

@@ -45,7 +45,7 @@ export const MIGRATION_OPERATIONS = [
       const reported =
         body.recreateJobElementIds === undefined
           ? result.changedEvents
-          : [...result.keptProperties, ...result.tokenConflicts];
+          : [...result.keptProperties, ...result.tokenConflicts, ...result.immediateEvents];
       return reported.length > 0 ? result : undefined;
     },
   }),
