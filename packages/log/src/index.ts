@@ -17,7 +17,6 @@ export { StreamLog } from './stream/stream-log.js';
 export { LogError, CorruptLogError, isTrimmed, systemErrorCode } from './log-error.js';
 export { SegmentLog, type SegmentLogSettings, type LogObserver } from './segment-log.js';
 export { VolatileLog, type VolatileLogSettings } from './volatile-log.js';
-export { LocalLog } from './local-log.js';
 export { LocalLogReader } from './local-log-reader.js';
 export { decodeRecords, encodeRecords } from './record-batch.js';
 export { crc32 } from './checksum.js';

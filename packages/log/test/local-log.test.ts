@@ -1,7 +1,7 @@
 import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { LocalLog } from '../src/local-log.js';
+import { LocalLog } from '@grevy/test-support/log/local-log.mjs';
 import { expect, test } from 'vitest';
 import { VolatileLog } from '../src/volatile-log.js';
 import { describeLocalLog, payload } from './conformance/local-log.js';

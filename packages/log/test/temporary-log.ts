@@ -2,8 +2,8 @@
 import { mkdtemp, readFile, readdir, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { LocalLog } from '@grevy/test-support/log/local-log.mjs';
 import { onTestFinished } from 'vitest';
-import { LocalLog } from '../src/local-log.js';
 import type { SegmentLogOptions } from '../src/segment-log.js';
 
 export const SMALL_SEGMENT = 4096;

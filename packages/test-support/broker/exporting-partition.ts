@@ -6,9 +6,10 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { ExporterDirector, type ExporterDirectorOptions, type ExporterSpec } from '@grevy/broker';
-import { encodeRecords, LocalLog } from '@grevy/log';
+import { encodeRecords } from '@grevy/log';
 import { makeKey, NO_KEY, type AnyRecord } from '@grevy/protocol';
 import { onTestFinished } from 'vitest';
+import { LocalLog } from '../log/local-log.mjs';
 
 export const RECORDING_EXPORTER = fileURLToPath(new URL('recording-exporter.mjs', import.meta.url));
 

@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { fileURLToPath } from 'node:url';
 import { ExporterDirector } from '@grevy/broker';
-import { LocalLog } from '@grevy/log';
+import { LocalLog } from '@grevy/test-support/log/local-log.mjs';
 import { expect, test } from 'vitest';
 import { storedAt, untilStatus } from '@grevy/test-support/broker/exporting-partition';
 

@@ -1,5 +1,5 @@
 // Appends batches to the log in the directory given, and trims it, until it is killed; prints each position once it is durable.
-import { LocalLog } from '@grevy/log';
+import { LocalLog } from '@grevy/test-support/log/local-log.mjs';
 
 const [directory] = process.argv.slice(2);
 const log = await LocalLog.open({ directory, partitionId: 1, segmentBytes: 64 * 1024 });

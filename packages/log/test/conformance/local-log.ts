@@ -1,6 +1,6 @@
 /** What a log in segment files must do for its only writer. */
+import type { LocalLog } from '@grevy/test-support/log/local-log.mjs';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
-import type { LocalLog } from '../../src/local-log.js';
 import type { LogBatch } from '../../src/partition-log.js';
 
 export interface LocalLogFactory {

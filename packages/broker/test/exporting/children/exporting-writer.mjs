@@ -2,7 +2,8 @@
 // Prints each position once it is durable.
 import { join } from 'node:path';
 import { ExporterDirector } from '@grevy/broker';
-import { encodeRecords, LocalLog } from '@grevy/log';
+import { encodeRecords } from '@grevy/log';
+import { LocalLog } from '@grevy/test-support/log/local-log.mjs';
 
 const [directory] = process.argv.slice(2);
 const jsonl = {

@@ -1,16 +1,14 @@
-/** A log in segment files together with its only writer, for tests that write or read one without a partition. */
-import { LocalLogReader } from './local-log-reader.js';
-import { LogError } from './log-error.js';
-import type { AppendRequest, LogBatch, LogWriter } from './partition-log.js';
-import { SegmentLog, type SegmentLogOptions } from './segment-log.js';
+// A log in segment files together with its only writer, for tests that write or read one without a partition.
+// It is JavaScript because child processes import it.
+import { LocalLogReader, LogError, SegmentLog } from '@grevy/log';
 
 export class LocalLog {
-  readonly #options: SegmentLogOptions;
-  readonly #log: SegmentLog;
-  readonly #writer: LogWriter;
+  #options;
+  #log;
+  #writer;
   #isClosed = false;
 
-  private constructor(options: SegmentLogOptions, log: SegmentLog, writer: LogWriter) {
+  constructor(options, log, writer) {
     this.#options = options;
     this.#log = log;
     this.#writer = writer;
@@ -20,7 +18,7 @@ export class LocalLog {
    * Opens the log, recovering from a crash if there was one.
    * @throws {LogError} CORRUPT, NEWER_FORMAT, DISK_FULL, IO_FAILED
    */
-  static async open(options: SegmentLogOptions): Promise<LocalLog> {
+  static async open(options) {
     const log = await SegmentLog.open(options);
     try {
       const leadership = await log.lead(log.end);
@@ -32,32 +30,28 @@ export class LocalLog {
     }
   }
 
-  get partitionId(): number {
+  get partitionId() {
     return this.#log.partitionId;
   }
 
-  get epoch(): number {
+  get epoch() {
     return this.#writer.epoch;
   }
 
-  get firstPosition(): number {
+  get firstPosition() {
     return this.#log.firstPosition;
   }
 
-  get lastPosition(): number {
+  get lastPosition() {
     return this.#log.end.position;
   }
 
-  /** The number of segment files. */
-  get segmentCount(): number {
-    return this.#log.segmentCount;
-  }
 
-  append(request: AppendRequest): Promise<void> {
+  append(request) {
     return this.#writer.append(request).then(refuseFenced);
   }
 
-  async *read(fromPosition: number): AsyncGenerator<LogBatch> {
+  async *read(fromPosition) {
     if (this.#isClosed) throw new LogError('CLOSED', 'The log is closed.');
     const durablePosition = this.lastPosition;
     const reader = await LocalLogReader.open(this.#options, fromPosition);
@@ -72,17 +66,17 @@ export class LocalLog {
     }
   }
 
-  trimBefore(position: number): Promise<void> {
+  trimBefore(position) {
     return this.#log.compactBefore(position);
   }
 
-  close(): Promise<void> {
+  close() {
     this.#isClosed = true;
     return this.#log.close();
   }
 }
 
 /** Throws if the append was fenced, which can happen to a log with a single writer only by mistake. */
-function refuseFenced(outcome: 'durable' | 'fenced'): void {
+function refuseFenced(outcome) {
   if (outcome === 'fenced') throw new LogError('FENCED', 'Another writer has taken over the log.');
 }
