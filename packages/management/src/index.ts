@@ -30,6 +30,7 @@ export type { ExportingOperation, ManagedCluster } from './managed-cluster.js';
 export { managementEndpoints } from './management-endpoints.js';
 export { ManagementServer, type ManagementOptions } from './management-server.js';
 export * from './metrics/buckets.js';
+export { CollectedMetrics } from './metrics/collected-metrics.js';
 export { CreatedSeries } from './metrics/created-series.js';
 export { type Tally, TalliedCounter } from './metrics/tallied-counter.js';
 export { TalliedHistogram } from './metrics/tallied-histogram.js';

@@ -1,5 +1,6 @@
 /** The gauges of the broker that belong to no partition: job streams and the disk (spec 15 §12.2). */
-import { Counter, Gauge, type Registry } from 'prom-client';
+import { CollectedMetrics } from '@grevy/management';
+import { Gauge, type Registry } from 'prom-client';
 import type { OpenJobStreams } from '../open-job-streams.js';
 
 export interface ObservedBroker {
@@ -8,32 +9,14 @@ export interface ObservedBroker {
 }
 
 export function registerBrokerGauges(registry: Registry, broker: () => ObservedBroker): void {
-  const registers = [registry];
-  new Gauge({
-    name: 'zeebe_broker_open_job_stream_count',
-    help: 'Open job streams',
-    registers,
-    collect() {
-      this.set(broker().jobStreams.count);
-    },
-  });
-  const counter = (name: string, help: string, read: (jobStreams: OpenJobStreams) => number): void => {
-    new Counter({
-      name,
-      help,
-      registers,
-      collect() {
-        this.reset();
-        this.inc(read(broker().jobStreams));
-      },
-    });
-  };
-  counter(
+  const metrics = new CollectedMetrics(registry, () => broker().jobStreams);
+  metrics.gauge('zeebe_broker_open_job_stream_count', 'Open job streams', ({ count }) => count);
+  metrics.counter(
     'zeebe_broker_jobs_pushed_count_total',
     'Number of jobs that a stream has taken',
     ({ pushed }) => pushed,
   );
-  counter(
+  metrics.counter(
     'zeebe_broker_jobs_push_fail_count_total',
     'Number of jobs that could not be pushed to any stream',
     ({ notTaken }) => notTaken,
@@ -41,7 +24,7 @@ export function registerBrokerGauges(registry: Registry, broker: () => ObservedB
   new Gauge({
     name: 'grevy_disk_free_bytes',
     help: 'Free bytes on the data disk, while disk monitoring is enabled',
-    registers,
+    registers: [registry],
     collect() {
       const { freeDiskBytes } = broker();
       if (freeDiskBytes !== undefined) this.set(freeDiskBytes);

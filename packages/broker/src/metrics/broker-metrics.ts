@@ -6,6 +6,8 @@ import { PARTITION_GROUP } from './log-metrics.js';
 import type { PartitionPort } from '../partition/partition-port.js';
 import { processMetrics } from './process-metrics.js';
 
+const RAFT_GROUP = { partitionGroupName: PARTITION_GROUP };
+
 export class BrokerMetrics {
   readonly registry = new Registry();
   readonly #process = processMetrics();
@@ -13,75 +15,74 @@ export class BrokerMetrics {
   readonly #others: (() => Promise<object[][]>)[] = [];
 
   constructor(private readonly partitions: () => readonly PartitionPort[]) {
-    this.#gauge(
+ const gauge = (name: string, help: string, read: (status: PartitionStatus) => number, labels = {}) => this.partitionGauge(name, help, ({ status }) => read(status), labels);
+    gauge(
       'zeebe_stream_processor_last_processed_position',
       'Position of the last command that was processed',
       (status) => status.lastProcessedPosition,
     );
-    this.#gauge(
+    gauge(
       'zeebe_log_appender_last_committed_position',
       'Position of the last durable record',
       (status) => status.confirmedPosition,
     );
-    this.#gauge(
+    gauge(
       'zeebe_pending_incidents_total',
       'Number of open incidents',
       (status) => status.openIncidents,
     );
-    this.#gauge(
+    gauge(
       'zeebe_banned_instances_total',
       'Number of banned process instances',
       (status) => status.bannedInstances,
     );
-    this.#gauge(
+    gauge(
       'grevy_suspended_instances',
       'Number of suspended process instances',
       (status) => status.suspendedInstances ?? 0,
     );
-    this.#gauge(
+    gauge(
       'zeebe_process_definitions_draining_count',
       'Number of deleted process definitions that still have running instances',
       (status) => status.drainingDefinitions ?? 0,
     );
-    this.#gauge(
+    gauge(
       'zeebe_buffered_messages_count',
       'Number of published messages that wait to be correlated',
       (status) => status.bufferedMessages,
     );
-    this.#gauge(
+    gauge(
       'zeebe_health',
       '1 healthy, 0 an exporter is blocked, the disk is full, or the log or the thread does not respond, -1 dead',
       healthNumber,
     );
-    this.#gauge(
+    gauge(
       'grevy_partition_thread_hung',
       '1 while the thread of the partition does not respond',
       (status) => Number(status.isThreadHung === true),
     );
-    this.#raftGauge(
+    gauge(
       'atomix_role',
       'Role of this broker in each partition: 3 leads it, 1 follows, 0 has stopped',
-      ({ health, isFollower }) => (health === 'DEAD' ? 0 : isFollower === true ? 1 : 3),
-    );
-    this.#raftGauge(
+      ({ health, isFollower }) => (health === 'DEAD' ? 0 : isFollower === true ? 1 : 3), RAFT_GROUP);
+    gauge(
       'atomix_partition_raft_commit_index',
       'Position of the last durable record',
-      ({ confirmedPosition }) => confirmedPosition,
-    );
+      ({ confirmedPosition }) => confirmedPosition, RAFT_GROUP);
   }
 
-  #raftGauge(name: string, help: string, read: (status: PartitionStatus) => number): void {
+
+  /** Registers a gauge that is read from each partition at each scrape. */
+  partitionGauge(name: string, help: string, read: (partition: PartitionPort) => number, labels = {}): void {
     const { partitions, registry } = this;
     new Gauge({
       name,
       help,
-      labelNames: ['partitionGroupName', 'partition'],
+      labelNames: [...Object.keys(labels), 'partition'],
       registers: [registry],
       collect() {
         this.reset();
-        for (const { partitionId, status } of partitions()) {
-          this.set({ partitionGroupName: PARTITION_GROUP, partition: String(partitionId) }, read(status));
-        }
+        for (const each of partitions()) this.set({ ...labels, partition: String(each.partitionId) }, read(each));
       },
     });
   }
@@ -101,21 +102,6 @@ export class BrokerMetrics {
     return text + (await this.#created.exposition(await all.getMetricsAsJSON()));
   }
 
-  #gauge(name: string, help: string, read: (status: PartitionStatus) => number): void {
-    const { partitions, registry } = this;
-    new Gauge({
-      name,
-      help,
-      labelNames: ['partition'],
-      registers: [registry],
-      collect() {
-        this.reset();
-        for (const { partitionId, status } of partitions()) {
-          this.set({ partition: String(partitionId) }, read(status));
-        }
-      },
-    });
-  }
 }
 
 function healthNumber({ health, exportersHealthy, isThreadHung }: PartitionStatus): number {

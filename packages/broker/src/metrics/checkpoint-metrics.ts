@@ -1,7 +1,7 @@
 /** The metrics of checkpoints, under the names that Zeebe uses for snapshots (spec 15 §12.2). */
-import { Counter, Gauge, Histogram, type Registry } from 'prom-client';
+import { Counter, Histogram, type Registry } from 'prom-client';
 import type { CheckpointTaken } from '../partition/partition-listener.js';
-import { FILE_MEGABYTE_BUCKETS, LATENCY_BUCKETS } from '@grevy/management';
+import { CollectedMetrics, FILE_MEGABYTE_BUCKETS, LATENCY_BUCKETS } from '@grevy/management';
 
 const BYTES_PER_MEGABYTE = 1024 * 1024;
 
@@ -39,20 +39,9 @@ export class CheckpointMetrics {
   }
 
   observeSize(sizeBytes: () => number): void {
-    const { partition } = this;
-    const gauge = (name: string, help: string, read: () => number): void => {
-      new Gauge({
-        name,
-        help,
-        labelNames: ['partition'],
-        registers: [this.registry],
-        collect() {
-          this.set({ partition }, read());
-        },
-      });
-    };
-    gauge('zeebe_snapshot_size_bytes', 'Size of the file with the newest checkpoint', sizeBytes);
-    gauge('zeebe_snapshot_chunks_count', 'Files of the newest checkpoint', () => (sizeBytes() > 0 ? 1 : 0));
+    const metrics = new CollectedMetrics(this.registry, sizeBytes, { partition: this.partition });
+    metrics.gauge('zeebe_snapshot_size_bytes', 'Size of the file with the newest checkpoint', (size) => size);
+    metrics.gauge('zeebe_snapshot_chunks_count', 'Files of the newest checkpoint', (size) => (size > 0 ? 1 : 0));
   }
 
   taken({ durationMs, persistMs, sizeBytes }: CheckpointTaken): void {

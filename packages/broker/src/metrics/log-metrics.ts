@@ -5,7 +5,7 @@
 import { Gauge, Histogram, type Registry } from 'prom-client';
 import type { LogObserver } from '@grevy/log';
 import type { TurnResult } from '../core/turn.js';
-import { LATENCY_BUCKETS, TalliedCounter, TalliedHistogram } from '@grevy/management';
+import { CollectedMetrics, LATENCY_BUCKETS, TalliedCounter, TalliedHistogram } from '@grevy/management';
 
 /** The name that Zeebe gives to the group of all partitions. */
 export const PARTITION_GROUP = 'raft-partition';
@@ -66,16 +66,8 @@ export class LogMetrics implements LogObserver {
   }
 
   observeSegments(count: () => number): void {
-    const { partition } = this;
-    new Gauge({
-      name: 'atomix_segment_count',
-      help: 'Files that hold the log',
-      labelNames: ['partition'],
-      registers: [this.registry],
-      collect() {
-        this.set({ partition }, count());
-      },
-    });
+    const metrics = new CollectedMetrics(this.registry, count, { partition: this.partition });
+    metrics.gauge('atomix_segment_count', 'Files that hold the log', (segments) => segments);
   }
 
   opened(durationMs: number): void {

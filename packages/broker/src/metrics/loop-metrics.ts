@@ -1,72 +1,45 @@
 /** The metrics of a partition's loop: appends in flight, and queued commands (spec 15 §12.1 to §12.3). */
-import { Counter, Gauge, type Registry } from 'prom-client';
+import { CollectedMetrics } from '@grevy/management';
+import { Gauge, type Registry } from 'prom-client';
 import { APPENDS_IN_FLIGHT } from '../limits.js';
 import type { LoopStatus } from '../partition/loop-status.js';
 import { PARTITION_GROUP } from './log-metrics.js';
 
 /** Registers metrics that are read from the loop's status at each scrape. */
 export function registerLoopMetrics(registry: Registry, partition: string, loop: () => LoopStatus): void {
-  const registers = [registry];
-  const gauge = (
-    name: string,
-    help: string,
-    read: (status: LoopStatus) => number,
-    labels: Readonly<Record<string, string>> = {},
-  ): void => {
-    new Gauge({
-      name,
-      help,
-      labelNames: [...Object.keys(labels), 'partition'],
-      registers,
-      collect() {
-        this.set({ ...labels, partition }, read(loop()));
-      },
-    });
-  };
-  const counter = (name: string, help: string, read: (status: LoopStatus) => number): void => {
-    new Counter({
-      name,
-      help,
-      labelNames: ['partition'],
-      registers,
-      collect() {
-        this.reset();
-        this.inc({ partition }, read(loop()));
-      },
-    });
-  };
-  const group = { partitionGroupName: PARTITION_GROUP };
+  const metrics = new CollectedMetrics(registry, loop, { partition });
+const group = { partitionGroupName: PARTITION_GROUP };
   const appended = ({ appendedPosition }: LoopStatus): number => appendedPosition;
-  gauge(
+  metrics.gauge(
     'zeebe_log_appender_last_appended_position',
     'Position of the last record given to the log',
     appended,
   );
-  gauge(
+  metrics.gauge(
     'atomix_partition_raft_append_index',
     'Position of the last record given to the log',
     appended,
     group,
   );
-  gauge(
+  metrics.gauge(
     'atomix_non_committed_entries',
     'Appends that are not durable yet',
     ({ appendsInFlight }) => appendsInFlight,
     group,
   );
-  counter('zeebe_try_to_append_total', 'Number of appends', ({ triedAppends }) => triedAppends);
-  counter(
+  metrics.counter('zeebe_try_to_append_total', 'Number of appends', ({ triedAppends }) => triedAppends);
+  metrics.counter(
     'zeebe_deferred_append_count_total',
     'Number of times that the partition had to wait for the appends before',
     ({ deferredAppends }) => deferredAppends,
   );
-  gauge(
+  metrics.gauge(
     'zeebe_backpressure_inflight_append_count',
     'Appends that are not durable yet',
     ({ appendsInFlight }) => appendsInFlight,
   );
-  gauge('zeebe_backpressure_append_limit', 'Appends that may be in flight', () => APPENDS_IN_FLIGHT);
-  gauge(
+  metrics.gauge('zeebe_backpressure_append_limit', 'Appends that may be in flight', () => APPENDS_IN_FLIGHT);
+  metrics.gauge(
     'zeebe_sequencer_queue_size',
     'Commands that are not on the log yet',
     ({ incomingCommands }) => incomingCommands,
@@ -75,7 +48,7 @@ export function registerLoopMetrics(registry: Registry, partition: string, loop:
     name: 'zeebe_stream_processor_scheduled_command_cache_size',
     help: 'Scheduled commands, such as those of timers, that are on the log and not yet processed',
     labelNames: ['partitionId', 'intent'],
-    registers,
+registers: [registry],
     collect() {
       for (const [intent, count] of Object.entries(loop().scheduledCommands)) {
         this.set({ partitionId: partition, intent }, count);

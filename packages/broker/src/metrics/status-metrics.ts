@@ -1,8 +1,7 @@
 /** The metrics for back-pressure and exporting, which are read from a partition's status (spec 15 §12.2). */
-import type { PartitionStatus } from '@grevy/management';
+import { CollectedMetrics, type PartitionStatus } from '@grevy/management';
 import { Counter, Gauge, type Registry } from 'prom-client';
 
-type Read = (status: PartitionStatus) => number;
 
 /** Registers metrics that are read from the partition's status at each scrape. */
 export function registerStatusMetrics(
@@ -10,52 +9,28 @@ export function registerStatusMetrics(
   partition: string,
   status: () => PartitionStatus,
 ): void {
-  const registers = [registry];
-  const labelNames = ['partition'];
-  const gauge = (name: string, help: string, read: Read): void => {
-    new Gauge({
-      name,
-      help,
-      labelNames,
-      registers,
-      collect() {
-        this.set({ partition }, read(status()));
-      },
-    });
-  };
-  const counter = (name: string, help: string, read: Read): void => {
-    new Counter({
-      name,
-      help,
-      labelNames,
-      registers,
-      collect() {
-        this.reset();
-        this.inc({ partition }, read(status()));
-      },
-    });
-  };
-  counter(
+  const metrics = new CollectedMetrics(registry, status, { partition });
+  metrics.counter(
     'zeebe_received_request_count_total',
     'Number of commands from clients, including rejected ones',
     ({ flowControl }) => flowControl.received,
   );
-  counter(
+  metrics.counter(
     'zeebe_dropped_request_count_total',
     'Number of commands rejected by back-pressure',
     ({ flowControl }) => flowControl.refused,
   );
-  gauge(
+  metrics.gauge(
     'zeebe_backpressure_inflight_requests_count',
     'Commands of clients that are accepted and not yet processed',
     ({ flowControl }) => flowControl.inFlight,
   );
-  gauge(
+  metrics.gauge(
     'zeebe_backpressure_requests_limit',
     'Commands of clients that may be in flight',
     ({ flowControl }) => flowControl.limit,
   );
-  gauge(
+  metrics.gauge(
     'grevy_waiting_commands',
     'Commands that wait to be processed, whoever sent them',
     ({ waitingCommands }) => waitingCommands,
@@ -65,7 +40,7 @@ export function registerStatusMetrics(
       name,
       help,
       labelNames: ['partition', 'tenantId', 'bpmnProcessId', 'reason'],
-      registers,
+registers: [registry],
       collect() {
         this.reset();
         for (const { tenantId, bpmnProcessId, reason, [duration]: ms } of status().shedStarts ?? [])

@@ -6,7 +6,6 @@ import type { PostgresqlProblem } from '@grevy/management';
 import { FULL_ACCESS } from '@grevy/protocol';
 import type { ReadModel, StartedReadModel } from '@grevy/read-model';
 import type { ExporterReport } from '@grevy/rest';
-import { Gauge } from 'prom-client';
 
 type Partition = Broker['partitions'][number];
 
@@ -74,19 +73,7 @@ export class ServerExport {
   }
 
   #registerMetrics(broker: Broker): void {
-    const gauge = (name: string, help: string, read: (partition: Partition) => number | boolean): void => {
-      new Gauge({
-        name,
-        help,
-        labelNames: ['partition'],
-        registers: [broker.metrics.registry],
-        collect() {
-          this.reset();
-          for (const partition of broker.partitions)
-            this.set({ partition: String(partition.partitionId) }, Number(read(partition)));
-        },
-      });
-    };
+    const gauge = (name: string, help: string, read: (partition: Partition) => number | boolean): void => broker.metrics.partitionGauge(name, help, (partition) => Number(read(partition)));
     gauge(
       'grevy_postgresql_blocked',
       '1 while the export to PostgreSQL fails',
