@@ -21,6 +21,7 @@ import {
   withAllPermissions,
 } from '@grevy/protocol';
 import { type ReadModel, untilAborted } from '@grevy/read-model';
+import { withTimeout } from '@grevy/runtime';
 import type { Reservation } from '@grevy/runtime/memory';
 import type { RestResponse } from './response.js';
 import { FOLLOW_UP_TIMEOUT_MS, POSITION_TIMEOUT_MS } from './limits.js';
@@ -285,15 +286,9 @@ export class Call implements Caller {
     return (await this.#partitionsInTime(false)).find(({ hold }) => hold !== undefined)?.hold;
   }
 
-  #partitionsInTime(isFresh: boolean): Promise<readonly PartitionState[]> {
+  async #partitionsInTime(isFresh: boolean): Promise<readonly PartitionState[]> {
     const { server, runtime } = this.services;
-    return new Promise((resolve, reject) => {
-      const timer = runtime.after(FOLLOW_UP_TIMEOUT_MS, () => resolve([]));
-      void server
-        .partitions(isFresh)
-        .then(resolve, reject)
-        .finally(() => timer.cancel());
-    });
+    return (await withTimeout(server.partitions(isFresh), runtime, FOLLOW_UP_TIMEOUT_MS)) ?? [];
   }
 
   #partitionIdsOf(processInstanceKey: string | undefined): readonly number[] {

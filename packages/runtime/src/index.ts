@@ -24,3 +24,4 @@ export { usableCores } from './usable-cores.js';
 export { VirtualRuntime } from './virtual-runtime.js';
 export { rememberLast } from './http/remember-last.js';
 export { whileWaiting } from './while-waiting.js';
+export { withTimeout } from './with-timeout.js';

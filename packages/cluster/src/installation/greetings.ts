@@ -1,6 +1,7 @@
 /** Reads the greetings that the servers at the contact points send before a login. Reading a greeting forms no route. */
 import { lookup } from 'node:dns/promises';
 import type { Runtime } from '@grevy/protocol';
+import { withTimeout } from '@grevy/runtime';
 import type { MemberSettings } from '../cluster-settings.js';
 import { isObject } from '../jetstream/jetstream-api.js';
 import { GREETING_BYTES, REMOTE_CONNECT_TIMEOUT_MS } from '../limits.js';
@@ -35,13 +36,7 @@ export async function readGreetings(
     };
     await Promise.allSettled(addresses.map(({ address }) => read(address)));
   };
-  await new Promise<void>((resolve) => {
-    const timer = runtime.after(REMOTE_CONNECT_TIMEOUT_MS, resolve);
-    void Promise.allSettled(contactPointsOf(settings).map(readAll)).then(() => {
-      timer.cancel();
-      resolve();
-    });
-  });
+  await withTimeout(Promise.allSettled(contactPointsOf(settings).map(readAll)), runtime, REMOTE_CONNECT_TIMEOUT_MS);
   ended.abort();
   return [...greetings];
 }

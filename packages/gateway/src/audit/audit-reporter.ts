@@ -15,7 +15,7 @@ import {
   VALUE_TYPES,
 } from '@grevy/protocol';
 import { messageOf } from '@grevy/protocol/message-of';
-import { BoundedMap } from '@grevy/runtime';
+import { BoundedMap, withTimeout } from '@grevy/runtime';
 import type { Caller } from '../caller.js';
 import {
   AUDIT_WAIT_MS,
@@ -130,13 +130,7 @@ export class AuditReporter {
   }
 
   #report(entry: AuditEntryValue, actor: Actor): Promise<void> {
-    return new Promise((resolve) => {
-      const timer = this.options.runtime.after(AUDIT_WAIT_MS, resolve);
-      void this.#write(entry, actor).then(() => {
-        timer.cancel();
-        resolve();
-      });
-    });
+    return withTimeout(this.#write(entry, actor), this.options.runtime, AUDIT_WAIT_MS);
   }
 
   async #write(value: AuditEntryValue, actor: Actor): Promise<void> {

@@ -1,5 +1,6 @@
 /** Builds the authentication method that the settings select. */
 import type { Runtime } from '@grevy/protocol';
+import { withTimeout } from '@grevy/runtime';
 import { type Authenticate, type Identified, NOBODY, noAuthentication } from '../caller.js';
 import type { IdentityDirectory } from '../identity/identity-directory.js';
 import type { PasswordHashing } from '../identity/passwords.js';
@@ -51,15 +52,7 @@ export function authenticationOf(
  */
 function optional(authenticate: Authenticate, runtime: Runtime): Authenticate {
   const named = ({ sender, profile }: Identified): Identified => ({ sender, profile });
-  const inTime = (pending: Promise<Identified>): Promise<Identified> =>
-    new Promise((resolve) => {
-      const timer = runtime.after(OPTIONAL_AUTHENTICATION_TIMEOUT_MS, () => resolve(NOBODY));
-      const settle = (identified: Identified): void => {
-        timer.cancel();
-        resolve(identified);
-      };
-      pending.then(named).then(settle, () => settle(NOBODY));
-    });
+  const inTime = (pending: Promise<Identified>): Promise<Identified> => withTimeout(pending.then(named), runtime, OPTIONAL_AUTHENTICATION_TIMEOUT_MS).then((identified) => identified ?? NOBODY, () => NOBODY);
   return (authorization, peer) => {
     if (authorization === undefined) return NOBODY;
     try {

@@ -9,7 +9,7 @@
 import { isDeepStrictEqual } from 'node:util';
 import { type Bus, type PersonValue, type Runtime, type Timer, VALUE_TYPES } from '@grevy/protocol';
 import { messageOf } from '@grevy/protocol/message-of';
-import { BoundedMap } from '@grevy/runtime';
+import { BoundedMap, withTimeout } from '@grevy/runtime';
 import { identityUnavailable } from '../auth/errors.js';
 import { digestOf } from '../auth/verified-tokens.js';
 import { DEFAULT_PEOPLE_RETENTION_MS } from '../default-settings.js';
@@ -111,14 +111,8 @@ export class People {
     return this.#copy.entries;
   }
 
-  #waitBriefly(work: Promise<unknown>): Promise<void> {
-    return new Promise((resolve) => {
-      const timer = this.options.runtime.after(PEOPLE_WAIT_MS, resolve);
-      void work.then(() => {
-        timer.cancel();
-        resolve();
-      });
-    });
+  async #waitBriefly(work: Promise<unknown>): Promise<void> {
+await withTimeout(work, this.options.runtime, PEOPLE_WAIT_MS);
   }
 
   /** Returns a synchronization that starts after this call, and therefore sees every acknowledged change. Never rejects. */

@@ -5,7 +5,7 @@
  * reports at once is not cached, so a secret that was missing is found as soon as it is there.
  */
 import type { Runtime } from '@grevy/protocol';
-import { BoundedMap } from '@grevy/runtime';
+import { BoundedMap, withTimeout } from '@grevy/runtime';
 import { isApiProtected } from '../auth/authentication-settings.js';
 import { DEFAULT_SECRET_CACHE_TTL_MS } from '../default-settings.js';
 import {
@@ -145,12 +145,6 @@ export class SecretStore {
     if (reading.validUntilMs !== undefined) return reading.outcome;
     const leftMs = maxAgeMs - this.#ageMs(reading);
     if (leftMs <= 0) return Promise.resolve(undefined);
-    return new Promise((resolve) => {
-      const timer = this.#runtime.after(leftMs, () => resolve(undefined));
-      void reading.outcome.then((outcome) => {
-        timer.cancel();
-        resolve(outcome);
-      });
-    });
+    return withTimeout(reading.outcome, this.#runtime, leftMs);
   }
 }

@@ -2,6 +2,7 @@
 import type { BrokerRequests } from '@grevy/cluster';
 import type { Runtime } from '@grevy/protocol';
 import type { BrokerReport, PartitionState } from '@grevy/rest';
+import { withTimeout } from '@grevy/runtime';
 import { BROKER_REPORT_TIMEOUT_MS } from '../limits.js';
 import type { BrokerRequest } from './broker-request.js';
 import { callBroker } from './call-broker.js';
@@ -43,11 +44,7 @@ export async function askAllBrokers<Response>(
   request: BrokerRequest,
 ): Promise<readonly Response[]> {
   const responseOf = (nodeId: number): Promise<Response | undefined> =>
-    new Promise((resolve) => {
-      const timer = runtime.after(BROKER_REPORT_TIMEOUT_MS, () => resolve(undefined));
-      const response = callBroker(requests, nodeId, request) as Promise<Response | undefined>;
-      void response.then(resolve, () => resolve(undefined)).finally(() => timer.cancel());
-    });
+    withTimeout(callBroker(requests, nodeId, request) as Promise<Response | undefined>, runtime, BROKER_REPORT_TIMEOUT_MS).catch(() => undefined);
   const responses = await Promise.all((requests.brokerIds ?? []).map(responseOf));
   return responses.filter((response) => response !== undefined);
 }

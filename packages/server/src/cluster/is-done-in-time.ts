@@ -1,5 +1,6 @@
 /** Lets a broker respond before a request times out, while the requested work continues in the background. */
-import type { Runtime, Timer } from '@grevy/protocol';
+import type { Runtime } from '@grevy/protocol';
+import { withTimeout } from '@grevy/runtime';
 import { LONG_WORK_WAIT_MS } from '../limits.js';
 
 /**
@@ -11,13 +12,6 @@ export async function isDoneInTime(
   runtime: Pick<Runtime, 'after'>,
   timeoutMs = LONG_WORK_WAIT_MS,
 ): Promise<boolean> {
-  let timer: Timer | undefined;
-  const timeout = new Promise<boolean>((resolve) => {
-    timer = runtime.after(timeoutMs, () => resolve(false));
-  });
-  try {
-    return await Promise.race([work.then(() => true), timeout]);
-  } finally {
-    timer?.cancel();
-  }
+  const done = work.then(() => true);
+return (await withTimeout(done, runtime, timeoutMs)) ?? false;
 }

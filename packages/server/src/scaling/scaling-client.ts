@@ -4,7 +4,7 @@ import type { ManagedScaling } from '@grevy/management';
 import type { Bus } from '@grevy/protocol';
 import { messageOf } from '@grevy/protocol/message-of';
 import { formatOutage, NO_BROKER_CAUSES, type Outage, outageOf } from '@grevy/protocol/outage';
-import { SYSTEM_RUNTIME } from '@grevy/runtime';
+import { SYSTEM_RUNTIME, withTimeout } from '@grevy/runtime';
 import { isRefusal, refusal, type ChangeRequest, type ClusterResponse, type Refusal } from '@grevy/scaling';
 import { callBroker } from '../cluster/call-broker.js';
 import { LAST_CHANGE_TIMEOUT_MS } from '../limits.js';
@@ -62,17 +62,14 @@ export class ScalingClient implements ManagedScaling {
    * Returns the ID of the last change or purge that has ended, or -1. The topology includes it, so this must return even if no
    * broker responds.
    */
-  lastChangeId(): Promise<number> {
+  async lastChangeId(): Promise<number> {
     const request = { operation: 'last-change' } as const;
     const response = this.options.own === undefined ? this.#query(request) : this.#send(undefined, request);
-    return new Promise((resolve) => {
-      const timer = SYSTEM_RUNTIME.after(LAST_CHANGE_TIMEOUT_MS, () => resolve(this.#lastChangeId));
-      void response.then((last) => {
-        timer.cancel();
-        if (!isRefusal(last)) this.#lastChangeId = Math.max(this.#lastChangeId, last.changeId);
-        resolve(this.#lastChangeId);
-      });
-    });
+    const noted = response.then((last) => {
+if (!isRefusal(last)) this.#lastChangeId = Math.max(this.#lastChangeId, last.changeId);
+});
+await withTimeout(noted, SYSTEM_RUNTIME, LAST_CHANGE_TIMEOUT_MS);
+return this.#lastChangeId;
   }
 
   /** Sends a read-only request to the coordinator, and falls back to other brokers, which can also respond to it. */
