@@ -24,7 +24,7 @@ import { SYSTEM_RUNTIME } from '@grevy/runtime';
 import { syncDirectory } from './directories.js';
 import { crc32 } from './checksum.js';
 import { DURABLE_NOTE_PERIOD_MS } from './limits.js';
-import { systemErrorCode } from './log-error.js';
+import { whenMissing } from './log-error.js';
 import type { OpenSegmentFile, SegmentFile } from './segment-file.js';
 import { readUint64, writeUint64 } from './uint64.js';
 
@@ -135,10 +135,7 @@ async function openNote(
   access: 'read' | 'write',
   openFile: OpenSegmentFile,
 ): Promise<SegmentFile | undefined> {
-  return openFile(join(directory, FILE_NAME), access).catch((error: unknown) => {
-    if (systemErrorCode(error) === 'ENOENT') return undefined;
-    throw error;
-  });
+  return openFile(join(directory, FILE_NAME), access).catch(whenMissing(undefined));
 }
 
 /** Returns the index of the slot that may be overwritten, because the other slot has the newest position. */

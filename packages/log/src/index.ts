@@ -14,7 +14,7 @@ export type {
 export { LOG_START, logStartAt } from './chain-position.js';
 export type { EntryStream, PublishOutcome, StreamEntry } from './entry-stream.js';
 export { StreamLog } from './stream/stream-log.js';
-export { LogError, CorruptLogError, isTrimmed, systemErrorCode } from './log-error.js';
+export { LogError, CorruptLogError, isTrimmed, systemErrorCode, whenMissing } from './log-error.js';
 export { SegmentLog, type SegmentLogSettings, type LogObserver } from './segment-log.js';
 export { VolatileLog, type VolatileLogSettings } from './volatile-log.js';
 export { LocalLogReader } from './local-log-reader.js';

@@ -9,7 +9,7 @@
  */
 import type { DecodedBatch } from './batch-format.js';
 import type { ChainPosition } from './chain-position.js';
-import { CorruptLogError, LogError, systemErrorCode } from './log-error.js';
+import { CorruptLogError, LogError, whenMissing } from './log-error.js';
 import type { LogBatch, LogCursor } from './partition-log.js';
 import { listSegmentDirectory, segmentName, segmentPath } from './segment-directory.js';
 import { openSegmentFile, type OpenSegmentFile } from './segment-file.js';
@@ -181,10 +181,7 @@ export async function openSegment(
   segmentNumber: number,
   openFile: OpenSegmentFile,
 ): Promise<SegmentReader | 'absent' | 'unreadable'> {
-  const file = await openFile(segmentPath(directory, segmentNumber), 'read').catch((error: unknown) => {
-    if (systemErrorCode(error) === 'ENOENT') return undefined;
-    throw error;
-  });
+  const file = await openFile(segmentPath(directory, segmentNumber), 'read').catch(whenMissing(undefined));
   if (file === undefined) return 'absent';
   try {
     const bytes = Buffer.alloc(SEGMENT_HEADER_BYTES);

@@ -86,6 +86,14 @@ export function systemErrorCode(error: unknown): string | undefined {
   return error instanceof Error && 'code' in error && typeof error.code === 'string' ? error.code : undefined;
 }
 
+/** Returns a handler of errors that returns `value` if the file does not exist, and throws any other error. */
+export function whenMissing<T>(value: T): (error: unknown) => T {
+  return (error) => {
+    if (systemErrorCode(error) === 'ENOENT') return value;
+    throw error;
+  };
+}
+
 export function isDiskFull(error: unknown): boolean {
   const code = systemErrorCode(error);
   return code === 'ENOSPC' || code === 'EDQUOT' || code === 'EFBIG';

@@ -1,7 +1,7 @@
 /** Backups in a directory. The brokers of a cluster share it, as on a network file system. */
 import { open, readdir, rm, rmdir, stat } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
-import { createDirectory, syncDirectory, systemErrorCode } from '@grevy/log';
+import { createDirectory, syncDirectory, whenMissing } from '@grevy/log';
 import { rename } from '@grevy/runtime/rename';
 import { fileChunks } from '@grevy/runtime/file-chunks';
 import type { BackupStore } from './backup-store.js';
@@ -55,10 +55,7 @@ export class FileBackupStore implements BackupStore {
    * Enters only the directories that can contain a name with the prefix, because other directories may be large or unreadable.
    */
   async #namesBelow(parent: string, prefix: string): Promise<string[]> {
-    const entries = await readdir(this.#pathOf(parent), { withFileTypes: true }).catch((error: unknown) => {
-      if (systemErrorCode(error) === 'ENOENT') return [];
-      throw error;
-    });
+    const entries = await readdir(this.#pathOf(parent), { withFileTypes: true }).catch(whenMissing([]));
     const names: string[][] = [];
     for (const entry of entries) {
       const name = parent + entry.name;

@@ -15,7 +15,7 @@
  */
 import { constants, open, readdir, readFile, type FileHandle } from 'node:fs/promises';
 import { join } from 'node:path';
-import { createDirectory, systemErrorCode } from '@grevy/log';
+import { createDirectory, whenMissing } from '@grevy/log';
 import { writeFileAtomically } from './atomic-file.js';
 import { ConfigurationFile } from './configuration-file.js';
 import { DataDirectoryError } from './data-directory-error.js';
@@ -229,9 +229,3 @@ export async function partitionIdsIn(path: string): Promise<readonly number[]> {
   return names.filter((name) => /^[1-9]\d*$/.test(name)).map(Number);
 }
 
-function whenMissing<T>(value: T): (error: unknown) => T {
-  return (error) => {
-    if (systemErrorCode(error) === 'ENOENT') return value;
-    throw error;
-  };
-}

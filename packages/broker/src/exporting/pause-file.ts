@@ -1,7 +1,7 @@
 /** Whether exporting of a partition is paused, kept across restarts in `.exporterPaused` (spec 04 §A7). */
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { systemErrorCode } from '@grevy/log';
+import { whenMissing } from '@grevy/log';
 import type { ExportingOperation } from '@grevy/management';
 import { removeFileDurably, writeFileAtomically } from '../data-directory/atomic-file.js';
 
@@ -18,10 +18,7 @@ const FILE_NAME = '.exporterPaused';
 /** Reads whether exporting is paused. A missing file means that it is running, and an empty file means that it is paused. */
 export async function readPauseFile(partitionDirectory: string): Promise<PausablePhase> {
   const path = join(partitionDirectory, FILE_NAME);
-  const content = await readFile(path, 'utf8').catch((error: unknown) => {
-    if (systemErrorCode(error) === 'ENOENT') return undefined;
-    throw error;
-  });
+  const content = await readFile(path, 'utf8').catch(whenMissing(undefined));
   switch (content?.trim()) {
     case undefined:
       return 'EXPORTING';

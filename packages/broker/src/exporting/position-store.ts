@@ -6,7 +6,7 @@
  */
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { systemErrorCode } from '@grevy/log';
+import { whenMissing } from '@grevy/log';
 import { parseRecordFormat, type RecordFormat } from '@grevy/protocol';
 import { writeFileAtomically } from '../data-directory/atomic-file.js';
 import { failsChecksum, withChecksum } from '../data-directory/json-checksum.js';
@@ -67,10 +67,7 @@ export class FilePositionStore implements PositionStore {
   }
 
   async load(): Promise<StoredPositions> {
-    const text = await readFile(this.#path, 'utf8').catch((error: unknown) => {
-      if (systemErrorCode(error) === 'ENOENT') return '{}';
-      throw error;
-    });
+    const text = await readFile(this.#path, 'utf8').catch(whenMissing('{}'));
     return positionsOf(text, this.#path);
   }
 

@@ -9,7 +9,7 @@
 import { createReadStream, createWriteStream } from 'node:fs';
 import { rm, stat } from 'node:fs/promises';
 import { pipeline } from 'node:stream/promises';
-import { systemErrorCode } from '@grevy/log';
+import { systemErrorCode, whenMissing } from '@grevy/log';
 import { rename } from '@grevy/runtime/rename';
 import { RETRIED_BYTES_PER_STEP, RETRIED_RECORDS_PER_STEP } from '../limits.js';
 import { refusedRecordsPath, storeRefusedLines } from './refused-records.js';
@@ -50,8 +50,8 @@ export class RefusedBacklog {
 
   claim(): Promise<RefusedClaim> {
     return this.#inTurn(async () => {
-      const isRest = (await stat(this.#claimedPath).catch(unlessMissing)) !== undefined;
-      if (!isRest) await rename(this.path, this.#claimedPath).catch(unlessMissing);
+      const isRest = (await stat(this.#claimedPath).catch(whenMissing(undefined))) !== undefined;
+      if (!isRest) await rename(this.path, this.#claimedPath).catch(whenMissing(undefined));
       return { claimId: ++this.#claimId, isRest };
     });
   }
@@ -103,13 +103,13 @@ export class RefusedBacklog {
     return this.#inTurn(async () => {
       this.#claimId += 1;
       for (const path of [this.path, this.#claimedPath]) {
-        await rename(path, `${path}.discarded-${nowMs}`).catch(unlessMissing);
+        await rename(path, `${path}.discarded-${nowMs}`).catch(whenMissing(undefined));
       }
     });
   }
 
   async #countOf(path: string): Promise<number> {
-    const file = await stat(path).catch(unlessMissing);
+    const file = await stat(path).catch(whenMissing(undefined));
     if (file === undefined) return 0;
     const version = `${file.ino} ${file.size} ${file.mtimeMs}`;
     const known = this.#counts.get(path);
@@ -144,7 +144,7 @@ async function* wholeLines(path: string, start: number): AsyncGenerator<Buffer, 
       unfinished.push(piece.subarray(from));
     }
   } catch (error) {
-    unlessMissing(error);
+    if (systemErrorCode(error) !== 'ENOENT') throw error;
   }
 }
 
@@ -152,6 +152,3 @@ function isBlank(line: Buffer): boolean {
   return line.length <= '\r\n'.length;
 }
 
-function unlessMissing(error: unknown): undefined {
-  if (systemErrorCode(error) !== 'ENOENT') throw error;
-}

@@ -1,7 +1,7 @@
 /** Stores across restarts whether a partition's processing is paused, as the presence or absence of a file (spec 15 §11). */
 import { stat } from 'node:fs/promises';
 import { join } from 'node:path';
-import { systemErrorCode } from '@grevy/log';
+import { whenMissing } from '@grevy/log';
 import { removeFileDurably, writeFileAtomically } from '../data-directory/atomic-file.js';
 
 const FILE_NAME = '.processorPaused';
@@ -9,10 +9,7 @@ const FILE_NAME = '.processorPaused';
 export async function isProcessingPaused(partitionDirectory: string): Promise<boolean> {
   return stat(join(partitionDirectory, FILE_NAME)).then(
     () => true,
-    (error: unknown) => {
-      if (systemErrorCode(error) === 'ENOENT') return false;
-      throw error;
-    },
+    whenMissing(false),
   );
 }
 

@@ -3,7 +3,7 @@ import { randomBytes } from 'node:crypto';
 import { existsSync, readFileSync, renameSync, rmSync, statSync } from 'node:fs';
 import { link, readdir, readFile, rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { createDirectory, syncDirectory, systemErrorCode } from '@grevy/log';
+import { createDirectory, syncDirectory, systemErrorCode, whenMissing } from '@grevy/log';
 import { OBJECT_NAME, type ObjectFolder, type ObjectStorage, StorageError } from '@grevy/rest';
 import { SYSTEM_RUNTIME } from '@grevy/runtime';
 
@@ -50,7 +50,7 @@ export class FileStorage implements ObjectStorage {
   }
 
   read(folder: ObjectFolder, name: string): Promise<Uint8Array | undefined> {
-    return readFile(join(this.directory, folder, name)).catch(ignoreMissing);
+    return readFile(join(this.directory, folder, name)).catch(whenMissing(undefined));
   }
 
   async remove(folder: ObjectFolder, name: string, expected?: Uint8Array): Promise<void> {
@@ -60,7 +60,7 @@ export class FileStorage implements ObjectStorage {
       if (expected !== undefined && !readFileSync(path).equals(expected)) return;
       rmSync(path);
     } catch (error) {
-      ignoreMissing(error);
+      if (systemErrorCode(error) !== 'ENOENT') throw error;
       return;
     }
     // Only the removal of an entry is synced. If a power failure brings other objects back, the sweep removes them again.
@@ -68,7 +68,7 @@ export class FileStorage implements ObjectStorage {
   }
 
   async list(folder: ObjectFolder | typeof UNFINISHED): Promise<readonly string[]> {
-    const names = await readdir(join(this.directory, folder)).catch(ignoreMissing);
+    const names = await readdir(join(this.directory, folder)).catch(whenMissing(undefined));
     return (names ?? []).filter((name) => OBJECT_NAME.test(name));
   }
 
@@ -108,6 +108,3 @@ async function publish(unfinished: string, path: string): Promise<boolean> {
   }
 }
 
-function ignoreMissing(error: unknown): undefined {
-  if (systemErrorCode(error) !== 'ENOENT') throw error;
-}

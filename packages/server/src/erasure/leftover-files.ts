@@ -5,7 +5,7 @@
 import { existsSync } from 'node:fs';
 import { lstat, readdir, rm } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
-import { syncDirectory, systemErrorCode } from '@grevy/log';
+import { syncDirectory, whenMissing } from '@grevy/log';
 import { READ_MODEL_FILE } from '@grevy/read-model';
 import { SYSTEM_RUNTIME } from '@grevy/runtime';
 import { ERASURE } from '../limits.js';
@@ -91,10 +91,7 @@ async function find(
   patterns: readonly RegExp[],
   prefix = '',
 ): Promise<readonly string[]> {
-  const names = await readdir(join(dataDirectory, prefix)).catch((error: unknown) => {
-    if (systemErrorCode(error) !== 'ENOENT') throw error;
-    return [];
-  });
+  const names = await readdir(join(dataDirectory, prefix)).catch(whenMissing([]));
   const found: string[] = [];
   for (const path of names.map((name) => prefix + name)) {
     if (SEARCHED.test(path)) found.push(...(await find(dataDirectory, patterns, `${path}/`)));
