@@ -8,6 +8,7 @@ import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { whenMissing } from '@grevy/log';
 import { parseRecordFormat, type RecordFormat } from '@grevy/protocol';
+import { tryParseJson } from '@grevy/protocol/try-parse-json';
 import { writeFileAtomically } from '../data-directory/atomic-file.js';
 import { failsChecksum, withChecksum } from '../data-directory/json-checksum.js';
 
@@ -120,12 +121,8 @@ export class MemoryPositionStore implements PositionStore {
 }
 
 function parseObject(text: string, path: string): object {
-  try {
-    const content: unknown = JSON.parse(text);
-    if (typeof content === 'object' && content !== null && !Array.isArray(content)) return content;
-  } catch {
-    // Invalid JSON is reported below, like any other unexpected content.
-  }
+  const content = tryParseJson(text);
+if (typeof content === 'object' && content !== null && !Array.isArray(content)) return content;
   throw unreadable(path);
 }
 

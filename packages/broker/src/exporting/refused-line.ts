@@ -2,6 +2,7 @@
 import type { ExportedRecord } from '@grevy/exporter-api';
 import { documentEntries, recordFromJson, type AnyRecord, type JsonDocument } from '@grevy/protocol';
 import { messageOf } from '@grevy/protocol/message-of';
+import { tryParseJson } from '@grevy/protocol/try-parse-json';
 
 export const REFUSED_LINE_START = '{"refusedAt":';
 
@@ -29,16 +30,8 @@ export function recordOfRefusedLine(line: string): AnyRecord {
  */
 function withoutTornStart(line: string): string {
   for (let start = 0; start !== -1; start = line.indexOf(REFUSED_LINE_START, start + 1)) {
-    if (isJson(line.slice(start))) return line.slice(start);
+    if (tryParseJson(line.slice(start)) !== undefined) return line.slice(start);
   }
   throw new Error('it is not JSON');
 }
 
-function isJson(text: string): boolean {
-  try {
-    JSON.parse(text);
-    return true;
-  } catch {
-    return false;
-  }
-}

@@ -1,5 +1,6 @@
 /** Discovers which other brokers are running, and responds to their discovery requests. It does not need JetStream. */
 import type { Runtime } from '@grevy/protocol';
+import { tryParseJson } from '@grevy/protocol/try-parse-json';
 import type { ClusterChannel } from '../cluster-channel.js';
 import { isObject } from '../jetstream/jetstream-api.js';
 import { GONE_AFTER_MS } from '../limits.js';
@@ -91,12 +92,8 @@ export class PeerDiscovery {
 }
 
 function decodeCandidate(bytes: Uint8Array): Candidate | undefined {
-  try {
-    const value: unknown = JSON.parse(new TextDecoder().decode(bytes));
+  const value = tryParseJson(new TextDecoder().decode(bytes));
     return isCandidate(value) ? value : undefined;
-  } catch {
-    return undefined;
-  }
 }
 
 function isCandidate(value: unknown): value is Candidate {

@@ -1,5 +1,6 @@
 /** The announcements that processes with a new cluster secret exchange. They are neither stored nor logged. */
 import { scrypt } from 'node:crypto';
+import { tryParseJson } from '@grevy/protocol/try-parse-json';
 import { isObject } from '../jetstream/jetstream-api.js';
 import type { PeerState } from './rotation-step.js';
 
@@ -31,12 +32,8 @@ export function fingerprintOf(password: string, clusterName: string): Promise<st
 
 /** Returns undefined if the text is not an announcement. */
 export function decodeAnnouncement(text: string): RotationAnnouncement | undefined {
-  try {
-    const value: unknown = JSON.parse(text);
+  const value = tryParseJson(text);
     return isAnnouncement(value) ? value : undefined;
-  } catch {
-    return undefined;
-  }
 }
 
 function isAnnouncement(value: unknown): value is RotationAnnouncement {

@@ -1,5 +1,6 @@
 /** Reads the claims of a token, and derives from them who the caller is. */
 import type { Sender } from '@grevy/protocol';
+import { tryParseJson } from '@grevy/protocol/try-parse-json';
 import { valuesInClaim } from './claim-path.js';
 import { trustedValuesInClaim } from './unverified-email.js';
 
@@ -14,12 +15,8 @@ export function bearerTokenOf(authorization: string): string {
 /** Decodes the claims of a JWT without checking its signature, so the token must already be verified. */
 export function claimsOf(verifiedToken: string): object {
   const [, payload = ''] = verifiedToken.split('.');
-  try {
-    const claims: unknown = JSON.parse(Buffer.from(payload, 'base64url').toString());
+  const claims = tryParseJson(Buffer.from(payload, 'base64url').toString());
     return typeof claims === 'object' && claims !== null ? claims : {};
-  } catch {
-    return {};
-  }
 }
 
 /** The strings in a claim that gives groups, roles or tenants. The claim may be a list or a single string. */

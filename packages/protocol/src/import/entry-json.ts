@@ -11,6 +11,7 @@ import { canonicalJson } from '../canonical-json.js';
 import { isKey, keyFromText, keyToText, type Key } from '../key.js';
 import type { AnyObjectSchema, FieldKind, Variants, VariantOf } from '../schema/description.js';
 import { isDefault } from '../schema/field.js';
+import { tryParseJson } from '../try-parse-json.js';
 import {
   INSTANCE_ENTRIES,
   MESSAGE_ENTRIES,
@@ -54,12 +55,8 @@ export function variantToObject<V extends Variants>(variants: V, variant: Varian
  * @param entries the allowed entry types: `INSTANCE_ENTRIES`, `RESOURCE_ENTRIES` or `MESSAGE_ENTRIES`
  */
 export function entryFromJson<V extends Variants>(entries: V, json: string): ReadEntry<VariantOf<V>> {
-  let parsed: unknown;
-  try {
-    parsed = JSON.parse(json);
-  } catch {
-    return { ok: false, path: '', message: 'Expected the entry to be JSON' };
-  }
+  const parsed = tryParseJson(json);
+if (parsed === undefined) return { ok: false, path: '', message: 'Expected the entry to be JSON' };
   return entryFromObject(entries, parsed);
 }
 
@@ -217,11 +214,6 @@ function canonicalText(json: unknown): string | undefined {
   const result = canonicalJson(json);
   if (result.kind !== 'value') return undefined;
   if (result.text === json) return json;
-  try {
-    // This rejects trailing content, which `canonicalJson` ignores after the first value.
-    JSON.parse(json);
-    return result.text;
-  } catch {
-    return undefined;
-  }
+  // This rejects trailing content, which `canonicalJson` ignores after the first value.
+return tryParseJson(json) === undefined ? undefined : result.text;
 }

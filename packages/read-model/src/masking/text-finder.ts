@@ -1,4 +1,5 @@
 /** Finds any of many strings in a text. Messages shorten long values, so the beginning of a long string is found too. */
+import { append } from '@grevy/protocol/group-by';
 import {
   MASKED_PREFIX_LENGTH,
   MAX_MASKED_WORD_LENGTH,
@@ -35,9 +36,7 @@ export class TextFinder {
     this.#sorted = findsCutStrings ? sorted : [];
     for (const value of sorted) {
       if (value.length < MIN_MASKED_VALUE_LENGTH) continue;
-      const known = this.#byPrefix.get(prefixOf(value));
-      if (known === undefined) this.#byPrefix.set(prefixOf(value), [value]);
-      else known.push(value);
+      append(this.#byPrefix, prefixOf(value), value);
       this.#initials.add(value.slice(0, MIN_MASKED_VALUE_LENGTH));
     }
     this.#prefixLengths = [...new Set([...this.#byPrefix.keys()].map(({ length }) => length))];

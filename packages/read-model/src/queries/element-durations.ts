@@ -1,6 +1,7 @@
 /** For a heat map: how often each element of a definition has ended, and how long it took. */
 import type { ElementDurations } from '@grevy/api';
 import type { Access } from '@grevy/protocol';
+import { groupBy } from '@grevy/protocol/group-by';
 import { durationOf } from '../storage/duration-buckets.js';
 import { hasNoValues, type QueryDefinition } from './query-definition.js';
 import { isDefinitionVisible, keyOf } from './result-rows.js';
@@ -58,12 +59,8 @@ export function elementDurationCounts(
 }
 
 export function durationsOf(all: readonly DurationCounts[]): readonly ElementDurations[] {
-  const byElement = new Map<string, DurationCounts[]>();
-  for (const counts of [...all].sort((one, other) => one.bucket - other.bucket)) {
-    const known = byElement.get(counts.elementId);
-    if (known === undefined) byElement.set(counts.elementId, [counts]);
-    else known.push(counts);
-  }
+  const sorted = all.toSorted((one, other) => one.bucket - other.bucket);
+const byElement = groupBy(sorted, ({ elementId }) => elementId);
   return [...byElement].map(([elementId, counts]) => {
     const count = counts.reduce((sum, { n }) => sum + n, 0);
     const quantile = (share: number) => {

@@ -1,6 +1,7 @@
 /** Groups the values that were written to an instance's variables by their origin: jobs, messages, signals and clients. */
 import type { Actor } from '@grevy/api';
 import { documentFromEntries, type JsonDocument, type JsonText } from '@grevy/protocol';
+import { append } from '@grevy/protocol/group-by';
 import { ACTOR_COLUMNS, type ActorColumns, actorOf, JOIN_ACTOR } from '../queries/actor.js';
 import { WHOLE_VALUE } from '../search/variable-value.js';
 import type { Database } from '../storage/sqlite.js';
@@ -54,12 +55,7 @@ export class VariableWrites {
         by: actorOf(row),
         isCut: row.isCut === 1,
       }));
-    for (const value of this.#values) {
-      if (value.job === null) continue;
-      const same = this.#ofJobs.get(value.job);
-      if (same === undefined) this.#ofJobs.set(value.job, [value]);
-      else same.push(value);
-    }
+    for (const value of this.#values) if (value.job !== null) append(this.#ofJobs, value.job, value);
   }
 
   /** The reason why the stored values are not enough for a test. Undefined if they are enough. */

@@ -1,4 +1,5 @@
 /** Encodes a configuration for storage, as JSON with a format number. */
+import { tryParseJson } from '@grevy/protocol/try-parse-json';
 import type { ClusterConfiguration } from './cluster-configuration.js';
 import { isCopy } from './queries.js';
 
@@ -35,12 +36,8 @@ export function decodeConfiguration(text: string): ClusterConfiguration {
 }
 
 function parse(text: string): { readonly format?: unknown; readonly configuration?: unknown } {
-  try {
-    const content: unknown = JSON.parse(text);
+  const content = tryParseJson(text);
     return typeof content === 'object' && content !== null ? content : {};
-  } catch {
-    return {};
-  }
 }
 
 /** Checks only the top-level shape, which is enough because only Grevy writes configurations. */

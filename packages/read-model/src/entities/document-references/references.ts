@@ -1,5 +1,6 @@
 /** Finds the references to stored documents in a JSON value. */
 import { createHash } from 'node:crypto';
+import { tryParseJson } from '@grevy/protocol/try-parse-json';
 import type { DocumentReferenceRow } from './row.js';
 
 export const TYPE_FIELD = 'camunda.document.type';
@@ -12,8 +13,9 @@ export function digestOf(text: string): string {
 export function referencesIn(json: string): readonly Pick<DocumentReferenceRow, 'document' | 'proof'>[] {
   if (!json.includes(TYPE_FIELD)) return [];
   const references = [];
-  // Use a loop instead of recursion, because user data may be nested more deeply than the call stack allows.
-  for (const pending = [parsed(json)]; pending.length > 0;) {
+  // Users' data may be nested more deeply than the stack allows.
+  // Imported history may have only the beginning of a value, which must not stop the projection.
+for (const pending = [tryParseJson(json)]; pending.length > 0;) {
     const value = pending.pop();
     if (typeof value !== 'object' || value === null) continue;
     for (const member of Object.values(value)) pending.push(member);
@@ -24,11 +26,3 @@ export function referencesIn(json: string): readonly Pick<DocumentReferenceRow, 
   return references;
 }
 
-function parsed(json: string): unknown {
-  try {
-    return JSON.parse(json);
-  } catch {
-    // Imported history may have only the beginning of a value, which must not stop the projection.
-    return undefined;
-  }
-}
