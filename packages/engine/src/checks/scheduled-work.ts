@@ -4,9 +4,8 @@ import { waitsForEvent } from '../behaviours/events/event-triggers.js';
 import type { EngineState } from '../state/engine-state.js';
 import { instanceOfTimer } from '../state/timers.js';
 import type { DueCheck } from './due-command.js';
+import { dueJobBackoffs, dueJobTimeouts } from './due-jobs.js';
 import { expiredIdempotencyKeys } from './idempotency-key-expiry.js';
-import { dueJobBackoffs } from './job-backoffs.js';
-import { dueJobTimeouts } from './job-timeouts.js';
 import { expiredMessages } from './message-expiry.js';
 import { dueTimers } from './timers.js';
 

@@ -56,27 +56,16 @@ export function migrateCommand(subscription: ProcessSide): AddressedCommand<'MES
 
 /** Returns the fields that both sides of a subscription store. */
 function sharedFields(subscription: ProcessSide) {
-  const {
-    processInstanceKey,
-    elementInstanceKey,
-    bpmnProcessId,
-    messageName,
-    correlationKey,
-    interrupting,
-    tenantId,
-    businessId,
-    fingerprint,
-  } = subscription;
   return {
-    processInstanceKey,
-    elementInstanceKey,
-    bpmnProcessId,
-    messageName,
-    correlationKey,
-    interrupting,
-    tenantId,
-    businessId,
-    fingerprint,
+    processInstanceKey: subscription.processInstanceKey,
+    elementInstanceKey: subscription.elementInstanceKey,
+    bpmnProcessId: subscription.bpmnProcessId,
+    messageName: subscription.messageName,
+    correlationKey: subscription.correlationKey,
+    interrupting: subscription.interrupting,
+    tenantId: subscription.tenantId,
+    businessId: subscription.businessId,
+    fingerprint: subscription.fingerprint,
   };
 }
 
@@ -103,24 +92,15 @@ export function correlatedAcknowledgement(subscription: ProcessSide): AnyProtoco
 
 /** Builds the reply to a CORRELATE command whose element cannot consume the message. */
 export function rejectCommand(correlate: ProcessSide): AddressedCommand<'MESSAGE_SUBSCRIPTION'> {
-  const {
-    processInstanceKey,
-    elementInstanceKey,
-    bpmnProcessId,
-    messageName,
-    correlationKey,
-    messageKey,
-    tenantId,
-  } = correlate;
   return toMessages(correlate, 'REJECT', {
-    processInstanceKey,
-    elementInstanceKey,
-    bpmnProcessId,
-    messageName,
-    correlationKey,
-    messageKey,
+    processInstanceKey: correlate.processInstanceKey,
+    elementInstanceKey: correlate.elementInstanceKey,
+    bpmnProcessId: correlate.bpmnProcessId,
+    messageName: correlate.messageName,
+    correlationKey: correlate.correlationKey,
+    messageKey: correlate.messageKey,
     interrupting: false,
-    tenantId,
+    tenantId: correlate.tenantId,
   });
 }
 

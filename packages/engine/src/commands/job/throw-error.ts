@@ -8,13 +8,13 @@ import {
 } from '../../behaviours/events/catch-event-search.js';
 import { triggerErrorEvent } from '../../behaviours/events/caught-errors.js';
 import { canTriggerElement } from '../../behaviours/events/event-triggers.js';
+import { raiseJobIncident } from '../../behaviours/incidents/incidents.js';
 import { checkLease } from '../../behaviours/jobs/job-leases.js';
 import { ELEMENTS } from '../../elements/registry.js';
 import { contextOf } from '../../elements/transitions.js';
 import type { Processing } from '../../kernel/processing.js';
 import { guarded, toUpdateInstance } from '../../permissions/guarded.js';
 import type { ElementInstance } from '../../state/element-instance.js';
-import { NO_PATHS } from '../../state/element-paths.js';
 import { limitedErrorMessage } from './error-message.js';
 import { checkState, findJob, REPORTABLE_STATES, type KeyedJob } from './job-precondition.js';
 
@@ -90,17 +90,7 @@ function raiseUncaughtIncident(
   job: ValueOf<'JOB'>,
   uncaught: UncaughtError,
 ): void {
-  processing.newEvent('INCIDENT', 'CREATED', {
-    errorType: 'UNHANDLED_ERROR_EVENT',
-    errorMessage: uncaughtErrorMessage(job.errorCode, job.errorMessage, uncaught),
-    bpmnProcessId: job.bpmnProcessId,
-    processDefinitionKey: job.processDefinitionKey,
-    processInstanceKey: job.processInstanceKey,
-    elementId: NO_CATCH_EVENT_FOUND,
-    elementInstanceKey: job.elementInstanceKey,
-    jobKey,
-    variableScopeKey: job.elementInstanceKey,
-    tenantId: job.tenantId,
-    ...NO_PATHS,
-  });
+  const message = uncaughtErrorMessage(job.errorCode, job.errorMessage, uncaught);
+const withoutElement = { ...job, elementId: NO_CATCH_EVENT_FOUND };
+raiseJobIncident(processing, jobKey, withoutElement, 'UNHANDLED_ERROR_EVENT', message);
 }

@@ -75,15 +75,8 @@ const RULES: Rules = {
   },
 
   JOB(hierarchy, entry) {
-    const { key, value } = entry;
-    const node = ownerOfEntity(
-      hierarchy,
-      'The job',
-      entry,
-      isWorkKey(hierarchy, key),
-      value.elementInstanceKey,
-      value,
-    );
+    const { key } = entry;
+    const node = elementOfEntity(hierarchy, 'The job', entry, isWorkKey(hierarchy, key));
     if (node === undefined) return;
     const violation = jobViolation(hierarchy, node, entry);
     if (violation !== undefined) hierarchy.findings.add('inconsistent-entry', 'The job', key, violation);
@@ -91,15 +84,8 @@ const RULES: Rules = {
   },
 
   USER_TASK(hierarchy, entry) {
-    const { key, value } = entry;
-    const node = ownerOfEntity(
-      hierarchy,
-      'The user task',
-      entry,
-      isWorkKey(hierarchy, key),
-      value.elementInstanceKey,
-      value,
-    );
+    const { key } = entry;
+    const node = elementOfEntity(hierarchy, 'The user task', entry, isWorkKey(hierarchy, key));
     if (node === undefined) return;
     const violation = userTaskViolation(hierarchy, node, entry);
     if (violation !== undefined)
@@ -109,14 +95,7 @@ const RULES: Rules = {
 
   INCIDENT(hierarchy, entry) {
     const { key, value } = entry;
-    const node = ownerOfEntity(
-      hierarchy,
-      'The incident',
-      entry,
-      hierarchy.state.incidents.has(key),
-      value.elementInstanceKey,
-      value,
-    );
+    const node = elementOfEntity(hierarchy, 'The incident', entry, hierarchy.state.incidents.has(key));
     if (node === undefined) return;
     const place = value.jobKey === NO_KEY ? 'incident' : 'jobIncident';
     if (node[place] !== undefined) hierarchy.report('inconsistent-entry', node.entry, 'has two incidents');
@@ -132,14 +111,7 @@ const RULES: Rules = {
 
   TIMER(hierarchy, entry) {
     const { key, value } = entry;
-    const node = ownerOfEntity(
-      hierarchy,
-      'The timer',
-      entry,
-      hierarchy.state.timers.table.has(key),
-      value.elementInstanceKey,
-      value,
-    );
+    const node = elementOfEntity(hierarchy, 'The timer', entry, hierarchy.state.timers.table.has(key));
     if (node === undefined) return;
     subscribe(hierarchy, node, 'TIMER', value.targetElementId);
     if (!areDates(value.dueDate))
@@ -149,14 +121,7 @@ const RULES: Rules = {
   MESSAGE_SUBSCRIPTION(hierarchy, entry) {
     const { key, value } = entry;
     const isInState = hierarchy.state.processMessageSubscriptions.table.has(key);
-    const node = ownerOfEntity(
-      hierarchy,
-      'The message subscription',
-      entry,
-      isInState,
-      value.elementInstanceKey,
-      value,
-    );
+    const node = elementOfEntity(hierarchy, 'The message subscription', entry, isInState);
     if (node === undefined) return;
     subscribe(hierarchy, node, 'MESSAGE', value.elementId);
     // Limit the size, because releasing the import must open every subscription, and writes each up to twice into a batch.
@@ -196,14 +161,7 @@ const RULES: Rules = {
   CONDITIONAL_SUBSCRIPTION(hierarchy, entry) {
     const { key, value } = entry;
     const isInState = hierarchy.state.conditionalSubscriptions.table.has(key);
-    const node = ownerOfEntity(
-      hierarchy,
-      'The conditional subscription',
-      entry,
-      isInState,
-      value.elementInstanceKey,
-      value,
-    );
+    const node = elementOfEntity(hierarchy, 'The conditional subscription', entry, isInState);
     if (node === undefined) return;
     subscribe(hierarchy, node, 'CONDITIONAL', value.catchEventId);
     if (value.scopeKey !== value.elementInstanceKey)
@@ -254,8 +212,12 @@ function ownerOfEntity(
   if (createdMs < 0 || !areDates(createdMs))
     hierarchy.findings.add('inconsistent-entry', subject, key, 'has an impossible creation time');
   return hierarchy.claimKey(subject, key, isInState)
-    ? hierarchy.ownerOf(subject, key, ownerKey, named)
-    : undefined;
+    ? hierarchy.ownerOf(subject, key, ownerKey, named) : undefined;
+}
+
+/** As `ownerOfEntity`, for an entity whose value names its element instance. */
+function elementOfEntity(hierarchy: Hierarchy, subject: string, entry: EntryOf<'JOB' | 'USER_TASK' | 'INCIDENT' | 'TIMER' | 'MESSAGE_SUBSCRIPTION' | 'CONDITIONAL_SUBSCRIPTION'>, isInState: boolean): Node | undefined {
+  return ownerOfEntity(hierarchy, subject, entry, isInState, entry.value.elementInstanceKey, entry.value);
 }
 
 /** Whether a job or a user task has this key. They must not share a key, because clients complete both with the same command. */
