@@ -2,26 +2,15 @@
  * The gRPC server on `node:http2` (ADR 29). It accepts connections and dispatches each stream to its method. Node.js handles
  * framing, header compression and flow control.
  */
-import {
-  type IncomingHttpHeaders,
-  type SecureServerOptions,
-  type ServerHttp2Session,
-  type ServerHttp2Stream,
-  type ServerOptions,
-  constants,
-  createSecureServer,
-  createServer,
-} from 'node:http2';
+import { type IncomingHttpHeaders, type ServerHttp2Session, type ServerHttp2Stream, type ServerOptions, constants, createSecureServer, createServer } from 'node:http2';
 import type { Server as NetServer } from 'node:net';
-import type { Server as TlsServer } from 'node:tls';
 import { holdBack } from '@grevy/runtime/memory';
 import { ConnectionGuard } from '../connections/connection-guard.js';
 import { ConnectionHandover } from '../connections/connection-handover.js';
 import { watchLiveness } from '../connections/liveness.js';
 import { OpenConnections } from '../connections/open-connections.js';
 import { MAX_CALLS_PER_CONNECTION, MAX_REQUEST_HEADER_BYTES } from '../limits.js';
-import { contextOf, type TlsKeys } from '../tls.js';
-import { begin, type Http2TransportOptions } from './accepting.js';
+import { startAccepting, tlsOptionsOf, type Http2TransportOptions } from './accepting.js';
 import { callContext, callListener } from './call-listener.js';
 import { PlatformConnection, PlatformStream } from './platform-stream.js';
 import { FIELD_OVERHEAD, headerListBytes } from './request-headers.js';
@@ -43,9 +32,10 @@ export async function startHttp2Transport(
   options: Http2TransportOptions,
   methods: readonly ServedMethod[],
 ): Promise<Transport> {
-  const { host, connections, logger, runtime } = options;
+  const { connections, logger, runtime } = options;
   const context = callContext(options);
-  const { server, replaceTlsKeys } = createHttp2Server(options);
+  const tls = tlsOptionsOf(options);
+const server: NetServer = tls === undefined ? createServer(HTTP2_OPTIONS) : createSecureServer({ ...HTTP2_OPTIONS, ...tls });
   const open = new OpenConnections(server, context);
   const guard = new ConnectionGuard(connections, logger, runtime);
   guard.watch(server);
@@ -97,37 +87,9 @@ export async function startHttp2Transport(
   // A broken connection or handshake closes by itself, and its calls notice when their streams close.
   server.on('sessionError', ignore);
   server.on('tlsClientError', ignore);
-  const port = await begin(server, options).catch((error: unknown) => {
-    context.intake.close();
-    throw error;
-  });
-  return {
-    address: { host, port },
-    replaceTlsKeys,
-    async close(graceMs) {
-      await open.close(graceMs);
-      context.intake.close();
-    },
-  };
+  return startAccepting(server, options, open, context);
 }
 
-function createHttp2Server({ tls, connections }: Http2TransportOptions): {
-  readonly server: NetServer;
-  replaceTlsKeys(keys: TlsKeys): void;
-} {
-  if (tls === undefined) return { server: createServer(HTTP2_OPTIONS), replaceTlsKeys: ignore };
-  const clientsNeedCertificates = tls.clientCa !== undefined;
-  const options: SecureServerOptions = {
-    ...HTTP2_OPTIONS,
-    ...contextOf(tls),
-    requestCert: clientsNeedCertificates,
-    rejectUnauthorized: clientsNeedCertificates,
-    handshakeTimeout: connections.handshakeTimeoutMs,
-    minVersion: 'TLSv1.2',
-  };
-  const server: TlsServer = createSecureServer(options);
-  return { server, replaceTlsKeys: (keys) => server.setSecureContext(contextOf(keys)) };
-}
 
 /**
  * Whether the headers are too large while `node:http2` does not enforce the limit yet, which it does only after the client

@@ -1,13 +1,12 @@
 /** The gRPC server on `@grevy/http2` (ADR 29). It accepts connections and dispatches each stream to its method. */
 import { type Server, type Socket, createServer } from 'node:net';
-import { type Server as TlsServer, type TLSSocket, createServer as createTlsServer } from 'node:tls';
+import { type TLSSocket, createServer as createTlsServer } from 'node:tls';
 import { ServerConnection } from '@grevy/http2';
 import { ConnectionGuard } from '../connections/connection-guard.js';
 import { watchLiveness } from '../connections/liveness.js';
 import { OpenConnections } from '../connections/open-connections.js';
 import { MAX_CALLS_PER_CONNECTION, MAX_REQUEST_HEADER_BYTES } from '../limits.js';
-import { contextOf, type TlsKeys } from '../tls.js';
-import { begin, type Http2TransportOptions } from './accepting.js';
+import { startAccepting, tlsOptionsOf, type Http2TransportOptions } from './accepting.js';
 import { callContext, callListener } from './call-listener.js';
 import { OwnConnection, OwnStream } from './own-stream.js';
 import type { ServedMethod, Transport } from './transport.js';
@@ -20,7 +19,7 @@ export async function startOwnTransport(
   options: Http2TransportOptions,
   methods: readonly ServedMethod[],
 ): Promise<Transport> {
-  const { host, connections, logger, runtime } = options;
+  const { connections, logger, runtime } = options;
   const context = callContext(options);
   const serve = callListener(methods, context);
   const guard = new ConnectionGuard(connections, logger, runtime);
@@ -48,46 +47,22 @@ export async function startOwnTransport(
     });
   };
 
-  const { server, replaceTlsKeys } = createSocketServer(options, accept);
+  const server = createSocketServer(options, accept);
   const open = new OpenConnections(server, context);
   guard.watch(server);
-  const port = await begin(server, options).catch((error: unknown) => {
-    context.intake.close();
-    throw error;
-  });
-  return {
-    address: { host, port },
-    replaceTlsKeys,
-    async close(graceMs) {
-      await open.close(graceMs);
-      context.intake.close();
-    },
-  };
+  return startAccepting(server, options, open, context);
 }
 
-function createSocketServer(
-  { tls, connections }: Http2TransportOptions,
-  accept: (socket: Socket) => void,
-): { readonly server: Server; replaceTlsKeys(keys: TlsKeys): void } {
-  if (tls === undefined) return { server: createServer(accept), replaceTlsKeys: ignore };
-  const clientsNeedCertificates = tls.clientCa !== undefined;
-  const server: TlsServer = createTlsServer({
-    ...contextOf(tls),
-    requestCert: clientsNeedCertificates,
-    rejectUnauthorized: clientsNeedCertificates,
-    handshakeTimeout: connections.handshakeTimeoutMs,
-    minVersion: 'TLSv1.2',
-    ALPNProtocols: ['h2'],
-  });
+function createSocketServer(options: Http2TransportOptions, accept: (socket: Socket) => void): Server {
+const tls = tlsOptionsOf(options);
+if (tls === undefined) return createServer(accept);
+const server = createTlsServer({ ...tls, ALPNProtocols: ['h2'] });
   server.on('secureConnection', (socket: TLSSocket) => {
     if (socket.alpnProtocol === 'h2') accept(socket);
     else socket.destroy();
   });
   // Node.js only reports a handshake timeout, so destroy the socket, or it would count against the connection limit forever.
   server.on('tlsClientError', (_, socket) => socket.destroy());
-  return { server, replaceTlsKeys: (keys) => server.setSecureContext(contextOf(keys)) };
+  return server;
 }
 
-function ignore(): void {
-  // Without TLS, there are no keys to replace.
-}
