@@ -1,5 +1,6 @@
 /** The search terms for process instances. */
-import { containing, dateCondition, integerCondition, keyCondition, textCondition } from './conditions.js';
+import { keyCondition, textCondition } from './conditions.js';
+import { dateTerm, idTerm, integerTerm, keyTerm, partOfTextTerm } from './field-terms.js';
 import { SearchError } from './search-error.js';
 import { type Filter, FIND, type Terms } from './terms.js';
 import { anyValueFilter, variableFilter } from './value-terms.js';
@@ -60,17 +61,9 @@ export const INSTANCE_TERMS: Terms = {
       filter: (value) => anyValueFilter(value, true),
     },
     state: { value: 'STATE', meaning: Object.keys(STATES).join(', '), filter: stateFilter },
-    process: {
-      value: 'ID',
-      meaning: 'id of the process; * is a wildcard',
-      filter: (value) => ({ processDefinitionId: textCondition(value) }),
-    },
+    process: idTerm('processDefinitionId', 'id of the process; * is a wildcard'),
     tenant: TENANT_TERM,
-    version: {
-      value: 'NUMBER',
-      meaning: 'version of the process',
-      filter: (value, term) => ({ processDefinitionVersion: integerCondition(value, term) }),
-    },
+    version: integerTerm('processDefinitionVersion', 'version of the process'),
     versionTag: {
       value: 'TAG',
       meaning: 'version tag of the process',
@@ -91,11 +84,7 @@ export const INSTANCE_TERMS: Terms = {
       isCommonWord: true,
       filter: tagFilter,
     },
-    key: {
-      value: 'KEY',
-      meaning: 'key of the instance',
-      filter: (value, term) => ({ processInstanceKey: keyCondition(value, term) }),
-    },
+    key: keyTerm('processInstanceKey', 'key of the instance'),
     parent: {
       value: 'KEY',
       meaning: 'key of the instance that called it, or none',
@@ -103,11 +92,7 @@ export const INSTANCE_TERMS: Terms = {
         parentProcessInstanceKey: value === 'none' ? { $exists: false } : keyCondition(value, term),
       }),
     },
-    element: {
-      value: 'ID',
-      meaning: 'id of an element that is active, or was',
-      filter: (value) => ({ elementId: textCondition(value) }),
-    },
+    element: idTerm('elementId', 'id of an element that is active, or was'),
     at: {
       value: 'ID',
       meaning: 'id of an element that is active now',
@@ -127,35 +112,15 @@ export const INSTANCE_TERMS: Terms = {
       isCommonWord: true,
       filter: (value) => ({ variables: [{ name: BUSINESS_KEY, value: JSON.stringify(value) }] }),
     },
-    error: {
-      value: 'TEXT',
-      meaning: 'part of the message of an incident',
-      isText: true,
-      filter: (value) => ({ errorMessage: containing(value) }),
-    },
-    cause: {
-      value: 'ID',
-      meaning: 'id of the cause of an incident',
-      isCommonWord: true,
-      filter: (value) => ({ incidentCauseId: textCondition(value) }),
-    },
+    error: partOfTextTerm('errorMessage', 'part of the message of an incident'),
+    cause: { ...idTerm('incidentCauseId', 'id of the cause of an incident'), isCommonWord: true },
     jobType: {
       value: 'TYPE',
       meaning: 'type of a job that waits for a worker',
       filter: (value) => ({ waitingJobType: textCondition(value) }),
     },
-    started: {
-      value: 'DATE',
-      meaning: 'day, or time with < or >, of the start: >2026-12-01',
-      isText: true,
-      filter: (value, term) => ({ startDate: dateCondition(value, term) }),
-    },
-    ended: {
-      value: 'DATE',
-      meaning: 'day, or time with < or >, of the end',
-      isText: true,
-      filter: (value, term) => ({ endDate: dateCondition(value, term) }),
-    },
+    started: dateTerm('startDate', 'day, or time with < or >, of the start: >2026-12-01'),
+    ended: dateTerm('endDate', 'day, or time with < or >, of the end'),
   },
   variable: variableFilter,
   ofNumber: 'key',

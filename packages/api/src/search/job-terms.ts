@@ -1,5 +1,6 @@
 /** The search terms for jobs. */
-import { containing, integerCondition, keyCondition, textCondition } from './conditions.js';
+import { textCondition } from './conditions.js';
+import { idTerm, integerTerm, keyTerm, partOfTextTerm } from './field-terms.js';
 import { SearchError } from './search-error.js';
 import type { Filter, Terms } from './terms.js';
 
@@ -35,48 +36,19 @@ export const JOB_TERMS: Terms = {
       meaning: `${Object.keys(STATES).join(', ')}; open if none is named`,
       filter: stateFilter,
     },
-    process: {
-      value: 'ID',
-      meaning: 'id of the process',
-      filter: (value) => ({ processDefinitionId: textCondition(value) }),
-    },
-    element: {
-      value: 'ID',
-      meaning: 'id of the task',
-      filter: (value) => ({ elementId: textCondition(value) }),
-    },
+    process: idTerm('processDefinitionId', 'id of the process'),
+    element: idTerm('elementId', 'id of the task'),
     worker: {
       value: 'NAME',
       meaning: 'name of the last worker that had it',
       isText: true,
       filter: (value) => ({ worker: textCondition(value) }),
     },
-    error: {
-      value: 'TEXT',
-      meaning: 'part of the message of its last failure',
-      isText: true,
-      filter: (value) => ({ errorMessage: containing(value) }),
-    },
-    retries: {
-      value: 'NUMBER',
-      meaning: 'retries that are left, also as in <3',
-      filter: (value, term) => ({ retries: integerCondition(value, term) }),
-    },
-    priority: {
-      value: 'NUMBER',
-      meaning: 'priority of the job, also as in >0',
-      filter: (value, term) => ({ priority: integerCondition(value, term) }),
-    },
-    instance: {
-      value: 'KEY',
-      meaning: 'key of the process instance',
-      filter: (value, term) => ({ processInstanceKey: keyCondition(value, term) }),
-    },
-    key: {
-      value: 'KEY',
-      meaning: 'key of the job',
-      filter: (value, term) => ({ jobKey: keyCondition(value, term) }),
-    },
+    error: partOfTextTerm('errorMessage', 'part of the message of its last failure'),
+    retries: integerTerm('retries', 'retries that are left, also as in <3'),
+    priority: integerTerm('priority', 'priority of the job, also as in >0'),
+    instance: keyTerm('processInstanceKey', 'key of the process instance'),
+    key: keyTerm('jobKey', 'key of the job'),
   },
   ofNumber: 'instance',
   ofWord: 'type',
