@@ -18,7 +18,8 @@ export class RejectionError extends GrpcError {
     readonly rejectionType: Rejected['rejectionType'],
     readonly reason: string,
   ) {
-    super(codeOfRejection(rejectionType), rejectionMessage(intent, rejectionType, reason));
+    const code = CODES_OF_REJECTIONS[rejectionType] ?? StatusCode.UNKNOWN;
+super(code, rejectionMessage(intent, rejectionType, reason));
   }
 }
 
@@ -45,42 +46,32 @@ export class UpgradeNotFinishedError extends GrpcError {
 }
 
 export function rejected({ intent, rejectionType, reason }: Omit<Rejected, 'kind'>): GrpcError {
-  if (isHoldRejection(rejectionType, reason)) return new GrpcError(StatusCode.UNAVAILABLE, reason);
+  if (isHoldRejection(rejectionType, reason)) return unavailable(reason);
   return new RejectionError(intent, rejectionType, reason);
 }
 
-function codeOfRejection(rejectionType: Rejected['rejectionType']): StatusCode {
-  switch (rejectionType) {
-    case 'INVALID_ARGUMENT':
-      return StatusCode.INVALID_ARGUMENT;
-    case 'NOT_FOUND':
-      return StatusCode.NOT_FOUND;
-    case 'ALREADY_EXISTS':
-      return StatusCode.ALREADY_EXISTS;
-    case 'INVALID_STATE':
-      return StatusCode.FAILED_PRECONDITION;
-    case 'FORBIDDEN':
-      return StatusCode.PERMISSION_DENIED;
-    case 'PROCESSING_ERROR':
-      return StatusCode.INTERNAL;
-    default:
-      return StatusCode.UNKNOWN;
-  }
-}
+const CODES_OF_REJECTIONS: Readonly<Partial<Record<Rejected['rejectionType'], StatusCode>>> = {
+  INVALID_ARGUMENT: StatusCode.INVALID_ARGUMENT,
+  NOT_FOUND: StatusCode.NOT_FOUND,
+  ALREADY_EXISTS: StatusCode.ALREADY_EXISTS,
+  INVALID_STATE: StatusCode.FAILED_PRECONDITION,
+  FORBIDDEN: StatusCode.PERMISSION_DENIED,
+  PROCESSING_ERROR: StatusCode.INTERNAL,
+};
 
 /** Converts the failure of a command that got no response from the engine into a gRPC error. */
 export function failed({ code, message }: Omit<Failed, 'kind'>): GrpcError {
   switch (code) {
     case 'RESOURCE_EXHAUSTED':
-      return new GrpcError(StatusCode.RESOURCE_EXHAUSTED, message);
+      return resourceExhausted(message);
     case 'MALFORMED_REQUEST':
       return invalidArgument(message);
     case 'UPGRADE_NOT_FINISHED':
       return new UpgradeNotFinishedError(message);
     case 'PARTITION_LEADER_MISMATCH':
     case 'NOT_SENT':
-      return new GrpcError(StatusCode.UNAVAILABLE, message);
-    // Use ABORTED, because clients retry UNAVAILABLE and DEADLINE_EXCEEDED automatically, which could execute the command twice.
+      return unavailable(message);
+    // Not UNAVAILABLE or DEADLINE_EXCEEDED: clients repeat those by themselves, and would do the same thing twice.
     case 'OUTCOME_UNKNOWN':
       return new GrpcError(StatusCode.ABORTED, `Time out between gateway and broker: ${message}`);
     case 'TIMEOUT':
@@ -113,7 +104,7 @@ export class PermanentError extends GrpcError {
 
 export function partitionNotFound(partitionId: number, mayExist: boolean): GrpcError {
   const message = `Expected to execute command on partition ${partitionId}, but either it does not exist, or the gateway is not yet aware of it`;
-  if (mayExist) return new GrpcError(StatusCode.UNAVAILABLE, message);
+  if (mayExist) return unavailable(message);
   return new PermanentError(
     message,
     notFound(
@@ -136,22 +127,19 @@ export function noReadModel(): GrpcError {
  * checked yet.
  */
 export function secretOfJobUnreadable(): GrpcError {
-  return new GrpcError(
-    StatusCode.UNAVAILABLE,
+  return unavailable(
     'This gateway cannot read a secret of the job, so it cannot keep the value out of the report. Provide the same secrets on every gateway.',
   );
 }
 
 export function noTopologyForCreate(): GrpcError {
-  return new GrpcError(
-    StatusCode.UNAVAILABLE,
+  return unavailable(
     'Expected to send the request to a partition in the topology, but gateway does not know broker topology. Please try again later. If the error persists contact your zeebe operator.',
   );
 }
 
 export function noTopologyForMessage(correlationKey: string): GrpcError {
-  return new GrpcError(
-    StatusCode.UNAVAILABLE,
+  return unavailable(
     `Expected to pick partition for message with correlation key '${correlationKey}', but no topology is available`,
   );
 }
@@ -167,6 +155,14 @@ export function allPartitionsFailed(attempts: readonly StatusDetail[]): GrpcErro
 
 export function invalidArgument(message: string): GrpcError {
   return new GrpcError(StatusCode.INVALID_ARGUMENT, message);
+}
+
+export function unavailable(message: string): GrpcError {
+  return new GrpcError(StatusCode.UNAVAILABLE, message);
+}
+
+export function resourceExhausted(message: string): GrpcError {
+  return new GrpcError(StatusCode.RESOURCE_EXHAUSTED, message);
 }
 
 export function notFound(message: string): GrpcError {
@@ -203,8 +199,7 @@ export function tenantsUnknown(rpc: string, tenantId: string): GrpcError {
 }
 
 export function tenantNotAuthorized(rpc: string, tenantId: string): GrpcError {
-  return new GrpcError(
-    StatusCode.PERMISSION_DENIED,
+  return permissionDenied(
     tenantFrame(rpc, tenantId, 'tenant is not authorized to perform this request'),
   );
 }
@@ -294,30 +289,26 @@ export function unauthenticated(message: string): GrpcError {
  * capacity.
  */
 export function tooManyWaitingCommands(): GrpcError {
-  return new GrpcError(
-    StatusCode.RESOURCE_EXHAUSTED,
+  return resourceExhausted(
     `Expected to wait for a partition that takes the command, but ${MAX_WAITING_COMMANDS} commands wait at this gateway already. Please try again later.`,
   );
 }
 
 /** The error for an activation that found no job while at least one broker was too busy to be polled. */
 export function activationExhausted(jobType: string): GrpcError {
-  return new GrpcError(
-    StatusCode.RESOURCE_EXHAUSTED,
+  return resourceExhausted(
     `Expected to activate jobs of type '${jobType}', but no jobs available and at least one broker returned 'RESOURCE_EXHAUSTED'. Please try again later.`,
   );
 }
 
 export function tooManyPolls(): GrpcError {
-  return new GrpcError(
-    StatusCode.RESOURCE_EXHAUSTED,
+  return resourceExhausted(
     `Expected to wait for jobs, but ${MAX_OPEN_POLLS} requests wait at this gateway already. Use fewer workers or add a gateway.`,
   );
 }
 
 export function tooManyJobStreams(): GrpcError {
-  return new GrpcError(
-    StatusCode.RESOURCE_EXHAUSTED,
+  return resourceExhausted(
     `Expected to open a job stream, but ${MAX_OPEN_JOB_STREAMS} streams are open at this gateway already. Use fewer workers or add a gateway.`,
   );
 }
@@ -356,8 +347,7 @@ export function streamRegistrationFailed(cause: string): GrpcError {
 }
 
 export function readerQueueFull(): GrpcError {
-  return new GrpcError(
-    StatusCode.RESOURCE_EXHAUSTED,
+  return resourceExhausted(
     'Too many models or expressions are waiting to be read by this gateway. Please try again later.',
   );
 }

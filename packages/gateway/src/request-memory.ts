@@ -1,7 +1,8 @@
 /** The heap that decoded requests take while they are served, over gRPC and REST together (ADR 273). */
 import { type Access, ownerOf } from '@grevy/protocol';
 import { bytesOfHeap, FairBudget, type Reservation } from '@grevy/runtime/memory';
-import { GrpcError, StatusCode } from './grpc/status.js';
+import { resourceExhausted } from './errors.js';
+import { GrpcError } from './grpc/status.js';
 import { DECODED_REQUESTS_HEAP_SHARE, MAX_DECODED_REQUEST_BYTES } from './limits.js';
 
 /** All gateways of a thread share its heap, and therefore this budget. */
@@ -12,8 +13,7 @@ export function reserveRequestMemory(access: Access): Reservation {
 }
 
 export function requestMemoryExhausted(): GrpcError {
-  return new GrpcError(
-    StatusCode.RESOURCE_EXHAUSTED,
+  return resourceExhausted(
     'The open requests of this caller take too much memory. Please try again later, or send fewer large requests at once.',
   );
 }

@@ -1,5 +1,5 @@
 /** The errors of authentication with passwords, signing keys, sessions and stored identity data (spec 32 §2). */
-import { unauthenticated } from '../errors.js';
+import { permissionDenied, unauthenticated, unavailable } from '../errors.js';
 import { GrpcError, StatusCode } from '../grpc/status.js';
 
 export function credentialsMissing(): GrpcError {
@@ -34,8 +34,7 @@ export class TooManyAttemptsError extends GrpcError {
 }
 
 export function identityUnavailable(): GrpcError {
-  return new GrpcError(
-    StatusCode.UNAVAILABLE,
+  return unavailable(
     'The gateway cannot read users and permissions from partition 1 at present. Please try again later.',
   );
 }
@@ -45,8 +44,7 @@ export function identityUnavailable(): GrpcError {
  * it.
  */
 export function signingKeysUnavailable(): GrpcError {
-  return new GrpcError(
-    StatusCode.UNAVAILABLE,
+  return unavailable(
     'The token cannot be checked, because the gateway cannot fetch the signing keys of its issuer at present. Please try again later.',
   );
 }
@@ -60,23 +58,20 @@ export function sessionEnded(): GrpcError {
 }
 
 export function signOutsUnavailable(): GrpcError {
-  return new GrpcError(
-    StatusCode.UNAVAILABLE,
+  return unavailable(
     'The session cannot be checked, because partition 1 does not respond. Please try again later.',
   );
 }
 
 export function accessRevoked(): GrpcError {
-  return new GrpcError(
-    StatusCode.PERMISSION_DENIED,
+  return permissionDenied(
     'The caller has lost a permission, a group or a tenant since this call was made',
   );
 }
 
 /** The error that ends a stream whose caller has gained permissions, so that the client reopens the stream with them. */
 export function accessExtended(): GrpcError {
-  return new GrpcError(
-    StatusCode.UNAVAILABLE,
+  return unavailable(
     'The permissions of the caller have changed. Please call again.',
   );
 }

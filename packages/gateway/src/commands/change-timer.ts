@@ -51,10 +51,7 @@ function send(
           dueDate,
           repetitions: 0,
         }),
-      unknownKey: (key) => ({
-        rejectionType: 'NOT_FOUND',
-        reason: `Expected to ${intent.toLowerCase()} ${named} '${key}', but no such timer was found`,
-      }),
+      unknownKey: (key) => `Expected to ${intent.toLowerCase()} ${named} '${key}', but no such timer was found`,
     },
     hasKey ? timer.timerKey : timer.processInstanceKey,
     caller,

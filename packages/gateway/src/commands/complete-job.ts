@@ -65,10 +65,7 @@ export const completeJob: UnaryCommand<CompleteJob> = {
                   result: mask.result(result),
                   businessId: mask.string(businessId),
                 }),
-              unknownKey: (key) => ({
-                rejectionType: 'NOT_FOUND',
-                reason: `Expected to complete job with key '${key}', but no such job was found`,
-              }),
+              unknownKey: (key) => `Expected to complete job with key '${key}', but no such job was found`,
             },
             request.jobKey,
             sender,

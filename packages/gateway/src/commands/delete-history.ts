@@ -46,10 +46,7 @@ function deletionOf(
           operationReference,
           valueFor: (resourceKey) =>
             VALUE_TYPES.HISTORY_DELETION.value.create({ resourceKey, resourceType, tenantId }),
-          unknownKey: (key) => ({
-            rejectionType: 'NOT_FOUND',
-            reason: `Expected to delete the history with key '${key}', but there is none`,
-          }),
+          unknownKey: (key) => `Expected to delete the history with key '${key}', but there is none`,
         },
         givenKey,
         caller,

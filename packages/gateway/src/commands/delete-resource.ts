@@ -194,10 +194,7 @@ function sendCommand(
       keyOfRecord: 'entity',
       operationReference: request.operationReference,
       valueFor: (resourceKey) => VALUE_TYPES.RESOURCE_DELETION.value.create({ resourceKey, ...draining }),
-      unknownKey: (key) => ({
-        rejectionType: 'NOT_FOUND',
-        reason: `Expected to delete resource but no resource found with key \`${key}\``,
-      }),
+      unknownKey: (key) => `Expected to delete resource but no resource found with key \`${key}\``,
     },
     request.resourceKey,
     caller,

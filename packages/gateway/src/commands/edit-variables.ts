@@ -91,10 +91,7 @@ export const editVariables: UnaryCommand<EditVariables, CorrectionReport> = {
               reportsOutcome: true,
               reportsResult: true,
             }),
-          unknownKey: (key) => ({
-            rejectionType: 'NOT_FOUND',
-            reason: `Expected to update variables for element with key '${key}', but no such element was found`,
-          }),
+          unknownKey: (key) => `Expected to update variables for element with key '${key}', but no such element was found`,
         },
         request.elementInstanceKey,
         caller,

@@ -37,10 +37,7 @@ export const failJob: UnaryCommand<FailJob> = {
                 variables: mask.variables(variables),
                 ...lease,
               }),
-            unknownKey: (key) => ({
-              rejectionType: 'NOT_FOUND',
-              reason: `Expected to fail job with key '${key}', but no such job was found`,
-            }),
+            unknownKey: (key) => `Expected to fail job with key '${key}', but no such job was found`,
           },
           request.jobKey,
           caller,

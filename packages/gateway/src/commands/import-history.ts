@@ -11,7 +11,7 @@ import {
   VALUE_TYPES,
   type HistoryEntry,
 } from '@grevy/protocol';
-import { GrpcError, StatusCode } from '../grpc/status.js';
+import { invalidArgument, unavailable } from '../errors.js';
 import { administratorCommand, requireTenants } from './import-access.js';
 
 export const importHistory = administratorCommand(
@@ -21,15 +21,13 @@ export const importHistory = administratorCommand(
     requireTenants(caller, [...new Set(entries.map(tenantOfHistoryEntry))]);
     const ids = partitions.current()?.ids;
     if (ids === undefined)
-      throw new GrpcError(
-        StatusCode.UNAVAILABLE,
+      throw unavailable(
         'Expected to import history, but the partitions are not known yet',
       );
     const partitionOf = (entry: HistoryEntry): number => partitionOfKey(keyOfHistoryEntry(entry));
     const stray = entries.find((entry) => !isDefinitionEntry(entry) && !ids.includes(partitionOf(entry)));
     if (stray !== undefined) {
-      throw new GrpcError(
-        StatusCode.INVALID_ARGUMENT,
+      throw invalidArgument(
         `Expected to import the history of key '${keyToText(keyOfHistoryEntry(stray))}', but there is no partition ${partitionOf(stray)}`,
       );
     }

@@ -17,8 +17,8 @@ import {
 } from '@grevy/protocol';
 import type { Caller } from '../caller.js';
 import type { CommandServices, UnaryCommand } from '../command.js';
-import { invalidArgument, rejected } from '../errors.js';
-import { GrpcError, StatusCode } from '../grpc/status.js';
+import { invalidArgument, rejected, unavailable } from '../errors.js';
+import { GrpcError } from '../grpc/status.js';
 import { HOLD_POLL_MS, HOLD_TIMEOUT_MS, MAX_BUNDLE_ID_LENGTH } from '../limits.js';
 import { administratorCommand, requireTenants } from './import-access.js';
 
@@ -175,8 +175,7 @@ async function pollUntil(
     const statuses = await statusesOf(caller, services);
     if (isReached(statuses)) return statuses;
     if (caller.gone || runtime.monotonicMs() >= deadline)
-      throw new GrpcError(
-        StatusCode.UNAVAILABLE,
+      throw unavailable(
         `The request was accepted, but not all partitions are ${goal} yet. Repeat it to wait longer.`,
       );
     await new Promise<void>((resolve) => runtime.after(HOLD_POLL_MS, resolve));

@@ -72,10 +72,7 @@ export const modifyProcessInstance: UnaryCommand<
             terminateInstructions,
             moveInstructions,
           }),
-        unknownKey: (key) => ({
-          rejectionType: 'NOT_FOUND',
-          reason: `Expected to modify process instance but no process instance found with key '${key}'`,
-        }),
+        unknownKey: (key) => `Expected to modify process instance but no process instance found with key '${key}'`,
       },
       request.processInstanceKey,
       caller,

@@ -14,8 +14,7 @@ import {
 } from '@grevy/protocol';
 import type { Caller } from '../caller.js';
 import type { CommandServices, UnaryCommand } from '../command.js';
-import { invalidArgument, permissionDenied } from '../errors.js';
-import { GrpcError, StatusCode } from '../grpc/status.js';
+import { invalidArgument, permissionDenied, unavailable } from '../errors.js';
 import { MAX_RESOLVED_SECRETS } from '../limits.js';
 import type { SecretOutcome } from '../secrets/secret-source.js';
 
@@ -86,8 +85,7 @@ export const listSecrets: UnaryCommand<OfTenant, readonly string[]> = {
     if (secrets.denial !== undefined) throw permissionDenied(`No secret is listed: ${secrets.denial}.`);
     const names = await secrets.names(tenantId).catch((error: unknown) => {
       logger.warn({ error }, 'The secret store cannot be listed');
-      throw new GrpcError(
-        StatusCode.UNAVAILABLE,
+      throw unavailable(
         'The secret store cannot be listed. The log of the server has the cause.',
       );
     });

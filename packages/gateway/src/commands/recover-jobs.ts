@@ -51,10 +51,7 @@ export const retryJobsNow: UnaryCommand<RetryJobsNow, number> = {
           VALUE_TYPES.JOB_RECOVERY.value.create(
             jobKey === undefined ? { processInstanceKey: key } : { jobKey: key },
           ),
-        unknownKey: (key) => ({
-          rejectionType: 'NOT_FOUND',
-          reason: `Expected to retry ${noun} with key '${key}', but no such ${noun} was found`,
-        }),
+        unknownKey: (key) => `Expected to retry ${noun} with key '${key}', but no such ${noun} was found`,
       },
       givenKey,
       caller,

@@ -17,10 +17,7 @@ export const resolveIncident: UnaryCommand<ResolveIncident> = {
         keyOfRecord: 'entity',
         operationReference,
         valueFor: () => VALUE_TYPES.INCIDENT.value.create({}),
-        unknownKey: (key) => ({
-          rejectionType: 'NOT_FOUND',
-          reason: `Expected to resolve incident with key '${key}', but no such incident was found`,
-        }),
+        unknownKey: (key) => `Expected to resolve incident with key '${key}', but no such incident was found`,
       },
       incidentKey,
       caller,

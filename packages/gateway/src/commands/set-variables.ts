@@ -30,10 +30,7 @@ export const setVariables: UnaryCommand<SetVariables, { readonly key: Key }> = {
             keepsMaskedValues,
             maskedVariables: masksForEngine([variables], caller.access, settings),
           }),
-        unknownKey: (elementInstanceKey) => ({
-          rejectionType: 'NOT_FOUND',
-          reason: `Expected to update variables for element with key '${elementInstanceKey}', but no such element was found`,
-        }),
+        unknownKey: (elementInstanceKey) => `Expected to update variables for element with key '${elementInstanceKey}', but no such element was found`,
       },
       request.elementInstanceKey,
       caller,

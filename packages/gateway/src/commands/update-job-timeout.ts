@@ -19,10 +19,7 @@ export const updateJobTimeout: UnaryCommand<UpdateJobTimeout> = {
         keyOfRecord: 'entity',
         operationReference,
         valueFor: () => VALUE_TYPES.JOB.value.create({ timeout: saturatedDurationMs(timeoutMs), leaseToken }),
-        unknownKey: (key) => ({
-          rejectionType: 'NOT_FOUND',
-          reason: `Expected to update job deadline with key '${key}', but no such job was found`,
-        }),
+        unknownKey: (key) => `Expected to update job deadline with key '${key}', but no such job was found`,
       },
       jobKey,
       caller,

@@ -52,10 +52,7 @@ export const updateJob: UnaryCommand<UpdateJob> = {
           keyOfRecord: 'entity',
           operationReference,
           valueFor: () => VALUE_TYPES.JOB.value.create({ ...changes, leaseToken }),
-          unknownKey: (key) => ({
-            rejectionType: 'NOT_FOUND',
-            reason: `Expected to update job with key '${key}', but no such job was found`,
-          }),
+          unknownKey: (key) => `Expected to update job with key '${key}', but no such job was found`,
         },
         jobKey,
         // Only a change of retries counts as a repair, which needs fewer rights, because a shorter timeout could make the job run

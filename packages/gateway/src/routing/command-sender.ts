@@ -54,8 +54,10 @@ export interface KeyedCommand<V extends ValueType> {
   readonly keyOfRecord: 'entity' | 'none';
   readonly operationReference?: bigint | undefined;
   valueFor(key: Key): ValueOf<V>;
-  /** Returns the rejection that the engine would give for a key that does not exist. */
-  unknownKey(keyText: string): { readonly rejectionType: RejectionType; readonly reason: string };
+  /** The reason with which the engine rejects a key that no entity has. */
+  unknownKey(keyText: string): string;
+  /** The type of that rejection; NOT_FOUND by default. */
+  readonly unknownKeyRejection?: RejectionType;
 }
 
 /** The response record of a command with this value type. */
@@ -118,7 +120,8 @@ export class CommandSender {
   ): Promise<never> {
     const hasPartitionBits = typeof key !== 'bigint' || BigInt.asIntN(64, key) === key;
     if (hasPartitionBits) await this.#leaderOf(partitionOfGivenKey(key), command, this.#deadline(), caller);
-    throw rejected({ intent: command.intent, ...command.unknownKey(givenKeyText(key)) });
+    const { intent, unknownKeyRejection: rejectionType = 'NOT_FOUND' } = command;
+throw rejected({ intent, rejectionType, reason: command.unknownKey(givenKeyText(key)) });
   }
 
   /**
