@@ -16,7 +16,7 @@ import {
   AUDIT_LOG_RESULTS,
   BATCH_OPERATION_TYPES,
 } from '../types/enumerations.js';
-import { resource } from './resource.js';
+import { choiceField, resource } from './resource.js';
 
 export const auditLogResource = resource(
   { filter: 'AuditLogFilter', searchResult: 'AuditLogResult' },
@@ -25,16 +25,8 @@ export const auditLogResource = resource(
     processDefinitionKey: { result: nullable(key), filter: keyComparisons, sort: true },
     processInstanceKey: { result: nullable(key), filter: keyComparisons, sort: true },
     elementInstanceKey: { result: nullable(key), filter: keyComparisons, sort: true },
-    operationType: {
-      result: choice(...AUDIT_LOG_OPERATION_TYPES),
-      filter: choiceComparisons(...AUDIT_LOG_OPERATION_TYPES),
-      sort: true,
-    },
-    result: {
-      result: choice(...AUDIT_LOG_RESULTS),
-      filter: choiceComparisons(...AUDIT_LOG_RESULTS),
-      sort: true,
-    },
+    operationType: { ...choiceField(AUDIT_LOG_OPERATION_TYPES), sort: true },
+    result: { ...choiceField(AUDIT_LOG_RESULTS), sort: true },
     timestamp: { result: date, filter: dateComparisons, sort: true },
     actorId: { result: nullable(text), filter: textComparisons, sort: true },
     actorType: {
@@ -44,17 +36,9 @@ export const auditLogResource = resource(
     },
     agentElementId: { result: nullable(text), filter: textComparisons },
     entityKey: { result: text, filter: basicComparisons, sort: true },
-    entityType: {
-      result: choice(...AUDIT_LOG_ENTITY_TYPES),
-      filter: choiceComparisons(...AUDIT_LOG_ENTITY_TYPES),
-      sort: true,
-    },
+    entityType: { ...choiceField(AUDIT_LOG_ENTITY_TYPES), sort: true },
     tenantId: { result: nullable(text), filter: textComparisons, sort: true },
-    category: {
-      result: choice(...AUDIT_LOG_CATEGORYS),
-      filter: choiceComparisons(...AUDIT_LOG_CATEGORYS),
-      sort: true,
-    },
+    category: { ...choiceField(AUDIT_LOG_CATEGORYS), sort: true },
     deploymentKey: { result: nullable(key), filter: keyComparisons },
     formKey: { result: nullable(key), filter: keyComparisons },
     resourceKey: { result: nullable(key), filter: keyComparisons },

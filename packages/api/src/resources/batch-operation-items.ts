@@ -3,7 +3,7 @@ import { basicComparisons, choiceComparisons, keyComparisons } from '../schema/c
 import { choice, date, key, text } from '../schema/scalars.js';
 import { nullable, type Read } from '../schema/schema.js';
 import { BATCH_OPERATION_ITEM_STATES, BATCH_OPERATION_TYPES } from '../types/enumerations.js';
-import { resource } from './resource.js';
+import { choiceField, resource } from './resource.js';
 
 export const batchOperationItemResource = resource(
   { filter: 'BatchOperationItemFilter', searchResult: 'BatchOperationItemResponse' },
@@ -16,10 +16,7 @@ export const batchOperationItemResource = resource(
       filter: choiceComparisons(...BATCH_OPERATION_ITEM_STATES),
       sort: true,
     },
-    operationType: {
-      result: choice(...BATCH_OPERATION_TYPES),
-      filter: choiceComparisons(...BATCH_OPERATION_TYPES),
-    },
+    operationType: choiceField(BATCH_OPERATION_TYPES),
     rootProcessInstanceKey: { result: nullable(key) },
     processedDate: { result: nullable(date), sort: true },
     errorMessage: { result: nullable(text) },

@@ -8,7 +8,7 @@ import {
   BATCH_OPERATION_STATES,
   BATCH_OPERATION_TYPES,
 } from '../types/enumerations.js';
-import { resource } from './resource.js';
+import { choiceField, resource } from './resource.js';
 
 const batchOperationError = named(
   'BatchOperationError',
@@ -24,11 +24,7 @@ export const batchOperationResource = resource(
   {
     batchOperationKey: { result: text, filter: basicComparisons, sort: true },
     operationType: { filter: choiceComparisons(...BATCH_OPERATION_TYPES), sort: true },
-    state: {
-      result: choice(...BATCH_OPERATION_STATES),
-      filter: choiceComparisons(...BATCH_OPERATION_STATES),
-      sort: true,
-    },
+    state: { ...choiceField(BATCH_OPERATION_STATES), sort: true },
     actorType: {
       result: nullable(choice(...AUDIT_LOG_ACTOR_TYPES)),
       filter: choice(...AUDIT_LOG_ACTOR_TYPES),

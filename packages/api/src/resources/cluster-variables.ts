@@ -1,10 +1,10 @@
 /** Cluster variables. A request has any JSON as value, and a response has its JSON text. */
-import { choiceComparisons, contentComparisons, textComparisons } from '../schema/comparisons.js';
+import { contentComparisons, textComparisons } from '../schema/comparisons.js';
 import { mapOf, object } from '../schema/composites.js';
 import { entryConditions } from '../schema/filter.js';
 import { anyJson, choice, flag, text, textOrNumber } from '../schema/scalars.js';
 import { named, nullable, optional, type Read } from '../schema/schema.js';
-import { resource } from './resource.js';
+import { choiceField, resource } from './resource.js';
 
 const SCOPES = ['GLOBAL', 'TENANT'] as const;
 const KINDS = ['JSON', 'SECRET_REFERENCE'] as const;
@@ -20,10 +20,10 @@ export const clusterVariableResource = resource(
   {
     name: { result: text, filter: textComparisons, sort: true },
     value: { result: text, filter: contentComparisons, sort: true },
-    scope: { result: choice(...SCOPES), filter: choiceComparisons(...SCOPES), sort: true },
+    scope: { ...choiceField(SCOPES), sort: true },
     tenantId: { result: nullable(text), filter: textComparisons, sort: true },
     isTruncated: { result: flag, only: 'search', filter: flag },
-    kind: { result: choice(...KINDS), filter: choiceComparisons(...KINDS) },
+    kind: choiceField(KINDS),
     metadata: { result: metadata, filter: entryConditions('metadata') },
   },
 );

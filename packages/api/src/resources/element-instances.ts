@@ -1,9 +1,9 @@
 /** Element instances. */
-import { choiceComparisons, dateComparisons, textComparisons } from '../schema/comparisons.js';
+import { dateComparisons, textComparisons } from '../schema/comparisons.js';
 import { choice, date, flag, key, text } from '../schema/scalars.js';
 import { nullable, type Read } from '../schema/schema.js';
 import { ELEMENT_INSTANCE_STATES, ELEMENT_TYPES } from '../types/enumerations.js';
-import { resource } from './resource.js';
+import { choiceField, resource } from './resource.js';
 
 export const elementInstanceResource = resource(
   {
@@ -13,11 +13,7 @@ export const elementInstanceResource = resource(
   },
   {
     processDefinitionId: { result: text, filter: text, sort: true },
-    state: {
-      result: choice(...ELEMENT_INSTANCE_STATES),
-      filter: choiceComparisons(...ELEMENT_INSTANCE_STATES),
-      sort: true,
-    },
+    state: { ...choiceField(ELEMENT_INSTANCE_STATES), sort: true },
     type: { result: choice(...ELEMENT_TYPES), filter: choice(...ELEMENT_TYPES), sort: true },
     elementId: { result: text, filter: textComparisons, sort: true },
     elementName: { result: text, filter: textComparisons, sort: true },

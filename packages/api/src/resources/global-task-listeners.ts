@@ -4,7 +4,7 @@ import { listOf, object } from '../schema/composites.js';
 import { itemConditions } from '../schema/filter.js';
 import { choice, flag, integer, text } from '../schema/scalars.js';
 import { named, optional, type Read } from '../schema/schema.js';
-import { resource } from './resource.js';
+import { choiceField, resource } from './resource.js';
 
 const EVENT_TYPES = ['all', 'creating', 'assigning', 'updating', 'completing', 'canceling'] as const;
 const SOURCES = ['CONFIGURATION', 'API'] as const;
@@ -21,7 +21,7 @@ export const globalTaskListenerResource = resource(
     retries: { result: integer, filter: integerComparisons },
     afterNonGlobal: { result: flag, filter: flag, sort: true },
     priority: { result: integer, filter: integerComparisons, sort: true },
-    source: { result: choice(...SOURCES), filter: choiceComparisons(...SOURCES), sort: true },
+    source: { ...choiceField(SOURCES), sort: true },
   },
 );
 

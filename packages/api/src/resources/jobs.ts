@@ -1,16 +1,10 @@
 /** Jobs. */
-import {
-  choiceComparisons,
-  dateComparisons,
-  integerComparisons,
-  keyComparisons,
-  textComparisons,
-} from '../schema/comparisons.js';
+import { dateComparisons, integerComparisons, keyComparisons, textComparisons } from '../schema/comparisons.js';
 import { mapOf } from '../schema/composites.js';
-import { choice, date, flag, integer, key, text } from '../schema/scalars.js';
+import { date, flag, integer, key, text } from '../schema/scalars.js';
 import { nullable, type Read } from '../schema/schema.js';
 import { JOB_KINDS, JOB_LISTENER_EVENT_TYPES, JOB_STATES } from '../types/enumerations.js';
-import { resource } from './resource.js';
+import { choiceField, resource } from './resource.js';
 
 export const jobResource = resource(
   { filter: 'JobFilter', searchResult: 'JobSearchResult' },
@@ -25,17 +19,13 @@ export const jobResource = resource(
     hasFailedWithRetriesLeft: { result: flag, filter: flag, sort: true },
     isDenied: { result: nullable(flag), filter: flag, sort: true },
     jobKey: { result: key, filter: keyComparisons, sort: true },
-    kind: { result: choice(...JOB_KINDS), filter: choiceComparisons(...JOB_KINDS), sort: true },
-    listenerEventType: {
-      result: choice(...JOB_LISTENER_EVENT_TYPES),
-      filter: choiceComparisons(...JOB_LISTENER_EVENT_TYPES),
-      sort: true,
-    },
+    kind: { ...choiceField(JOB_KINDS), sort: true },
+    listenerEventType: { ...choiceField(JOB_LISTENER_EVENT_TYPES), sort: true },
     processDefinitionId: { result: text, filter: textComparisons, sort: true },
     processDefinitionKey: { result: key, filter: keyComparisons, sort: true },
     processInstanceKey: { result: key, filter: keyComparisons, sort: true },
     retries: { result: integer, filter: integerComparisons, sort: true },
-    state: { result: choice(...JOB_STATES), filter: choiceComparisons(...JOB_STATES), sort: true },
+    state: { ...choiceField(JOB_STATES), sort: true },
     tenantId: { result: text, filter: textComparisons, sort: true },
     type: { result: text, filter: textComparisons, sort: true },
     worker: { result: text, filter: textComparisons, sort: true },

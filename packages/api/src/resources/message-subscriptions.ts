@@ -1,16 +1,10 @@
 /** Subscriptions that wait for a message, or have waited for one. */
-import {
-  choiceComparisons,
-  dateComparisons,
-  integerComparisons,
-  keyComparisons,
-  textComparisons,
-} from '../schema/comparisons.js';
+import { dateComparisons, integerComparisons, keyComparisons, textComparisons } from '../schema/comparisons.js';
 import { mapOf } from '../schema/composites.js';
-import { choice, date, integer, key, text } from '../schema/scalars.js';
+import { date, integer, key, text } from '../schema/scalars.js';
 import { nullable, type Read } from '../schema/schema.js';
 import { MESSAGE_SUBSCRIPTION_STATES } from '../types/enumerations.js';
-import { resource } from './resource.js';
+import { choiceField, resource } from './resource.js';
 
 const TYPES = ['START_EVENT', 'PROCESS_EVENT'] as const;
 
@@ -23,18 +17,14 @@ export const messageSubscriptionResource = resource(
     processInstanceKey: { result: nullable(key), filter: keyComparisons, sort: true },
     elementId: { result: text, filter: textComparisons, sort: true },
     elementInstanceKey: { result: nullable(key), filter: keyComparisons, sort: true },
-    messageSubscriptionState: {
-      result: choice(...MESSAGE_SUBSCRIPTION_STATES),
-      filter: choiceComparisons(...MESSAGE_SUBSCRIPTION_STATES),
-      sort: true,
-    },
+    messageSubscriptionState: { ...choiceField(MESSAGE_SUBSCRIPTION_STATES), sort: true },
     lastUpdatedDate: { result: date, filter: dateComparisons, sort: true },
     messageName: { result: text, filter: textComparisons, sort: true },
     correlationKey: { result: nullable(text), filter: textComparisons, sort: true },
     tenantId: { result: text, filter: textComparisons, sort: true },
     rootProcessInstanceKey: { result: nullable(key) },
     businessId: { result: nullable(text), filter: textComparisons, sort: true },
-    messageSubscriptionType: { result: choice(...TYPES), filter: choiceComparisons(...TYPES), sort: true },
+    messageSubscriptionType: { ...choiceField(TYPES), sort: true },
     processDefinitionName: { result: nullable(text), filter: textComparisons, sort: true },
     processDefinitionVersion: { result: nullable(integer), filter: integerComparisons, sort: true },
     toolName: { result: nullable(text), filter: textComparisons, sort: true },

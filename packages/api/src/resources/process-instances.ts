@@ -14,14 +14,14 @@ import {
   valueConditions,
   variableConditions,
 } from '../schema/filter.js';
-import { choice, date, flag, integer, key, text } from '../schema/scalars.js';
+import { date, flag, integer, key, text } from '../schema/scalars.js';
 import { named, nullable, type Read } from '../schema/schema.js';
 import {
   ELEMENT_INSTANCE_STATES,
   PROCESS_INSTANCE_STATES,
   RUNNING_INSTANCE_STATES,
 } from '../types/enumerations.js';
-import { resource } from './resource.js';
+import { choiceField, resource } from './resource.js';
 
 export const processInstanceResource = resource(
   {
@@ -32,11 +32,7 @@ export const processInstanceResource = resource(
   {
     startDate: { result: date, filter: dateComparisons, sort: true },
     endDate: { result: nullable(date), filter: dateComparisons, sort: true },
-    state: {
-      result: choice(...PROCESS_INSTANCE_STATES),
-      filter: choiceComparisons(...PROCESS_INSTANCE_STATES),
-      sort: true,
-    },
+    state: { ...choiceField(PROCESS_INSTANCE_STATES), sort: true },
     /**
      * A Grevy extension: whether the instance ended during a gap in the history. The published API has no such state, so the
      * state is `TERMINATED`.

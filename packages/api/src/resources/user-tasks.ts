@@ -1,22 +1,16 @@
 /** User tasks. */
-import {
-  choiceComparisons,
-  dateComparisons,
-  integerComparisons,
-  keyComparisons,
-  textComparisons,
-} from '../schema/comparisons.js';
+import { dateComparisons, integerComparisons, keyComparisons, textComparisons } from '../schema/comparisons.js';
 import { listOf, mapOf } from '../schema/composites.js';
 import { localVariableConditions, tagConditions, variableConditions } from '../schema/filter.js';
-import { choice, date, integer, key, text } from '../schema/scalars.js';
+import { date, integer, key, text } from '../schema/scalars.js';
 import { nullable, type Read } from '../schema/schema.js';
 import { USER_TASK_STATES } from '../types/enumerations.js';
-import { resource } from './resource.js';
+import { choiceField, resource } from './resource.js';
 
 export const userTaskResource = resource(
   { filter: 'UserTaskFilter', alternative: 'UserTaskFilterFields', searchResult: 'UserTaskResult' },
   {
-    state: { result: choice(...USER_TASK_STATES), filter: choiceComparisons(...USER_TASK_STATES) },
+    state: choiceField(USER_TASK_STATES),
     assignee: { result: nullable(text), filter: textComparisons },
     priority: { result: integer, filter: integerComparisons, sort: true },
     elementId: { result: text, filter: text },
