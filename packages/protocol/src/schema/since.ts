@@ -62,47 +62,21 @@ export const SINCE_8_10: Since = { featureLevel: FEATURE_LEVELS.ENGINE_OF_8_10, 
 export const SHOWN_SINCE_8_9: Since = { featureLevel: FEATURE_LEVELS.INITIAL, recordFormat: '8.9' };
 
 /** Marks the records and fields that only the engine reads. */
-export const STORED_ONLY: Since = { featureLevel: FEATURE_LEVELS.INITIAL, recordFormat: undefined };
-export const STORED_ONLY_SINCE_8_9: Since = {
-  featureLevel: FEATURE_LEVELS.ENGINE_OF_8_9,
-  recordFormat: undefined,
-};
-export const STORED_ONLY_SINCE_HARDENING: Since = {
-  featureLevel: FEATURE_LEVELS.HARDENING,
-  recordFormat: undefined,
-};
-export const STORED_ONLY_SINCE_8_10: Since = {
-  featureLevel: FEATURE_LEVELS.ENGINE_OF_8_10,
-  recordFormat: undefined,
-};
-export const STORED_ONLY_SINCE_1_1: Since = {
-  featureLevel: FEATURE_LEVELS.GREVY_1_1,
-  recordFormat: undefined,
-};
-export const STORED_ONLY_SINCE_1_2: Since = {
-  featureLevel: FEATURE_LEVELS.GREVY_1_2,
-  recordFormat: undefined,
-};
-export const STORED_ONLY_SINCE_1_3: Since = {
-  featureLevel: FEATURE_LEVELS.GREVY_1_3,
-  recordFormat: undefined,
-};
-export const STORED_ONLY_SINCE_1_4: Since = {
-  featureLevel: FEATURE_LEVELS.GREVY_1_4,
-  recordFormat: undefined,
-};
-export const STORED_ONLY_SINCE_1_5: Since = {
-  featureLevel: FEATURE_LEVELS.GREVY_1_5,
-  recordFormat: undefined,
-};
-export const STORED_ONLY_SINCE_1_6: Since = {
-  featureLevel: FEATURE_LEVELS.GREVY_1_6,
-  recordFormat: undefined,
-};
-export const STORED_ONLY_SINCE_1_7: Since = {
-  featureLevel: FEATURE_LEVELS.GREVY_1_7,
-  recordFormat: undefined,
-};
+export const STORED_ONLY = storedOnlySince(FEATURE_LEVELS.INITIAL);
+export const STORED_ONLY_SINCE_8_9 = storedOnlySince(FEATURE_LEVELS.ENGINE_OF_8_9);
+export const STORED_ONLY_SINCE_HARDENING = storedOnlySince(FEATURE_LEVELS.HARDENING);
+export const STORED_ONLY_SINCE_8_10 = storedOnlySince(FEATURE_LEVELS.ENGINE_OF_8_10);
+export const STORED_ONLY_SINCE_1_1 = storedOnlySince(FEATURE_LEVELS.GREVY_1_1);
+export const STORED_ONLY_SINCE_1_2 = storedOnlySince(FEATURE_LEVELS.GREVY_1_2);
+export const STORED_ONLY_SINCE_1_3 = storedOnlySince(FEATURE_LEVELS.GREVY_1_3);
+export const STORED_ONLY_SINCE_1_4 = storedOnlySince(FEATURE_LEVELS.GREVY_1_4);
+export const STORED_ONLY_SINCE_1_5 = storedOnlySince(FEATURE_LEVELS.GREVY_1_5);
+export const STORED_ONLY_SINCE_1_6 = storedOnlySince(FEATURE_LEVELS.GREVY_1_6);
+export const STORED_ONLY_SINCE_1_7 = storedOnlySince(FEATURE_LEVELS.GREVY_1_7);
+
+function storedOnlySince(featureLevel: number): Since {
+  return { featureLevel, recordFormat: undefined };
+}
 
 export function isShownIn(format: RecordFormat, { recordFormat }: Since): boolean {
   return recordFormat !== undefined && RECORD_FORMATS.indexOf(recordFormat) <= RECORD_FORMATS.indexOf(format);
