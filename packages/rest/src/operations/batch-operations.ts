@@ -32,7 +32,6 @@ function control(name: string, summary: string, intent: ControlBatchOperation['i
     response: NO_CONTENT,
     handle: async ({ path: { batchOperationKey } }, call) => {
       await changeBatchOperation(call, batchOperationKey, intent);
-      return undefined;
     },
   });
 }

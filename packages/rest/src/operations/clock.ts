@@ -35,7 +35,6 @@ export const CLOCK_OPERATIONS = [
     response: NO_CONTENT,
     handle: async ({ body }, call) => {
       await call.send(setClock, body);
-      return undefined;
     },
   }),
   operation({
@@ -47,7 +46,6 @@ export const CLOCK_OPERATIONS = [
     response: NO_CONTENT,
     handle: async (_request, call) => {
       await call.send(setClock, { timestamp: undefined });
-      return undefined;
     },
   }),
 ];

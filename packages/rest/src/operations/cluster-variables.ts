@@ -89,7 +89,6 @@ function operationsOf(path: ScopePath, what: string): readonly Operation[] {
       response: NO_CONTENT,
       handle: async ({ path: parameters }, call) => {
         await change({ intent: 'DELETE', tenantId: tenantIn(parameters), name: parameters.name }, call);
-        return undefined;
       },
     }),
   ];

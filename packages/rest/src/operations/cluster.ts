@@ -32,7 +32,6 @@ export const CLUSTER_OPERATIONS = [
         partitions.some(({ leader, health }) => leader && health === 'HEALTHY'),
       );
       if (!isServing) throw unavailable('No partition has a healthy leader.');
-      return undefined;
     },
   }),
   operation({

@@ -117,7 +117,6 @@ export const DECISION_OPERATIONS = [
         operationReference,
       });
       await call.reachedBy(readModel, POSITION_TIMEOUT_MS);
-      return undefined;
     },
   }),
 ];

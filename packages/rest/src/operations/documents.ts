@@ -109,7 +109,6 @@ export const DOCUMENT_OPERATIONS = [
     handle: async ({ path, query }, call) => {
       const store = storeOf(call.services.documents, query.storeId);
       await store.remove(await store.get(path.documentId));
-      return undefined;
     },
   }),
   operation({

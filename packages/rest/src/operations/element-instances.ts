@@ -32,7 +32,6 @@ export const ELEMENT_INSTANCE_OPERATIONS = [
         local: body.local,
         operationReference: body.operationReference,
       });
-      return undefined;
     },
   }),
   operation({
@@ -48,7 +47,6 @@ export const ELEMENT_INSTANCE_OPERATIONS = [
         adHocSubProcessInstanceKey: givenKey(path.adHocSubProcessInstanceKey),
         ...body,
       });
-      return undefined;
     },
   }),
 ];

@@ -49,7 +49,6 @@ export const GLOBAL_TASK_LISTENER_OPERATIONS: readonly Operation[] = [
     response: NO_CONTENT,
     handle: async ({ path: { id } }, call) => {
       await call.send(changeGlobalListener, { id, intent: 'DELETE' });
-      return undefined;
     },
   }),
 ];

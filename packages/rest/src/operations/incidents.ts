@@ -43,7 +43,6 @@ export const INCIDENT_OPERATIONS = [
         incidentKey: givenKey(path.incidentKey),
         operationReference: body.operationReference,
       });
-      return undefined;
     },
   }),
   operation({

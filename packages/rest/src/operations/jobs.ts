@@ -58,7 +58,6 @@ export const JOB_OPERATIONS = [
         result: body.result,
         businessId: body.businessId,
       });
-      return undefined;
     },
   }),
   operation({
@@ -78,7 +77,6 @@ export const JOB_OPERATIONS = [
         retryBackoffMs: Number(body.retryBackOff),
         variables: body.variables ?? '',
       });
-      return undefined;
     },
   }),
   operation({
@@ -97,7 +95,6 @@ export const JOB_OPERATIONS = [
         errorMessage: body.errorMessage ?? '',
         variables: body.variables ?? '',
       });
-      return undefined;
     },
   }),
   operation({
@@ -115,7 +112,6 @@ export const JOB_OPERATIONS = [
         ...changesetOf(body.changeset),
         operationReference: body.operationReference,
       });
-      return undefined;
     },
   }),
   operation({

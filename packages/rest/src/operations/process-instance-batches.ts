@@ -107,7 +107,6 @@ export const PROCESS_INSTANCE_BATCH_OPERATIONS = [
         operationReference,
       });
       await call.reachedBy(readModel, POSITION_TIMEOUT_MS);
-      return undefined;
     },
   }),
   operation({

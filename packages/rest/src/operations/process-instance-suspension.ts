@@ -40,7 +40,6 @@ export const SUSPENSION_OPERATIONS = CHANGES.flatMap(
       response: NO_CONTENT,
       handle: async ({ path, body }, call) => {
         await call.send(command, { ...body, processInstanceKey: givenKey(path.processInstanceKey) });
-        return undefined;
       },
     }),
     operation({

@@ -83,7 +83,6 @@ export const PROCESS_INSTANCE_OPERATIONS = [
         skipListeners: body.skipListeners,
       };
       await call.send(cancelProcessInstance, request);
-      return undefined;
     },
   }),
   operation({
@@ -99,7 +98,6 @@ export const PROCESS_INSTANCE_OPERATIONS = [
         processInstanceKey: givenKey(path.processInstanceKey),
         businessId,
       });
-      return undefined;
     },
   }),
   operation({
@@ -112,7 +110,6 @@ export const PROCESS_INSTANCE_OPERATIONS = [
     response: NO_CONTENT,
     handle: async ({ path: { processInstanceKey }, body }, call) => {
       await call.send(modifyProcessInstance, modificationOf(processInstanceKey, body));
-      return undefined;
     },
   }),
   operation({
@@ -131,7 +128,6 @@ export const PROCESS_INSTANCE_OPERATIONS = [
         mappingInstructions,
         operationReference: body.operationReference,
       });
-      return undefined;
     },
   }),
   incidentsWithin('/process-instances/{processInstanceKey}/incidents/search', 'process-instances'),

@@ -53,7 +53,6 @@ export const USER_TASK_OPERATIONS = [
         userTaskKey: givenKey(userTaskKey),
         assignee: body.assignee ?? '',
       });
-      return undefined;
     },
   }),
   operation({
@@ -65,7 +64,6 @@ export const USER_TASK_OPERATIONS = [
     response: NO_CONTENT,
     handle: async ({ path: { userTaskKey } }, call) => {
       await call.send(unassignUserTask, { userTaskKey: givenKey(userTaskKey) });
-      return undefined;
     },
   }),
   operation({
@@ -82,7 +80,6 @@ export const USER_TASK_OPERATIONS = [
         changeset: changeset ?? {},
         action,
       });
-      return undefined;
     },
   }),
   operation({
@@ -100,7 +97,6 @@ export const USER_TASK_OPERATIONS = [
         keptValues,
         action,
       });
-      return undefined;
     },
   }),
   operation({

@@ -59,7 +59,6 @@ export const CLUSTER_STATUS_OPERATIONS = [
         call,
       );
       logger.warn({}, 'The restored copy is released. Each broker acts as production from its next start on');
-      return undefined;
     },
   }),
 ];

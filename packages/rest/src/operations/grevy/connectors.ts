@@ -57,7 +57,6 @@ export const CONNECTOR_OPERATIONS = [
             isPermitted(access.permissions, REPORTS, processDefinitionId),
         ),
       });
-      return undefined;
     },
   }),
   operation({

@@ -38,7 +38,6 @@ export const HISTORY_IMPORT_OPERATIONS = [
     response: NO_CONTENT,
     async handle({ body }, call) {
       await call.send(importHistory, body.entries);
-      return undefined;
     },
   }),
 ];

@@ -105,7 +105,6 @@ export const PEOPLE_OPERATIONS = [
     response: NO_CONTENT,
     handle: async ({ path: { username } }, call) => {
       await call.send(markAsLeft, { username });
-      return undefined;
     },
   }),
   operation({
@@ -118,7 +117,6 @@ export const PEOPLE_OPERATIONS = [
     response: NO_CONTENT,
     handle: async ({ path: { username } }, call) => {
       await call.send(markAsReturned, { username });
-      return undefined;
     },
   }),
   operation({
@@ -131,7 +129,6 @@ export const PEOPLE_OPERATIONS = [
     response: NO_CONTENT,
     handle: async ({ path: { username } }, call) => {
       await call.send(deletePerson, { username });
-      return undefined;
     },
   }),
   operation({
@@ -145,7 +142,6 @@ export const PEOPLE_OPERATIONS = [
     handle: async ({ path: { userTaskKey }, body: { groupId } }, call) => {
       await checkGroupExists(groupId, call);
       await call.send(assignUserTaskToGroup, { userTaskKey: givenKey(userTaskKey), groupId });
-      return undefined;
     },
   }),
 ];

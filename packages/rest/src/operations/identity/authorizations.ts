@@ -53,7 +53,6 @@ export const AUTHORIZATION_OPERATIONS: readonly Operation[] = [
     response: NO_CONTENT,
     handle: async ({ path: { authorizationKey }, body }, call) => {
       await call.send(changeAuthorization, { ...body, authorizationKey, intent: 'UPDATE' });
-      return undefined;
     },
   }),
   operation({
@@ -65,7 +64,6 @@ export const AUTHORIZATION_OPERATIONS: readonly Operation[] = [
     response: NO_CONTENT,
     handle: async ({ path: { authorizationKey } }, call) => {
       await call.send(changeAuthorization, { authorizationKey, intent: 'DELETE' });
-      return undefined;
     },
   }),
 ];

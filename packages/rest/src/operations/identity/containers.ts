@@ -70,7 +70,6 @@ function operationsOf(containerType: ContainerType, createRequest: Schema<Fields
       response: NO_CONTENT,
       handle: async ({ path }, call) => {
         await call.send(changeContainer, { intent: 'DELETE', containerType, id: idIn(path) });
-        return undefined;
       },
     }),
   ];

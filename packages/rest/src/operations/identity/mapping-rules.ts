@@ -46,7 +46,6 @@ export const MAPPING_RULE_OPERATIONS: readonly Operation[] = [
     response: NO_CONTENT,
     handle: async ({ path: { mappingRuleId } }, call) => {
       await call.send(changeMappingRule, { mappingRuleId, intent: 'DELETE' });
-      return undefined;
     },
   }),
 ];

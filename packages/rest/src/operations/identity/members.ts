@@ -58,7 +58,6 @@ function operationsOf(containerType: ContainerType, memberType: OwnerType): read
           memberType,
           memberId: parameterOf(path, memberIdName),
         });
-        return undefined;
       },
     });
   const membersOf = ({ memberships }: IdentityData, containerId: string) =>

@@ -47,7 +47,6 @@ export const USER_OPERATIONS: readonly Operation[] = [
     response: NO_CONTENT,
     handle: async ({ path: { username } }, call) => {
       await call.send(changeUser, { username, intent: 'DELETE' });
-      return undefined;
     },
   }),
   operation({
