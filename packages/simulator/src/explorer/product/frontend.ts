@@ -3,12 +3,13 @@ import { createHash } from 'node:crypto';
 import type { Logger, PasswordHashing, SecretSource } from '@grevy/gateway';
 import type { ReadModel } from '@grevy/read-model';
 import { DocumentStore, type ObjectStorage, type ServerState } from '@grevy/rest';
-import { assemble, portlessFrontend } from '@grevy/server/assembly';
+import { assemble } from '@grevy/server/assembly';
 import type { StartedBroker } from '../../simulated-brokers.js';
 import { SECRET_NAME, SECRET_VALUE_PREFIX } from '../models/names.js';
 import type { Request } from '../product.js';
 import { sendGrpc } from './grpc-call.js';
 import type { MessageReader, OpenCall } from './open-call.js';
+import { portlessFrontend } from './portless-frontend.js';
 import type { ProductSettings } from './product-settings.js';
 import { sendRest } from './rest-call.js';
 

@@ -9,10 +9,7 @@ import {
   openGateway,
 } from '@grevy/gateway';
 import { openRestApi, type RestApi, type RestServerSettings } from '@grevy/rest';
-import { WorkerSurvey } from '../cluster/worker-survey.js';
-import { STOP_GRACE_MS } from '../limits.js';
-import { gatewayOptionsOf, type RestBackend, restOptionsOf } from './api-options.js';
-import type { Frontend } from './assemble.js';
+import { type Frontend, gatewayOptionsOf, type RestBackend, restOptionsOf, STOP_GRACE_MS, WorkerSurvey } from '@grevy/server/assembly';
 
 export interface PortlessApis {
   readonly grpcMethods: readonly GuardedMethod[];
