@@ -19,7 +19,7 @@ export class RejectionError extends GrpcError {
     readonly reason: string,
   ) {
     const code = CODES_OF_REJECTIONS[rejectionType] ?? StatusCode.UNKNOWN;
-super(code, rejectionMessage(intent, rejectionType, reason));
+    super(code, rejectionMessage(intent, rejectionType, reason));
   }
 }
 
@@ -199,9 +199,7 @@ export function tenantsUnknown(rpc: string, tenantId: string): GrpcError {
 }
 
 export function tenantNotAuthorized(rpc: string, tenantId: string): GrpcError {
-  return permissionDenied(
-    tenantFrame(rpc, tenantId, 'tenant is not authorized to perform this request'),
-  );
+  return permissionDenied(tenantFrame(rpc, tenantId, 'tenant is not authorized to perform this request'));
 }
 
 export function permissionDenied(reason: string): GrpcError {

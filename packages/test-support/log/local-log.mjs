@@ -46,7 +46,6 @@ export class LocalLog {
     return this.#log.end.position;
   }
 
-
   append(request) {
     return this.#writer.append(request).then(refuseFenced);
   }

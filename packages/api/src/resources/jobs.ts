@@ -1,5 +1,10 @@
 /** Jobs. */
-import { dateComparisons, integerComparisons, keyComparisons, textComparisons } from '../schema/comparisons.js';
+import {
+  dateComparisons,
+  integerComparisons,
+  keyComparisons,
+  textComparisons,
+} from '../schema/comparisons.js';
 import { mapOf } from '../schema/composites.js';
 import { date, flag, integer, key, text } from '../schema/scalars.js';
 import { nullable, type Read } from '../schema/schema.js';

@@ -1,5 +1,10 @@
 /** Subscriptions that wait for a message, or have waited for one. */
-import { dateComparisons, integerComparisons, keyComparisons, textComparisons } from '../schema/comparisons.js';
+import {
+  dateComparisons,
+  integerComparisons,
+  keyComparisons,
+  textComparisons,
+} from '../schema/comparisons.js';
 import { mapOf } from '../schema/composites.js';
 import { date, integer, key, text } from '../schema/scalars.js';
 import { nullable, type Read } from '../schema/schema.js';

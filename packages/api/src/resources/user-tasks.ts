@@ -1,5 +1,10 @@
 /** User tasks. */
-import { dateComparisons, integerComparisons, keyComparisons, textComparisons } from '../schema/comparisons.js';
+import {
+  dateComparisons,
+  integerComparisons,
+  keyComparisons,
+  textComparisons,
+} from '../schema/comparisons.js';
 import { listOf, mapOf } from '../schema/composites.js';
 import { localVariableConditions, tagConditions, variableConditions } from '../schema/filter.js';
 import { date, integer, key, text } from '../schema/scalars.js';

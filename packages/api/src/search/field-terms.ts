@@ -8,7 +8,10 @@ export const integerTerm = fieldTerm({ value: 'NUMBER' }, integerCondition);
 export const dateTerm = fieldTerm({ value: 'DATE', isText: true }, dateCondition);
 export const partOfTextTerm = fieldTerm({ value: 'TEXT', isText: true }, containing);
 
-function fieldTerm(kind: Omit<TermDefinition, 'meaning' | 'filter'>, conditionOf: (value: string, term: string) => unknown) {
+function fieldTerm(
+  kind: Omit<TermDefinition, 'meaning' | 'filter'>,
+  conditionOf: (value: string, term: string) => unknown,
+) {
   return (field: string, meaning: string): TermDefinition => ({
     ...kind,
     meaning,

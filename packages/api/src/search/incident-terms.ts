@@ -11,7 +11,10 @@ export const INCIDENT_TERMS: Terms = {
     definition: keyTerm('processDefinitionKey', 'key of one version of the process'),
     element: idTerm('elementId', 'id of the blocked element'),
     error: partOfTextTerm('errorMessage', 'part of the message'),
-    cause: { ...idTerm('causeId', 'id of a cause, as grevy incidents --by-cause shows it'), isCommonWord: true },
+    cause: {
+      ...idTerm('causeId', 'id of a cause, as grevy incidents --by-cause shows it'),
+      isCommonWord: true,
+    },
     type: {
       value: 'TYPE',
       meaning: 'kind of error, such as JOB_NO_RETRIES or IO_MAPPING_ERROR',

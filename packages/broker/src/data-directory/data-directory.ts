@@ -228,4 +228,3 @@ export async function partitionIdsIn(path: string): Promise<readonly number[]> {
   const names = await readdir(join(path, 'partitions')).catch(whenMissing([]));
   return names.filter((name) => /^[1-9]\d*$/.test(name)).map(Number);
 }
-

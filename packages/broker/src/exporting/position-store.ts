@@ -122,7 +122,7 @@ export class MemoryPositionStore implements PositionStore {
 
 function parseObject(text: string, path: string): object {
   const content = tryParseJson(text);
-if (typeof content === 'object' && content !== null && !Array.isArray(content)) return content;
+  if (typeof content === 'object' && content !== null && !Array.isArray(content)) return content;
   throw unreadable(path);
 }
 

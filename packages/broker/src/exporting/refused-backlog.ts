@@ -151,4 +151,3 @@ async function* wholeLines(path: string, start: number): AsyncGenerator<Buffer, 
 function isBlank(line: Buffer): boolean {
   return line.length <= '\r\n'.length;
 }
-

@@ -34,4 +34,3 @@ function withoutTornStart(line: string): string {
   }
   throw new Error('it is not JSON');
 }
-

@@ -15,7 +15,8 @@ export class BrokerMetrics {
   readonly #others: (() => Promise<object[][]>)[] = [];
 
   constructor(private readonly partitions: () => readonly PartitionPort[]) {
- const gauge = (name: string, help: string, read: (status: PartitionStatus) => number, labels = {}) => this.partitionGauge(name, help, ({ status }) => read(status), labels);
+    const gauge = (name: string, help: string, read: (status: PartitionStatus) => number, labels = {}) =>
+      this.partitionGauge(name, help, ({ status }) => read(status), labels);
     gauge(
       'zeebe_stream_processor_last_processed_position',
       'Position of the last command that was processed',
@@ -26,11 +27,7 @@ export class BrokerMetrics {
       'Position of the last durable record',
       (status) => status.confirmedPosition,
     );
-    gauge(
-      'zeebe_pending_incidents_total',
-      'Number of open incidents',
-      (status) => status.openIncidents,
-    );
+    gauge('zeebe_pending_incidents_total', 'Number of open incidents', (status) => status.openIncidents);
     gauge(
       'zeebe_banned_instances_total',
       'Number of banned process instances',
@@ -56,21 +53,22 @@ export class BrokerMetrics {
       '1 healthy, 0 an exporter is blocked, the disk is full, or the log or the thread does not respond, -1 dead',
       healthNumber,
     );
-    gauge(
-      'grevy_partition_thread_hung',
-      '1 while the thread of the partition does not respond',
-      (status) => Number(status.isThreadHung === true),
+    gauge('grevy_partition_thread_hung', '1 while the thread of the partition does not respond', (status) =>
+      Number(status.isThreadHung === true),
     );
     gauge(
       'atomix_role',
       'Role of this broker in each partition: 3 leads it, 1 follows, 0 has stopped',
-      ({ health, isFollower }) => (health === 'DEAD' ? 0 : isFollower === true ? 1 : 3), RAFT_GROUP);
+      ({ health, isFollower }) => (health === 'DEAD' ? 0 : isFollower === true ? 1 : 3),
+      RAFT_GROUP,
+    );
     gauge(
       'atomix_partition_raft_commit_index',
       'Position of the last durable record',
-      ({ confirmedPosition }) => confirmedPosition, RAFT_GROUP);
+      ({ confirmedPosition }) => confirmedPosition,
+      RAFT_GROUP,
+    );
   }
-
 
   /** Registers a gauge that is read from each partition at each scrape. */
   partitionGauge(name: string, help: string, read: (partition: PartitionPort) => number, labels = {}): void {
@@ -82,7 +80,8 @@ export class BrokerMetrics {
       registers: [registry],
       collect() {
         this.reset();
-        for (const each of partitions()) this.set({ ...labels, partition: String(each.partitionId) }, read(each));
+        for (const each of partitions())
+          this.set({ ...labels, partition: String(each.partitionId) }, read(each));
       },
     });
   }
@@ -101,7 +100,6 @@ export class BrokerMetrics {
     const text = await all.metrics();
     return text + (await this.#created.exposition(await all.getMetricsAsJSON()));
   }
-
 }
 
 function healthNumber({ health, exportersHealthy, isThreadHung }: PartitionStatus): number {

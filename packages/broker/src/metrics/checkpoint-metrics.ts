@@ -41,7 +41,9 @@ export class CheckpointMetrics {
   observeSize(sizeBytes: () => number): void {
     const metrics = new CollectedMetrics(this.registry, sizeBytes, { partition: this.partition });
     metrics.gauge('zeebe_snapshot_size_bytes', 'Size of the file with the newest checkpoint', (size) => size);
-    metrics.gauge('zeebe_snapshot_chunks_count', 'Files of the newest checkpoint', (size) => (size > 0 ? 1 : 0));
+    metrics.gauge('zeebe_snapshot_chunks_count', 'Files of the newest checkpoint', (size) =>
+      size > 0 ? 1 : 0,
+    );
   }
 
   taken({ durationMs, persistMs, sizeBytes }: CheckpointTaken): void {

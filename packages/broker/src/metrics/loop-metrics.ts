@@ -8,7 +8,7 @@ import { PARTITION_GROUP } from './log-metrics.js';
 /** Registers metrics that are read from the loop's status at each scrape. */
 export function registerLoopMetrics(registry: Registry, partition: string, loop: () => LoopStatus): void {
   const metrics = new CollectedMetrics(registry, loop, { partition });
-const group = { partitionGroupName: PARTITION_GROUP };
+  const group = { partitionGroupName: PARTITION_GROUP };
   const appended = ({ appendedPosition }: LoopStatus): number => appendedPosition;
   metrics.gauge(
     'zeebe_log_appender_last_appended_position',
@@ -48,7 +48,7 @@ const group = { partitionGroupName: PARTITION_GROUP };
     name: 'zeebe_stream_processor_scheduled_command_cache_size',
     help: 'Scheduled commands, such as those of timers, that are on the log and not yet processed',
     labelNames: ['partitionId', 'intent'],
-registers: [registry],
+    registers: [registry],
     collect() {
       for (const [intent, count] of Object.entries(loop().scheduledCommands)) {
         this.set({ partitionId: partition, intent }, count);

@@ -2,7 +2,6 @@
 import { CollectedMetrics, type PartitionStatus } from '@grevy/management';
 import { Counter, Gauge, type Registry } from 'prom-client';
 
-
 /** Registers metrics that are read from the partition's status at each scrape. */
 export function registerStatusMetrics(
   registry: Registry,
@@ -40,7 +39,7 @@ export function registerStatusMetrics(
       name,
       help,
       labelNames: ['partition', 'tenantId', 'bpmnProcessId', 'reason'],
-registers: [registry],
+      registers: [registry],
       collect() {
         this.reset();
         for (const { tenantId, bpmnProcessId, reason, [duration]: ms } of status().shedStarts ?? [])

@@ -7,10 +7,7 @@ import { removeFileDurably, writeFileAtomically } from '../data-directory/atomic
 const FILE_NAME = '.processorPaused';
 
 export async function isProcessingPaused(partitionDirectory: string): Promise<boolean> {
-  return stat(join(partitionDirectory, FILE_NAME)).then(
-    () => true,
-    whenMissing(false),
-  );
+  return stat(join(partitionDirectory, FILE_NAME)).then(() => true, whenMissing(false));
 }
 
 export async function storeProcessingPaused(partitionDirectory: string, isPaused: boolean): Promise<void> {

@@ -93,7 +93,7 @@ export class PeerDiscovery {
 
 function decodeCandidate(bytes: Uint8Array): Candidate | undefined {
   const value = tryParseJson(new TextDecoder().decode(bytes));
-    return isCandidate(value) ? value : undefined;
+  return isCandidate(value) ? value : undefined;
 }
 
 function isCandidate(value: unknown): value is Candidate {

@@ -36,7 +36,11 @@ export async function readGreetings(
     };
     await Promise.allSettled(addresses.map(({ address }) => read(address)));
   };
-  await withTimeout(Promise.allSettled(contactPointsOf(settings).map(readAll)), runtime, REMOTE_CONNECT_TIMEOUT_MS);
+  await withTimeout(
+    Promise.allSettled(contactPointsOf(settings).map(readAll)),
+    runtime,
+    REMOTE_CONNECT_TIMEOUT_MS,
+  );
   ended.abort();
   return [...greetings];
 }

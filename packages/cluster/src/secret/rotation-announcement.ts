@@ -33,7 +33,7 @@ export function fingerprintOf(password: string, clusterName: string): Promise<st
 /** Returns undefined if the text is not an announcement. */
 export function decodeAnnouncement(text: string): RotationAnnouncement | undefined {
   const value = tryParseJson(text);
-    return isAnnouncement(value) ? value : undefined;
+  return isAnnouncement(value) ? value : undefined;
 }
 
 function isAnnouncement(value: unknown): value is RotationAnnouncement {

@@ -12,7 +12,12 @@ export const dueJobTimeouts = dueJobs('jobDeadlines', 'TIME_OUT');
 export const dueJobBackoffs = dueJobs('jobBackoffs', 'RECUR_AFTER_BACKOFF');
 
 function dueJobs(index: 'jobDeadlines' | 'jobBackoffs', intent: 'TIME_OUT' | 'RECUR_AFTER_BACKOFF') {
-  return (state: EngineState, now: number, limit: number, isScheduled: (key: number) => boolean): DueCommands =>
+  return (
+    state: EngineState,
+    now: number,
+    limit: number,
+    isScheduled: (key: number) => boolean,
+  ): DueCommands =>
     takeDue(state[index].dueKeys(now - 1), limit, isScheduled, (key) => {
       const job = isKey(key) ? state.jobs.get(key) : undefined;
       return job && isKey(key) ? { valueType: 'JOB', intent, key, value: job.value } : undefined;

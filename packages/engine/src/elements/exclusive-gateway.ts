@@ -3,9 +3,7 @@ import type { ExclusiveGateway, SequenceFlow } from '@grevy/bpmn';
 import type { ElementProcessor } from './element.js';
 import { chooseFlows } from './gateway-flows.js';
 
-
 export const exclusiveGateway: ElementProcessor<ExclusiveGateway, readonly SequenceFlow[]> = {
   evaluate: chooseFlows,
   afterActivated: (_context, flows) => ({ flows }),
 };
-

@@ -4,14 +4,15 @@ import { evaluateBoolean } from '../behaviours/variables/expressions.js';
 import { Failure, isFailure } from '../failure.js';
 import type { ElementContext } from './element.js';
 
-const NO_FLOW_MATCHES =
-  'Expected at least one condition to evaluate to true, or to have a default flow';
+const NO_FLOW_MATCHES = 'Expected at least one condition to evaluate to true, or to have a default flow';
 
 /**
  * Returns the flows to take, or an empty list if the gateway has no outgoing flows, which ends the path. The conditions are
  * evaluated before anything is written, so a failure leaves no flow taken.
  */
-export function chooseFlows(context: ElementContext<ExclusiveGateway | InclusiveGateway>): readonly SequenceFlow[] | Failure {
+export function chooseFlows(
+  context: ElementContext<ExclusiveGateway | InclusiveGateway>,
+): readonly SequenceFlow[] | Failure {
   const { element, processing, key } = context;
   const [first] = element.outgoing;
   if (first === undefined) return [];

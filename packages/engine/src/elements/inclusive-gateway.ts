@@ -10,4 +10,3 @@ export const inclusiveGateway: ElementProcessor<InclusiveGateway, readonly Seque
   evaluate: chooseFlows,
   afterActivated: (_context, flows) => ({ flows }),
 };
-

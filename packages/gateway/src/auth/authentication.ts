@@ -52,7 +52,11 @@ export function authenticationOf(
  */
 function optional(authenticate: Authenticate, runtime: Runtime): Authenticate {
   const named = ({ sender, profile }: Identified): Identified => ({ sender, profile });
-  const inTime = (pending: Promise<Identified>): Promise<Identified> => withTimeout(pending.then(named), runtime, OPTIONAL_AUTHENTICATION_TIMEOUT_MS).then((identified) => identified ?? NOBODY, () => NOBODY);
+  const inTime = (pending: Promise<Identified>): Promise<Identified> =>
+    withTimeout(pending.then(named), runtime, OPTIONAL_AUTHENTICATION_TIMEOUT_MS).then(
+      (identified) => identified ?? NOBODY,
+      () => NOBODY,
+    );
   return (authorization, peer) => {
     if (authorization === undefined) return NOBODY;
     try {

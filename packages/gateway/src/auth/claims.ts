@@ -16,7 +16,7 @@ export function bearerTokenOf(authorization: string): string {
 export function claimsOf(verifiedToken: string): object {
   const [, payload = ''] = verifiedToken.split('.');
   const claims = tryParseJson(Buffer.from(payload, 'base64url').toString());
-    return typeof claims === 'object' && claims !== null ? claims : {};
+  return typeof claims === 'object' && claims !== null ? claims : {};
 }
 
 /** The strings in a claim that gives groups, roles or tenants. The claim may be a list or a single string. */

@@ -64,14 +64,10 @@ export function signOutsUnavailable(): GrpcError {
 }
 
 export function accessRevoked(): GrpcError {
-  return permissionDenied(
-    'The caller has lost a permission, a group or a tenant since this call was made',
-  );
+  return permissionDenied('The caller has lost a permission, a group or a tenant since this call was made');
 }
 
 /** The error that ends a stream whose caller has gained permissions, so that the client reopens the stream with them. */
 export function accessExtended(): GrpcError {
-  return unavailable(
-    'The permissions of the caller have changed. Please call again.',
-  );
+  return unavailable('The permissions of the caller have changed. Please call again.');
 }

@@ -33,7 +33,8 @@ export const activateAdHocElements: UnaryCommand<ActivateAdHocElements> = {
             activateElements,
             cancelRemainingInstances,
           }),
-        unknownKey: (key) => `Expected to activate activities for ad-hoc sub-process but no ad-hoc sub-process instance found with key '${key}'.`,
+        unknownKey: (key) =>
+          `Expected to activate activities for ad-hoc sub-process but no ad-hoc sub-process instance found with key '${key}'.`,
       },
       request.adHocSubProcessInstanceKey,
       caller,

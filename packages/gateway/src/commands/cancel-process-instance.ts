@@ -19,7 +19,8 @@ export const cancelProcessInstance: UnaryCommand<CancelProcessInstance> = {
         operationReference,
         // The value omits the instance's key, so that the engine also responds for a banned instance (spec 10 §1.5.4).
         valueFor: () => VALUE_TYPES.PROCESS_INSTANCE.value.create({ skipsListeners: skipListeners }),
-        unknownKey: (key) => `Expected to cancel a process instance with key '${key}', but no such process was found`,
+        unknownKey: (key) =>
+          `Expected to cancel a process instance with key '${key}', but no such process was found`,
       },
       processInstanceKey,
       caller,

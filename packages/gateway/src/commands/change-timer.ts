@@ -51,7 +51,8 @@ function send(
           dueDate,
           repetitions: 0,
         }),
-      unknownKey: (key) => `Expected to ${intent.toLowerCase()} ${named} '${key}', but no such timer was found`,
+      unknownKey: (key) =>
+        `Expected to ${intent.toLowerCase()} ${named} '${key}', but no such timer was found`,
     },
     hasKey ? timer.timerKey : timer.processInstanceKey,
     caller,

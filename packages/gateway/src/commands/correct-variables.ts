@@ -112,7 +112,8 @@ async function send(
         keyOfRecord: 'entity',
         operationReference: request.operationReference,
         valueFor: () => value,
-        unknownKey: (key) => `Expected to correct variables for incident with key '${key}', but no such incident was found`,
+        unknownKey: (key) =>
+          `Expected to correct variables for incident with key '${key}', but no such incident was found`,
       },
       request.incidentKey,
       caller,

@@ -91,7 +91,8 @@ export const editVariables: UnaryCommand<EditVariables, CorrectionReport> = {
               reportsOutcome: true,
               reportsResult: true,
             }),
-          unknownKey: (key) => `Expected to update variables for element with key '${key}', but no such element was found`,
+          unknownKey: (key) =>
+            `Expected to update variables for element with key '${key}', but no such element was found`,
         },
         request.elementInstanceKey,
         caller,

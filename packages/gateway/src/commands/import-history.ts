@@ -21,9 +21,7 @@ export const importHistory = administratorCommand(
     requireTenants(caller, [...new Set(entries.map(tenantOfHistoryEntry))]);
     const ids = partitions.current()?.ids;
     if (ids === undefined)
-      throw unavailable(
-        'Expected to import history, but the partitions are not known yet',
-      );
+      throw unavailable('Expected to import history, but the partitions are not known yet');
     const partitionOf = (entry: HistoryEntry): number => partitionOfKey(keyOfHistoryEntry(entry));
     const stray = entries.find((entry) => !isDefinitionEntry(entry) && !ids.includes(partitionOf(entry)));
     if (stray !== undefined) {

@@ -79,7 +79,8 @@ function migrationCommand(intent: 'MIGRATE' | 'CHECK'): MigrationCommand {
                   fingerprint: request.fingerprint ?? '',
                   ...Object.fromEntries(reports.map((name) => [name, true])),
                 }),
-              unknownKey: (key) => `Expected to migrate process instance but no process instance found with key '${key}'`,
+              unknownKey: (key) =>
+                `Expected to migrate process instance but no process instance found with key '${key}'`,
             },
             request.processInstanceKey,
             caller,

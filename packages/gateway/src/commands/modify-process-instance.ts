@@ -72,7 +72,8 @@ export const modifyProcessInstance: UnaryCommand<
             terminateInstructions,
             moveInstructions,
           }),
-        unknownKey: (key) => `Expected to modify process instance but no process instance found with key '${key}'`,
+        unknownKey: (key) =>
+          `Expected to modify process instance but no process instance found with key '${key}'`,
       },
       request.processInstanceKey,
       caller,

@@ -85,9 +85,7 @@ export const listSecrets: UnaryCommand<OfTenant, readonly string[]> = {
     if (secrets.denial !== undefined) throw permissionDenied(`No secret is listed: ${secrets.denial}.`);
     const names = await secrets.names(tenantId).catch((error: unknown) => {
       logger.warn({ error }, 'The secret store cannot be listed');
-      throw unavailable(
-        'The secret store cannot be listed. The log of the server has the cause.',
-      );
+      throw unavailable('The secret store cannot be listed. The log of the server has the cause.');
     });
     return names
       .filter((name) => isPermittedOn(caller.access, 'SECRET.READ', name))

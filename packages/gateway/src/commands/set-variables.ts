@@ -30,7 +30,8 @@ export const setVariables: UnaryCommand<SetVariables, { readonly key: Key }> = {
             keepsMaskedValues,
             maskedVariables: masksForEngine([variables], caller.access, settings),
           }),
-        unknownKey: (elementInstanceKey) => `Expected to update variables for element with key '${elementInstanceKey}', but no such element was found`,
+        unknownKey: (elementInstanceKey) =>
+          `Expected to update variables for element with key '${elementInstanceKey}', but no such element was found`,
       },
       request.elementInstanceKey,
       caller,

@@ -30,7 +30,8 @@ function changeSuspension(intent: 'SUSPEND' | 'RESUME'): UnaryCommand<ChangeSusp
             VALUE_TYPES.PROCESS_INSTANCE_SUSPENSION.value.create({
               includesCalledInstances: includeCalledInstances,
             }),
-          unknownKey: (key) => `Expected to ${intent.toLowerCase()} a process instance with key '${key}', but no such process was found`,
+          unknownKey: (key) =>
+            `Expected to ${intent.toLowerCase()} a process instance with key '${key}', but no such process was found`,
         },
         processInstanceKey,
         caller,

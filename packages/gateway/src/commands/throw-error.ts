@@ -31,7 +31,8 @@ export const throwError: UnaryCommand<ThrowError> = {
                 variables: mask.variables(variables),
                 ...lease,
               }),
-            unknownKey: (key) => `Expected to throw an error for job with key '${key}', but no such job was found`,
+            unknownKey: (key) =>
+              `Expected to throw an error for job with key '${key}', but no such job was found`,
           },
           request.jobKey,
           caller,

@@ -20,7 +20,10 @@ export const updateJobRetries: UnaryCommand<UpdateJobRetries> = {
         valueFor: () => VALUE_TYPES.JOB.value.create({ retries, leaseToken }),
         // The engine checks the retries before it looks up the job.
         unknownKeyRejection: retries < 1 ? 'INVALID_ARGUMENT' : 'NOT_FOUND',
-unknownKey: (key) => retries < 1 ? `Expected to update retries for job with key '${key}' with a positive amount of retries, but the amount given was '${retries}'` : `Expected to update retries for job with key '${key}', but no such job was found`,
+        unknownKey: (key) =>
+          retries < 1
+            ? `Expected to update retries for job with key '${key}' with a positive amount of retries, but the amount given was '${retries}'`
+            : `Expected to update retries for job with key '${key}', but no such job was found`,
       },
       jobKey,
       caller,

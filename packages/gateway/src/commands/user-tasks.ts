@@ -179,7 +179,8 @@ function userTaskCommand<Request extends UserTaskRequest>(
           intent,
           keyOfRecord: 'entity',
           valueFor: (userTaskKey) => VALUE_TYPES.USER_TASK.value.create({ ...value, userTaskKey, action }),
-          unknownKey: (key) => `Expected to ${intent.toLowerCase()} user task with key '${key}', but no such user task was found`,
+          unknownKey: (key) =>
+            `Expected to ${intent.toLowerCase()} user task with key '${key}', but no such user task was found`,
         },
         request.userTaskKey,
         caller,

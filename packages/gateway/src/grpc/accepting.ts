@@ -41,7 +41,12 @@ export function tlsOptionsOf({ tls, connections }: Http2TransportOptions): TlsOp
 }
 
 /** @throws Error if the address cannot be bound. */
-export async function startAccepting(server: NetServer, options: Http2TransportOptions, open: OpenConnections, { intake }: CallContext): Promise<Transport> {
+export async function startAccepting(
+  server: NetServer,
+  options: Http2TransportOptions,
+  open: OpenConnections,
+  { intake }: CallContext,
+): Promise<Transport> {
   const port = await begin(server, options).catch((error: unknown) => {
     intake.close();
     throw error;

@@ -2,7 +2,15 @@
  * The gRPC server on `node:http2` (ADR 29). It accepts connections and dispatches each stream to its method. Node.js handles
  * framing, header compression and flow control.
  */
-import { type IncomingHttpHeaders, type ServerHttp2Session, type ServerHttp2Stream, type ServerOptions, constants, createSecureServer, createServer } from 'node:http2';
+import {
+  type IncomingHttpHeaders,
+  type ServerHttp2Session,
+  type ServerHttp2Stream,
+  type ServerOptions,
+  constants,
+  createSecureServer,
+  createServer,
+} from 'node:http2';
 import type { Server as NetServer } from 'node:net';
 import { holdBack } from '@grevy/runtime/memory';
 import { ConnectionGuard } from '../connections/connection-guard.js';
@@ -35,7 +43,8 @@ export async function startHttp2Transport(
   const { connections, logger, runtime } = options;
   const context = callContext(options);
   const tls = tlsOptionsOf(options);
-const server: NetServer = tls === undefined ? createServer(HTTP2_OPTIONS) : createSecureServer({ ...HTTP2_OPTIONS, ...tls });
+  const server: NetServer =
+    tls === undefined ? createServer(HTTP2_OPTIONS) : createSecureServer({ ...HTTP2_OPTIONS, ...tls });
   const open = new OpenConnections(server, context);
   const guard = new ConnectionGuard(connections, logger, runtime);
   guard.watch(server);
@@ -90,11 +99,7 @@ const server: NetServer = tls === undefined ? createServer(HTTP2_OPTIONS) : crea
   return startAccepting(server, options, open, context);
 }
 
-
-/**
- * Whether the headers are too large while `node:http2` does not enforce the limit yet, which it does only after the client
- * acknowledges the settings.
- */
+/** The platform holds a client to the limit of headers as soon as it has acknowledged it, and not before. */
 function exceedsNewLimit({ session }: ServerHttp2Stream, headerBytes: number): boolean {
   return session?.pendingSettingsAck === true && headerBytes > MAX_REQUEST_HEADER_BYTES;
 }

@@ -54,9 +54,9 @@ export async function startOwnTransport(
 }
 
 function createSocketServer(options: Http2TransportOptions, accept: (socket: Socket) => void): Server {
-const tls = tlsOptionsOf(options);
-if (tls === undefined) return createServer(accept);
-const server = createTlsServer({ ...tls, ALPNProtocols: ['h2'] });
+  const tls = tlsOptionsOf(options);
+  if (tls === undefined) return createServer(accept);
+  const server = createTlsServer({ ...tls, ALPNProtocols: ['h2'] });
   server.on('secureConnection', (socket: TLSSocket) => {
     if (socket.alpnProtocol === 'h2') accept(socket);
     else socket.destroy();
@@ -65,4 +65,3 @@ const server = createTlsServer({ ...tls, ALPNProtocols: ['h2'] });
   server.on('tlsClientError', (_, socket) => socket.destroy());
   return server;
 }
-

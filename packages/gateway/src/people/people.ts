@@ -112,7 +112,7 @@ export class People {
   }
 
   async #waitBriefly(work: Promise<unknown>): Promise<void> {
-await withTimeout(work, this.options.runtime, PEOPLE_WAIT_MS);
+    await withTimeout(work, this.options.runtime, PEOPLE_WAIT_MS);
   }
 
   /** Returns a synchronization that starts after this call, and therefore sees every acknowledged change. Never rejects. */

@@ -121,7 +121,7 @@ export class CommandSender {
     const hasPartitionBits = typeof key !== 'bigint' || BigInt.asIntN(64, key) === key;
     if (hasPartitionBits) await this.#leaderOf(partitionOfGivenKey(key), command, this.#deadline(), caller);
     const { intent, unknownKeyRejection: rejectionType = 'NOT_FOUND' } = command;
-throw rejected({ intent, rejectionType, reason: command.unknownKey(givenKeyText(key)) });
+    throw rejected({ intent, rejectionType, reason: command.unknownKey(givenKeyText(key)) });
   }
 
   /**

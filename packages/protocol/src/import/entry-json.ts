@@ -56,7 +56,7 @@ export function variantToObject<V extends Variants>(variants: V, variant: Varian
  */
 export function entryFromJson<V extends Variants>(entries: V, json: string): ReadEntry<VariantOf<V>> {
   const parsed = tryParseJson(json);
-if (parsed === undefined) return { ok: false, path: '', message: 'Expected the entry to be JSON' };
+  if (parsed === undefined) return { ok: false, path: '', message: 'Expected the entry to be JSON' };
   return entryFromObject(entries, parsed);
 }
 
@@ -215,5 +215,5 @@ function canonicalText(json: unknown): string | undefined {
   if (result.kind !== 'value') return undefined;
   if (result.text === json) return json;
   // This rejects trailing content, which `canonicalJson` ignores after the first value.
-return tryParseJson(json) === undefined ? undefined : result.text;
+  return tryParseJson(json) === undefined ? undefined : result.text;
 }

@@ -60,7 +60,7 @@ export function elementDurationCounts(
 
 export function durationsOf(all: readonly DurationCounts[]): readonly ElementDurations[] {
   const sorted = all.toSorted((one, other) => one.bucket - other.bucket);
-const byElement = groupBy(sorted, ({ elementId }) => elementId);
+  const byElement = groupBy(sorted, ({ elementId }) => elementId);
   return [...byElement].map(([elementId, counts]) => {
     const count = counts.reduce((sum, { n }) => sum + n, 0);
     const quantile = (share: number) => {

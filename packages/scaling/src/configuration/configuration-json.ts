@@ -37,7 +37,7 @@ export function decodeConfiguration(text: string): ClusterConfiguration {
 
 function parse(text: string): { readonly format?: unknown; readonly configuration?: unknown } {
   const content = tryParseJson(text);
-    return typeof content === 'object' && content !== null ? content : {};
+  return typeof content === 'object' && content !== null ? content : {};
 }
 
 /** Checks only the top-level shape, which is enough because only Grevy writes configurations. */

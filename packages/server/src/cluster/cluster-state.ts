@@ -44,7 +44,11 @@ export async function askAllBrokers<Response>(
   request: BrokerRequest,
 ): Promise<readonly Response[]> {
   const responseOf = (nodeId: number): Promise<Response | undefined> =>
-    withTimeout(callBroker(requests, nodeId, request) as Promise<Response | undefined>, runtime, BROKER_REPORT_TIMEOUT_MS).catch(() => undefined);
+    withTimeout(
+      callBroker(requests, nodeId, request) as Promise<Response | undefined>,
+      runtime,
+      BROKER_REPORT_TIMEOUT_MS,
+    ).catch(() => undefined);
   const responses = await Promise.all((requests.brokerIds ?? []).map(responseOf));
   return responses.filter((response) => response !== undefined);
 }

@@ -13,5 +13,5 @@ export async function isDoneInTime(
   timeoutMs = LONG_WORK_WAIT_MS,
 ): Promise<boolean> {
   const done = work.then(() => true);
-return (await withTimeout(done, runtime, timeoutMs)) ?? false;
+  return (await withTimeout(done, runtime, timeoutMs)) ?? false;
 }

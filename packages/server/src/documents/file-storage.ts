@@ -107,4 +107,3 @@ async function publish(unfinished: string, path: string): Promise<boolean> {
     return true;
   }
 }
-

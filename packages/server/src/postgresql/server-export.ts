@@ -73,7 +73,8 @@ export class ServerExport {
   }
 
   #registerMetrics(broker: Broker): void {
-    const gauge = (name: string, help: string, read: (partition: Partition) => number | boolean): void => broker.metrics.partitionGauge(name, help, (partition) => Number(read(partition)));
+    const gauge = (name: string, help: string, read: (partition: Partition) => number | boolean): void =>
+      broker.metrics.partitionGauge(name, help, (partition) => Number(read(partition)));
     gauge(
       'grevy_postgresql_blocked',
       '1 while the export to PostgreSQL fails',

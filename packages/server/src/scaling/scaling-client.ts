@@ -66,10 +66,10 @@ export class ScalingClient implements ManagedScaling {
     const request = { operation: 'last-change' } as const;
     const response = this.options.own === undefined ? this.#query(request) : this.#send(undefined, request);
     const noted = response.then((last) => {
-if (!isRefusal(last)) this.#lastChangeId = Math.max(this.#lastChangeId, last.changeId);
-});
-await withTimeout(noted, SYSTEM_RUNTIME, LAST_CHANGE_TIMEOUT_MS);
-return this.#lastChangeId;
+      if (!isRefusal(last)) this.#lastChangeId = Math.max(this.#lastChangeId, last.changeId);
+    });
+    await withTimeout(noted, SYSTEM_RUNTIME, LAST_CHANGE_TIMEOUT_MS);
+    return this.#lastChangeId;
   }
 
   /** Sends a read-only request to the coordinator, and falls back to other brokers, which can also respond to it. */

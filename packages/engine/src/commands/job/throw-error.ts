@@ -91,6 +91,6 @@ function raiseUncaughtIncident(
   uncaught: UncaughtError,
 ): void {
   const message = uncaughtErrorMessage(job.errorCode, job.errorMessage, uncaught);
-const withoutElement = { ...job, elementId: NO_CATCH_EVENT_FOUND };
-raiseJobIncident(processing, jobKey, withoutElement, 'UNHANDLED_ERROR_EVENT', message);
+  const withoutElement = { ...job, elementId: NO_CATCH_EVENT_FOUND };
+  raiseJobIncident(processing, jobKey, withoutElement, 'UNHANDLED_ERROR_EVENT', message);
 }

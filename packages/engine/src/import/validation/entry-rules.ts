@@ -212,11 +212,19 @@ function ownerOfEntity(
   if (createdMs < 0 || !areDates(createdMs))
     hierarchy.findings.add('inconsistent-entry', subject, key, 'has an impossible creation time');
   return hierarchy.claimKey(subject, key, isInState)
-    ? hierarchy.ownerOf(subject, key, ownerKey, named) : undefined;
+    ? hierarchy.ownerOf(subject, key, ownerKey, named)
+    : undefined;
 }
 
 /** As `ownerOfEntity`, for an entity whose value names its element instance. */
-function elementOfEntity(hierarchy: Hierarchy, subject: string, entry: EntryOf<'JOB' | 'USER_TASK' | 'INCIDENT' | 'TIMER' | 'MESSAGE_SUBSCRIPTION' | 'CONDITIONAL_SUBSCRIPTION'>, isInState: boolean): Node | undefined {
+function elementOfEntity(
+  hierarchy: Hierarchy,
+  subject: string,
+  entry: EntryOf<
+    'JOB' | 'USER_TASK' | 'INCIDENT' | 'TIMER' | 'MESSAGE_SUBSCRIPTION' | 'CONDITIONAL_SUBSCRIPTION'
+  >,
+  isInState: boolean,
+): Node | undefined {
   return ownerOfEntity(hierarchy, subject, entry, isInState, entry.value.elementInstanceKey, entry.value);
 }
 

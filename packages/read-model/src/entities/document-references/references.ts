@@ -15,7 +15,7 @@ export function referencesIn(json: string): readonly Pick<DocumentReferenceRow, 
   const references = [];
   // Users' data may be nested more deeply than the stack allows.
   // Imported history may have only the beginning of a value, which must not stop the projection.
-for (const pending = [tryParseJson(json)]; pending.length > 0;) {
+  for (const pending = [tryParseJson(json)]; pending.length > 0;) {
     const value = pending.pop();
     if (typeof value !== 'object' || value === null) continue;
     for (const member of Object.values(value)) pending.push(member);
@@ -25,4 +25,3 @@ for (const pending = [tryParseJson(json)]; pending.length > 0;) {
   }
   return references;
 }
-

@@ -9,7 +9,14 @@ import {
   openGateway,
 } from '@grevy/gateway';
 import { openRestApi, type RestApi, type RestServerSettings } from '@grevy/rest';
-import { type Frontend, gatewayOptionsOf, type RestBackend, restOptionsOf, STOP_GRACE_MS, WorkerSurvey } from '@grevy/server/assembly';
+import {
+  type Frontend,
+  gatewayOptionsOf,
+  type RestBackend,
+  restOptionsOf,
+  STOP_GRACE_MS,
+  WorkerSurvey,
+} from '@grevy/server/assembly';
 
 export interface PortlessApis {
   readonly grpcMethods: readonly GuardedMethod[];
