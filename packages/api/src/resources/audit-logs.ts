@@ -16,7 +16,8 @@ import {
   AUDIT_LOG_RESULTS,
   BATCH_OPERATION_TYPES,
 } from '../types/enumerations.js';
-import { choiceField, resource } from './resource.js';
+import { choiceField } from './choice-field.js';
+import { resource } from './resource.js';
 
 export const auditLogResource = resource(
   { filter: 'AuditLogFilter', searchResult: 'AuditLogResult' },

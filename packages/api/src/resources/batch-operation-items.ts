@@ -3,7 +3,8 @@ import { basicComparisons, choiceComparisons, keyComparisons } from '../schema/c
 import { choice, date, key, text } from '../schema/scalars.js';
 import { nullable, type Read } from '../schema/schema.js';
 import { BATCH_OPERATION_ITEM_STATES, BATCH_OPERATION_TYPES } from '../types/enumerations.js';
-import { choiceField, resource } from './resource.js';
+import { choiceField } from './choice-field.js';
+import { resource } from './resource.js';
 
 export const batchOperationItemResource = resource(
   { filter: 'BatchOperationItemFilter', searchResult: 'BatchOperationItemResponse' },

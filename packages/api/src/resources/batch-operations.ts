@@ -8,7 +8,8 @@ import {
   BATCH_OPERATION_STATES,
   BATCH_OPERATION_TYPES,
 } from '../types/enumerations.js';
-import { choiceField, resource } from './resource.js';
+import { choiceField } from './choice-field.js';
+import { resource } from './resource.js';
 
 const batchOperationError = named(
   'BatchOperationError',

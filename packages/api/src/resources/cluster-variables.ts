@@ -4,7 +4,8 @@ import { mapOf, object } from '../schema/composites.js';
 import { entryConditions } from '../schema/filter.js';
 import { anyJson, choice, flag, text, textOrNumber } from '../schema/scalars.js';
 import { named, nullable, optional, type Read } from '../schema/schema.js';
-import { choiceField, resource } from './resource.js';
+import { choiceField } from './choice-field.js';
+import { resource } from './resource.js';
 
 const SCOPES = ['GLOBAL', 'TENANT'] as const;
 const KINDS = ['JSON', 'SECRET_REFERENCE'] as const;

@@ -3,7 +3,8 @@ import { dateComparisons, textComparisons } from '../schema/comparisons.js';
 import { choice, date, flag, key, text } from '../schema/scalars.js';
 import { nullable, type Read } from '../schema/schema.js';
 import { ELEMENT_INSTANCE_STATES, ELEMENT_TYPES } from '../types/enumerations.js';
-import { choiceField, resource } from './resource.js';
+import { choiceField } from './choice-field.js';
+import { resource } from './resource.js';
 
 export const elementInstanceResource = resource(
   {

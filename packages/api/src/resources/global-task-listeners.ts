@@ -4,7 +4,8 @@ import { listOf, object } from '../schema/composites.js';
 import { itemConditions } from '../schema/filter.js';
 import { choice, flag, integer, text } from '../schema/scalars.js';
 import { named, optional, type Read } from '../schema/schema.js';
-import { choiceField, resource } from './resource.js';
+import { choiceField } from './choice-field.js';
+import { resource } from './resource.js';
 
 const EVENT_TYPES = ['all', 'creating', 'assigning', 'updating', 'completing', 'canceling'] as const;
 const SOURCES = ['CONFIGURATION', 'API'] as const;

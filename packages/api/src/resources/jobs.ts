@@ -9,7 +9,8 @@ import { mapOf } from '../schema/composites.js';
 import { date, flag, integer, key, text } from '../schema/scalars.js';
 import { nullable, type Read } from '../schema/schema.js';
 import { JOB_KINDS, JOB_LISTENER_EVENT_TYPES, JOB_STATES } from '../types/enumerations.js';
-import { choiceField, resource } from './resource.js';
+import { choiceField } from './choice-field.js';
+import { resource } from './resource.js';
 
 export const jobResource = resource(
   { filter: 'JobFilter', searchResult: 'JobSearchResult' },

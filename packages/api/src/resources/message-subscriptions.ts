@@ -9,7 +9,8 @@ import { mapOf } from '../schema/composites.js';
 import { date, integer, key, text } from '../schema/scalars.js';
 import { nullable, type Read } from '../schema/schema.js';
 import { MESSAGE_SUBSCRIPTION_STATES } from '../types/enumerations.js';
-import { choiceField, resource } from './resource.js';
+import { choiceField } from './choice-field.js';
+import { resource } from './resource.js';
 
 const TYPES = ['START_EVENT', 'PROCESS_EVENT'] as const;
 

@@ -21,7 +21,8 @@ import {
   PROCESS_INSTANCE_STATES,
   RUNNING_INSTANCE_STATES,
 } from '../types/enumerations.js';
-import { choiceField, resource } from './resource.js';
+import { choiceField } from './choice-field.js';
+import { resource } from './resource.js';
 
 export const processInstanceResource = resource(
   {

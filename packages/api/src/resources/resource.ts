@@ -2,12 +2,10 @@
  * A searchable resource is a list of fields. Its filter, its sort fields, its result schemas, their OpenAPI description and the
  * type of its rows all follow from that list.
  */
-import { choiceComparisons } from '../schema/comparisons.js';
 import { type Fields, object } from '../schema/composites.js';
 import { alternatives, filter, type FilterCondition } from '../schema/filter.js';
 import type { Filter } from '../schema/query.js';
 import type { Result } from '../schema/result.js';
-import { choice } from '../schema/scalars.js';
 import { named, type Schema } from '../schema/schema.js';
 import { type SearchRequest, searchRequest } from '../schema/search-request.js';
 
@@ -103,9 +101,4 @@ export function resource<const F extends ResourceFields>(names: SchemaNames, fie
 
 function withName<T>(name: string | undefined, schema: Schema<T>): Schema<T> {
   return name === undefined ? schema : named(name, schema);
-}
-
-/** A field with one of the given values, which filters can compare. */
-export function choiceField<T extends string>(values: readonly T[]) {
-  return { result: choice(...values), filter: choiceComparisons(...values) };
 }

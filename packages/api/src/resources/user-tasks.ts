@@ -10,7 +10,8 @@ import { localVariableConditions, tagConditions, variableConditions } from '../s
 import { date, integer, key, text } from '../schema/scalars.js';
 import { nullable, type Read } from '../schema/schema.js';
 import { USER_TASK_STATES } from '../types/enumerations.js';
-import { choiceField, resource } from './resource.js';
+import { choiceField } from './choice-field.js';
+import { resource } from './resource.js';
 
 export const userTaskResource = resource(
   { filter: 'UserTaskFilter', alternative: 'UserTaskFilterFields', searchResult: 'UserTaskResult' },
