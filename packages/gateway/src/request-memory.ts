@@ -2,7 +2,7 @@
 import { type Access, ownerOf } from '@grevy/protocol';
 import { bytesOfHeap, FairBudget, type Reservation } from '@grevy/runtime/memory';
 import { resourceExhausted } from './errors.js';
-import { GrpcError } from './grpc/status.js';
+import type { GrpcError } from './grpc/status.js';
 import { DECODED_REQUESTS_HEAP_SHARE, MAX_DECODED_REQUEST_BYTES } from './limits.js';
 
 /** All gateways of a thread share its heap, and therefore this budget. */

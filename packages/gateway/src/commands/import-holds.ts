@@ -18,7 +18,7 @@ import {
 import type { Caller } from '../caller.js';
 import type { CommandServices, UnaryCommand } from '../command.js';
 import { invalidArgument, rejected, unavailable } from '../errors.js';
-import { GrpcError } from '../grpc/status.js';
+import type { GrpcError } from '../grpc/status.js';
 import { HOLD_POLL_MS, HOLD_TIMEOUT_MS, MAX_BUNDLE_ID_LENGTH } from '../limits.js';
 import { administratorCommand, requireTenants } from './import-access.js';
 
