@@ -27,7 +27,8 @@ const ACTIONS: Readonly<Partial<Record<AuditedKind, string>>> = {
 
 export function auditWordsOf(entry: AuditLog): AuditWords {
   const { entityType, operationType, entityKey, entityDescription } = entry;
-  // A changed process variable is described by its name, which could be mistaken for a kind of entry.
+  // A description may begin with the kind of the entry. It is not parsed for a successful change in a process instance, where it
+  // may be a variable's name that only looks like a kind.
   const hasKind = entry.result === 'FAIL' || entry.processInstanceKey === null;
   const description = entityDescription ?? '';
   const { kind, detail } = hasKind

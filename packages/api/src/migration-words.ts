@@ -1,4 +1,7 @@
-/** The wording of a migration's findings on tokens, kept properties, kept models and missing variables, for the monitor and the command line. */
+/**
+ * Formats the findings of a migration for the monitor and the command line: token conflicts, missing variables, and the
+ * properties and models that an instance keeps from its old version.
+ */
 import type {
   ImmediateEvent,
   KeptModel,

@@ -20,7 +20,10 @@ export const SECRET_FILE_PERIOD_MS = 5000;
 export const ROTATION_ROUND_MS = 1000;
 export const ROTATION_ANNOUNCEMENT_MS = 10_000;
 
-/** A process switches to the new secret, or reports the end of the rotation, after this many consecutive rounds have allowed that. */
+/**
+ * During a rotation of the cluster secret, a process switches to the new secret only after this many consecutive checks have
+ * found that safe. It reports the end of the rotation after the same number of checks.
+ */
 export const ROTATION_STEADY_ROUNDS = 3;
 
 /** A broker that responds to probes but stays unconnected for this many rounds is dialled again. */
@@ -29,7 +32,10 @@ export const ROTATION_ROUNDS_UNTIL_REDIAL = 3;
 /** The maximum number of rapid probes of a broker that has announced its switch to the new secret. */
 export const ROTATION_PROBES_AFTER_SWITCH = 20;
 
-/** How often a process without data reads the greetings of its contact points while it is connected to no broker. */
+/**
+ * How often a process without data, such as a standalone gateway, reads the NATS greetings of its contact points. It does so only
+ * while it is connected to no broker.
+ */
 export const GREETING_PERIOD_MS = 1000;
 
 /** The maximum size of a greeting that is read. A real greeting of `nats-server` has less than 1 kB. */
@@ -93,7 +99,8 @@ export const SNAPSHOT_READINGS = 5;
 export const SNAPSHOT_READ_PAUSE_MS = 1000;
 
 /**
- * The maximum size of a stream's block file. After this many bytes of padding, `nats-server` has started a new block (ADR 278).
+ * The maximum size of a block file in which `nats-server` stores a stream. Writing this many bytes of filler messages therefore
+ * forces the server to start a new block (ADR 278).
  */
 export const STREAM_BLOCK_BYTES = 8 * 1024 * 1024;
 
@@ -118,8 +125,8 @@ export const ABSENT_REPLICA_MS = 3_600_000;
 export const EXPORTERS_RETRY_MS = 1000;
 
 /**
- * How long a replica delays commit notifications to its read model, so that the read model processes them together (ADR 48). A
- * follower's read model is queried only while the leader's is unavailable, and such a query ends the delay.
+ * How long a replica collects commits before it passes them to its read model in one batch (ADR 48). A follower can wait longer,
+ * because its read model is queried only while the leader's is unavailable, and such a query ends the wait.
  */
 export const LEADER_EXPORT_DELAY_MS = 15;
 export const FOLLOWER_EXPORT_DELAY_MS = 1_000;
@@ -149,7 +156,10 @@ export const HEARTBEAT_MS = 250;
 export const IDLE_HEARTBEAT_MS = 1000;
 export const HEARTBEATS_UNTIL_IDLE = 20;
 
-/** A broker whose election timeout is shorter than this always needs heartbeats at the full rate. */
+/**
+ * The shortest election timeout that allows the slower heartbeats of an idle cluster. A broker with a shorter timeout always
+ * needs heartbeats at the full rate.
+ */
 export const MIN_ELECTION_TIMEOUT_FOR_IDLE_MS = 2500;
 
 /** How often a follower probes whether the leader's process is alive. After an alert, it probes for `PROBE_AFTER_ALERT_MS`. */
@@ -160,7 +170,10 @@ export const PROBE_AFTER_ALERT_MS = 2000;
 export const PROBE_AGAIN_MS = 10;
 export const PROBES_UNTIL_GONE = 3;
 
-/** For this long after a broker was first heard, a failed probe of that broker counts only after `NO_LEADER_MS`. */
+/**
+ * For this long after a broker was first heard, a failed probe of it is not trusted, because newly connected servers are still
+ * renewing their routes. Such a failure counts only after `NO_LEADER_MS`.
+ */
 export const STEADY_AFTER_MS = 2000;
 
 /** How long a broker waits for the other brokers to report a broker with the same node ID. Running brokers respond sooner. */
@@ -184,7 +197,9 @@ export const CAUGHT_UP_WITHIN_MS = 2000;
 /** Leaderships return to the preferred replicas one partition at a time, each in a slot of this length. */
 export const REBALANCE_SLOT_MS = 3000;
 
-/** The delay before leadership returns to the preferred replica restarts if that replica is silent for this long. */
+/**
+ * Leadership returns to the preferred replica only after a delay. That delay starts again if the replica is silent for this long.
+ */
 export const REBALANCE_SILENCE_MS = 2000;
 
 /** The rebalancing delay grows up to this factor while the preferred replica keeps losing the leadership. */
@@ -337,8 +352,8 @@ export const CONFIGURATION_VERSIONS_KEPT = 8;
 export const CONFIGURATION_CHECK_PERIOD_MS = 5000;
 
 /**
- * How often a broker checks for stray voters. An election counts as stuck after `LEADERLESS_CHECKS_UNTIL_RESCUE` checks without a
- * leader.
+ * How often a broker checks for JetStream voters that are not brokers of the cluster. An election counts as stuck after
+ * `LEADERLESS_CHECKS_UNTIL_RESCUE` checks without a leader.
  */
 export const VOTER_CHECK_PERIOD_MS = 3000;
 export const LEADERLESS_CHECKS_UNTIL_RESCUE = 4;
@@ -462,8 +477,8 @@ export const OBJECT_LIST_OVERLAP = 10_000;
 export const MAX_FOLLOWER_SILENCE_MS = 10_000;
 
 /**
- * How long checksums are verified before `nats-server` starts. The scrubber verifies the rest. A repair doubles this budget until
- * it suffices.
+ * The time budget for verifying checksums before `nats-server` starts. Files that are not reached in time are verified later in
+ * the background. During a repair, the budget is doubled until it suffices.
  */
 export const VERIFICATION_BUDGET_MS = 10_000;
 

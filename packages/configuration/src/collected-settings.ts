@@ -99,7 +99,10 @@ export class CollectedSettings {
     });
   }
 
-  /** Older names whose values differ from those of the unified names that win over them. */
+  /**
+   * Returns the settings that were given under both an older name and Camunda's unified name, with different values. The value of
+   * the older name is ignored.
+   */
   overridden(): readonly IgnoredSetting[] {
     return SETTING_ENTRIES.flatMap(([path, setting]): readonly IgnoredSetting[] => {
       const { raw, unified } = this.#values.get(setting) ?? {};

@@ -91,8 +91,9 @@ export function jobDurationNotices(configuration: Configuration): readonly strin
 }
 
 /**
- * Returns the settings below a path, with the values from files first, so that environment variables override them. They are not
- * overridden earlier, because a variable splits a name such as `maxActive` into two.
+ * Returns the settings below a path. Values from files come first, so that the caller overrides them with those from environment
+ * variables. The loader cannot do that, because the names differ: `maxActive` in a file is `max.active` when it comes from a
+ * variable.
  */
 function leavesOf(configuration: Configuration, path: typeof PATH | typeof DEFAULT_PATH) {
   return configuration
@@ -161,7 +162,8 @@ function definitionOf(path: string, entry: Entry): JobPolicyDefinition {
 
 function refuse(path: string, problem: string): never {
   const message = `${path}: ${problem}.`;
-  // The message is reworded for the default backoff, whose fields are not nested in a policy.
+  // The setting for the default backoff is not part of a job policy, so `backoff.` and "of a job policy" are removed from its
+  // messages.
   throw new ConfigurationError([
     path.startsWith(DEFAULT_PATH) ? message.replace(/backoff\.| of a job policy/g, '') : message,
   ]);

@@ -128,28 +128,34 @@ export const DEFAULT_MAX_LOOP_BYTES = 2 * 1024 ** 3;
 export const DEFAULT_LARGE_CHAIN_STEPS = 2_000;
 
 /**
- * A chain becomes large at once if one batch leaves `leftCommands` commands on the log, and over `repeatedShare` of its
- * activations repeat.
+ * The thresholds for a batch of a loop that multiplies its tokens. Such a batch leaves at least `leftCommands` commands on the
+ * log, and more than `repeatedShare` of its activations repeat an element. Other commands may then overtake the loop at once.
  */
 export const MULTIPLYING_BATCH = { leftCommands: 4, repeatedShare: 1 / 2 };
 
 /**
- * The rates at which bytes, expression time and deliveries are converted into the steps of a chain. One follow-up command is one
- * step, and texts are estimated at three bytes per character.
+ * The work that one command sets off (its chain) is measured in steps, and each follow-up command is one step. These rates
+ * convert bytes, expression time and deliveries into steps. Texts are estimated at three bytes per character.
  */
 export const STEP_COSTS = { bytesPerStep: 4096, stepsPerExpressionMs: 25, stepsPerDelivery: 50 };
 
-/** The steps that an element takes from the budget of a loop: for the command that activates it, and for the activation. */
+/**
+ * A loop may take only a limited number of steps without waiting. Each element counts as this many steps: once for the command
+ * that activates it, and once for the activation.
+ */
 export const LOOP_STEPS = { command: 0.5, activation: 2 };
 
 /**
- * The steps that a hierarchy takes before its repetitions count, and the number of hierarchies that a chain tracks. A hierarchy
- * that is evicted starts from zero.
+ * Loop detection starts to count repeated elements in a call hierarchy only after the hierarchy has taken this many steps. It
+ * tracks at most `MAX_OBSERVED_HIERARCHIES` hierarchies for one external command, and an evicted hierarchy starts from zero.
  */
 export const UNOBSERVED_HIERARCHY_STEPS = 25;
 export const MAX_OBSERVED_HIERARCHIES = 200_000;
 
-/** The number of called instances whose root a chain caches. */
+/**
+ * The number of called instances whose root instance is cached while the follow-up commands of one external command are
+ * processed.
+ */
 export const MAX_REMEMBERED_ROOTS = 2_000;
 
 /**
@@ -158,10 +164,16 @@ export const MAX_REMEMBERED_ROOTS = 2_000;
  */
 export const MAX_START_EDGES = 200;
 
-/** A loop counts as multiplying its tokens if its postponed commands exceed its non-repeated steps by this number. */
+/**
+ * The threshold for a loop that multiplies its tokens. A loop counts as such when its waiting commands outnumber, by more than
+ * this, the steps that it has spent on work that does not repeat.
+ */
 export const MULTIPLYING_LOOP_COMMANDS = 200;
 
-/** The number of steps that a loop's budget gains for each step of non-repeated work. */
+/**
+ * A loop may repeat only a limited number of steps without waiting. That budget grows by this many steps for each step of work
+ * that is not a repetition.
+ */
 export const REPEATED_STEPS_PER_FINITE_STEP = 20;
 
 /** Once the expressions of a batch have cost about this many milliseconds, its remaining commands start batches of their own. */
@@ -173,7 +185,10 @@ export const MAX_BATCH_EXPRESSION_MS = 50;
  */
 export const MAX_OBSERVED_SCOPES = 2_000;
 
-/** The number of chains that a leader can look up by id, by timer and by incident. An evicted chain gets a new budget. */
+/**
+ * A chain is the work that one external command causes without waiting. These are the numbers of chains that a leader remembers
+ * by id, by due timer and by incident. A forgotten chain starts again with a full budget.
+ */
 export const MAX_REMEMBERED_CHAINS = 2_000;
 export const MAX_REMEMBERED_DUE_TIMERS = 200_000;
 export const MAX_REMEMBERED_STOPS = 20;
@@ -194,9 +209,9 @@ export const MAX_TRIGGERS_PER_COMMAND = 100;
 export const SIGNAL_TRIGGERS_PER_COMMAND = 100;
 
 /**
- * A compact batch (ADR 271) may exceed the batch limit by this many stored bytes, so that the largest accepted value fits with
- * the records around it. The next constant limits its decoded size, as a multiple. A command that needs more is split or raises
- * an incident.
+ * A compact batch (ADR 271) may exceed the batch limit by this many stored bytes, so that the largest accepted value still fits
+ * together with its records. When decoded, the batch may be `MAX_COMPACT_BATCH_EXPANSION` times that size. A command that needs
+ * more is split or raises an incident.
  */
 export const COMPACT_BATCH_RESERVE_BYTES = 64 * 1024;
 export const MAX_COMPACT_BATCH_EXPANSION = 16;
@@ -246,8 +261,8 @@ export const MAX_REMEMBERED_LISTS = 32;
 export const MAX_REMEMBERED_ITEMS = 1_000_000;
 
 /**
- * The number of message index subgroups for which the engine caches which messages have already expired
- * (state/messages-by-address.ts).
+ * The engine caches how far the buffered messages have expired, so that a search can skip them. This is the maximum number of
+ * message groups in that cache (state/messages-by-address.ts).
  */
 export const MAX_PASSED_PLACES = 1_000;
 
@@ -258,8 +273,9 @@ export const MAX_PASSED_PLACES = 1_000;
 export const MAX_REMEMBERED_SUBSCRIPTIONS = 10_000;
 
 /**
- * The number of scheduled checks that report a doubted subscription, which is one that had ended before it was opened. Each check
- * that resends commands acknowledges its opening again, in case an acknowledgement is lost.
+ * A message subscription that may have been opened after its end is checked this many times. Each check acknowledges the opening
+ * again, which makes the process instance's partition close an obsolete subscription. Several checks are needed because an
+ * acknowledgement may be lost.
  */
 export const MAX_CHECKS_OF_DOUBTED = 12;
 
@@ -314,8 +330,8 @@ export const COPY_PAGE_KEYS = 500;
 export const COPY_PAGE_BATCH_SHARE = 1 / 4;
 
 /**
- * After an upgrade, the names of groups are distributed, and resolved in open tasks, in pages. A page covers at most this many
- * groups or keys, and ends when it has filled this share of a batch.
+ * After an upgrade, group names are sent to all partitions and then resolved in the open tasks, both page by page. A page covers
+ * at most this many groups or keys, and ends when it has filled this share of a batch.
  */
 export const GROUP_NAMES_PAGE_KEYS = 1_000;
 export const GROUP_NAMES_PAGE_BATCH_SHARE = 1 / 4;
@@ -376,8 +392,8 @@ export const JOB_RECOVERY_STEP = { examinedJobs: 2_000, changedJobs: 500 } as co
 export const MAX_UNUSED_PERMITS = 256;
 
 /**
- * Once a rate limit stores this many reports, reports within 1/`RATE_BUCKETS` of its period are merged, and expire with the
- * newest of them.
+ * A rate limit stores the partitions' reports of job activations. Once it has this many, it merges the reports that fall into the
+ * same 1/`RATE_BUCKETS` of the rate's period. Merged reports expire together with the newest of them.
  */
 export const RATE_BUCKETS = 32;
 
@@ -409,14 +425,14 @@ export const MAX_VISITED_CORRECTION_SCOPES = 20_000;
 export const MAX_SEARCHED_DECISION_BYTES = 4_000_000;
 
 /**
- * The share of a batch that a correction may use to refresh failed steps that it has not selected, so that they never make it too
- * large.
+ * A correction also refreshes the inputs of failed steps that the sender has not selected. These extra records may fill at most
+ * this share of a batch, so that they never make the correction too large.
  */
 export const MAX_UNSELECTED_CORRECTION_SHARE = 0.25;
 
 /**
- * The maximum number of kept properties in a migration's report, and of characters per text, so that the response fits into a
- * batch.
+ * A migration's report lists the properties that an instance keeps from its old version. These are the maximum number of such
+ * properties and the maximum length of each text, so that the response fits into a batch.
  */
 export const KEPT_PROPERTY_REPORT = { properties: 500, characters: 160 } as const;
 
@@ -429,7 +445,7 @@ export const TOKEN_CONFLICT_REPORT = { conflicts: 100, repeatedSteps: 5 } as con
  */
 export const MAX_TOKEN_GRAPH_ENTRIES = 500_000;
 
-/** The maximum number of loop rows that a correction's rejection or warning names. The other rows are only counted. */
+/** The maximum number of multi-instance items that a correction's rejection or warning lists. Further items are only counted. */
 export const MAX_NAMED_ROWS = 10;
 
 /** The maximum number of changed variables in the response to a correction, and of lost fields for each variable. */
@@ -449,7 +465,7 @@ export const MAX_TRACED_PATHS = 10_000;
 export const DEFAULT_IDEMPOTENCY_KEY_RETENTION_MS = 24 * 3_600_000;
 
 /**
- * The maximum number of requests that wait for one instance's result. A partition cannot see that a client has left, so the
- * oldest is rejected.
+ * The maximum number of requests that wait for one instance's result. Beyond it, the oldest request is rejected, because its
+ * client may have left, which a partition cannot detect.
  */
 export const MAX_WAITS_FOR_RESULT = 32;

@@ -99,12 +99,12 @@ export class ExporterChecks {
   }
 
   /**
-   * Returns the position that counts for an acknowledgement. Before its first record, an exporter may name the position of its
-   * target. Later, an acknowledgement covers only the records that the exporter has received.
+   * Validates an acknowledgement, and returns the position to store. Before it has received a record, an exporter may acknowledge
+   * the position that its target system already has. After that, the position is capped at the last record that it has received.
    */
   acknowledgement(value: unknown, bytes: unknown, lastAcknowledged: number): ExportedPosition {
     const metadata = bytes === undefined || bytes === null ? undefined : this.metadata(UPDATE, bytes);
-    // A periodic flush passes these values when its buffer is empty.
+    // An exporter that flushes periodically may pass one of these values when its buffer is empty.
     if (value === undefined || value === null || value === -Infinity) {
       if (!this.#hasWarned)
         this.logger.warn(`${UPDATE} was called with ${value}, which acknowledges nothing.`);

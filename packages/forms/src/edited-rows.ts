@@ -1,6 +1,6 @@
 /**
- * Decides whether the rows of an edited list are still at their original positions (spec 13 §9.7). A moved row would receive the
- * masked values of another row, and only its visible fields can reveal the move.
+ * Decides whether the rows of an edited list are still at their original positions (spec 13 §9.7). Masked values are restored by
+ * position, so a moved row would get those of another row. A move can be detected only by comparing the visible fields.
  */
 import { FeelContext, type FeelValue, isList } from '@grevy/feel';
 import { pointerTo, writeValue } from './form-json.js';
@@ -44,8 +44,8 @@ export function problemOfRows(
     rows.filter((row) => textOf(row.stored) !== textOf(row.edited) && !isIdentified(row)),
   );
   if (![...unknown].some(isMasked)) return undefined;
-  // The unidentified rows are safe if they all look alike after the edit, since such rows are interchangeable, and if none of
-  // them looked like an identified row before the edit.
+  // Some edited rows cannot be identified by their visible fields. They may still keep their masked values under two conditions:
+  // they all look alike after the edit, so their order does not matter, and none of them looked like an identified row before.
   const others = new Set(rows.flatMap((row) => (unknown.has(row) ? [] : textOf(row.stored))));
   const looks = new Set([...unknown].map(({ edited }) => textOf(edited)));
   const isCertain = looks.size === 1 && [...unknown].every(({ stored }) => !others.has(textOf(stored)));

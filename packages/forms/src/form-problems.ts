@@ -31,7 +31,7 @@ export function* formProblems(json: string): Generator<FormProblem> {
 
 class FieldChecker {
   readonly #ids = new Set<string>();
-  /** The path of variables that each container adds to the keys of its fields. */
+  /** For each container field, the variable path that is prefixed to the keys of the fields inside it. */
   readonly #paths = new Map<FormField | undefined, string>();
   readonly #values = new Set<string>();
   readonly #objects = new Set<string>();

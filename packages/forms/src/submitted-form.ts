@@ -40,8 +40,8 @@ export class SubmittedForm extends ChangedForm {
     const lists = pairs.filter(([{ binding }]) => binding.row !== undefined);
     for (const [old, field] of fields) this.values.set(field, this.#valueOf(old, field));
     for (const [old, field] of fields) {
-      // The page would have sent an omitted field's default. The process will not receive that default, so the rules must not see
-      // it.
+      // If the submission omits a field that has a default, the process will not receive that default. The form's rules are
+      // therefore checked with an empty value for the field.
       const isOmitted = field.variable === undefined && field.field.properties['defaultValue'] !== undefined;
       if (isOmitted && !field.isHidden() && this.openedForm.isReachable(old))
         this.values.set(field, field.binding.type?.empty ?? null);

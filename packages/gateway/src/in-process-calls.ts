@@ -133,7 +133,10 @@ class LocalResponses implements ResponseStream<object> {
     return this.stream.cancelled;
   }
 
-  /** Unserialized messages have no size, so this is infinite while the client is full, and 0 otherwise. */
+  /**
+   * Messages within one process are not serialized, so they have no size. This reports infinity while the client accepts no more
+   * messages, and 0 otherwise.
+   */
   get unreadBytes(): number {
     return this.stream.isFull ? Number.POSITIVE_INFINITY : 0;
   }

@@ -38,8 +38,8 @@ export const ITEMS_PER_REQUEST = 250;
 export const MAX_REASONS_PER_FINDING = 3;
 
 /**
- * The maximum combinations of active elements whose findings the completeness check caches. Further combinations are examined
- * again for each instance.
+ * The completeness check caches its findings for each combination of active elements. This is the maximum number of cached
+ * combinations. Any further combination is examined again for each instance.
  */
 export const MAX_CHECKED_PLACES = 10_000;
 
@@ -49,7 +49,7 @@ export const MAX_SEARCH_READINGS = 3;
 /** The maximum number of differences that `verify` lists. It still counts all of them. */
 export const MAX_KEPT_DIFFERENCES = 1_000;
 
-/** How often the state of a release is polled, in ms. */
+/** How often the server is polled until all partitions have released the imported instances, in ms. */
 export const RELEASE_POLL_MS = 200;
 
 /** The number of hierarchy entries that `verify` collects before it compares them with the server. */

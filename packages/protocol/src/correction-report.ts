@@ -63,7 +63,10 @@ export interface ReportedEdit {
 export interface ReportedField extends ReportedPart {
   /** The path of the step's input that reads the field. It is empty if the step reads the field itself. */
   readonly input: readonly PathStep[];
-  /** The number of leading path steps that the model names. The later steps come from the data, and may be masked. */
+  /**
+   * How many leading segments of the path are written in the model. The remaining segments are field names from the data, which
+   * may have to be masked.
+   */
   readonly namedSteps: number;
 }
 

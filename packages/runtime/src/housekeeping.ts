@@ -1,9 +1,8 @@
 /**
- * The scheduler of a thread's background work: checkpoints, snapshots, backups, scrubs, erasure passes and retention (ADR 303).
- *
- * A task works in short slices, and reports after each slice how much it has done. The scheduler pauses a task that is ahead of
- * its share of a core. The time that a task waits for a disk, a peer or a busy thread counts as its pause, so load never adds to
- * the pauses. Tasks then take turns, one in each iteration of the event loop, so commands are served between their slices.
+ * Schedules a thread's background work: checkpoints, snapshots, backups, scrubs, erasure passes and retention (ADR 303). A task
+ * works in short slices, and is paused if it has used more than its share of a core. Time spent waiting for a disk, a peer or a
+ * busy thread counts towards that pause. One slice runs in each iteration of the event loop, so commands are served between
+ * slices.
  */
 import type { Runtime } from '@grevy/protocol';
 import { HOUSEKEEPING_BUDGETS, HOUSEKEEPING_COSTS_MS, MAX_STAGGER_MS } from './limits.js';

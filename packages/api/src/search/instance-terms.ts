@@ -27,7 +27,7 @@ export const BUSINESS_KEY = 'businessKey';
 /** The term for words in the name of a case. `instanceSearchOf` takes it out of the filter, which has no such field. */
 export const CASE = 'case';
 
-/** The term for parts of values, which `instanceSearchOf` takes out of the filter too. */
+/** The search term that matches parts of values. `instanceSearchOf` removes it from the filter, which has no such field. */
 export const CONTAINS = 'contains';
 
 export const INSTANCE_TERMS: Terms = {

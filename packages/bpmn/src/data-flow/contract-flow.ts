@@ -20,9 +20,9 @@ export class ContractFlow extends DataFlow {
 
   /**
    * Analyses the models with a contract.
-   * @param trustsForms whether an optional form field decides a variable's type even if an undeclared writer may have set it
-   * earlier. The release check needs this to detect a changed field. `grevy check` must not assume it, because a program may send
-   * other values.
+   * @param trustsForms whether to assume that a variable has the type of its optional form field, even if an unknown writer may
+   * have set the variable before the form. The release check assumes this, so that it detects a changed field. `grevy check` does
+   * not, because a program may have sent a value of another type.
    */
   constructor(models: ModelData, contract: Contract, { trustsForms = false } = {}) {
     super(models, models.budget, trustsForms);

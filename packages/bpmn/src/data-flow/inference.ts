@@ -69,9 +69,9 @@ export class Inference {
   #assumed: Assumptions = { nonNull: [], tested: [], expectsNull: false, handlesNull: false };
 
   /**
-   * Creates the inference for the expressions of one place.
-   * @param source where the expression is used. A decision lists all its possible results, whereas in a process without a
-   * contract a worker may replace the literal of a mapping.
+   * Creates the inference for the expressions of one place in a model.
+   * @param source the kind of model that contains the expressions. Among other things, it decides whether a string literal is the
+   * only possible value. In a process without a contract it is not, because a worker may overwrite the variable.
    */
   constructor(
     private readonly budget: Budget,
@@ -426,7 +426,8 @@ function resultOfArithmetic(operands: readonly Operand[], operators: readonly st
       : { ...TEMPORAL, times: operands[0]?.shape.times };
   if (operators.every((operator) => operator === '+'))
     return kinds.includes('string') ? STRING : kinds.includes('number') ? NUMBER : UNKNOWN;
-  // Variables are JSON, so they are never durations. The result of an unknown function may be a duration, though.
+  // The result is a number unless an operand is a duration. A variable is JSON and so never a duration, but the result of an
+  // unknown function may be one.
   return operands.every(({ name }, index) => name !== undefined || kinds[index] === 'number')
     ? NUMBER
     : UNKNOWN;

@@ -56,7 +56,8 @@ export async function replayToEnd(
       position: replay.position,
       lastProcessedPosition: replay.lastProcessedPosition,
     });
-    // The limit is raised if necessary, because a part of the state cannot be evicted.
+    // Some of the state cannot be evicted and may alone exceed the budget. The limit is then raised, so that the next checkpoint
+    // is not due at once.
     limitBytes = Math.max(tables.budgetBytes, tables.hotBytes + tables.budgetBytes / 2);
   }
   return { partitionId, position: replay.position, keyCounter: engine.state.keys.counter };

@@ -265,7 +265,10 @@ export class PartitionCore {
     this.#isPaused = false;
   }
 
-  /** Without disk space, only cancellations and suspensions are accepted and processed. */
+  /**
+   * Sets whether the disk has enough free space. While it does not, only cancellations and suspensions are accepted and
+   * processed.
+   */
   diskSpace(isEnough: boolean): void {
     this.#hasDiskSpace = isEnough;
     if (isEnough) this.#remedyBytes = 0;
@@ -293,7 +296,7 @@ export class PartitionCore {
     if (this.#phase !== 'LEADING') return undefined;
     if (!this.#hasDiskSpace)
       return this.#runsRemedy && !this.#isPaused ? this.#logged.restMs(at.monotonicMs) : undefined;
-    // A paused partition still transmits its outbox.
+    // A paused partition still sends its pending commands to other partitions, so only its own work is left out here.
     const ownRestMs = this.#isPaused
       ? Infinity
       : Math.min(this.#checks.restMs(at) ?? Infinity, this.#logged.restMs(at.monotonicMs));

@@ -1,8 +1,7 @@
 /**
- * Due work whose command had no effect. The scheduled checks skip it until another attempt can succeed (ADR 266).
- *
- * Invariant: blocked work is reviewed after each change of its process instance, and other work after DUE_WORK_RETRY_MS at the
- * latest. Nothing is stored, so a new leader makes one attempt of its own.
+ * Remembers due work, such as a timer, whose last command had no effect. The scheduled checks skip it until another attempt can
+ * succeed (ADR 266). Blocked work is checked again after each change of its process instance, and other work after
+ * DUE_WORK_RETRY_MS at the latest. Nothing is stored, so a new leader makes one attempt of its own.
  */
 import type { EngineState, ScheduledKind, ScheduledWork } from '@grevy/engine';
 import { NO_KEY, type AnyRecord, type Key } from '@grevy/protocol';

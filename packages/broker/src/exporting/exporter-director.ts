@@ -93,8 +93,8 @@ export class ExporterDirector {
     const phase = partitionDirectory === undefined ? 'EXPORTING' : await readPauseFile(partitionDirectory);
     const director = new ExporterDirector(options, partitionDirectory, initialStatus(exporters, phase));
     if (exporters.length === 0) {
-      // Positions are forgotten only for a local log. In a cluster, they may belong to exporters that so far are configured only
-      // on other brokers.
+      // No exporter is configured, so the stored positions are deleted, but only for a local log. In a cluster, they may belong
+      // to exporters that so far are configured only on other brokers.
       if (log.kind === 'directory')
         await forgetPositions(positionStoreIn(log.partitionDirectory), logTo(options.logger));
       return director;
@@ -235,7 +235,8 @@ export class ExporterDirector {
       ([id, share]) => lagLevel(share) !== lagLevel(this.#lagShares.get(id) ?? 0),
     );
     this.#lagShares = shares;
-    // The listeners are notified from here, because an exporter that hangs reports nothing itself.
+    // Notify the listeners if an exporter's lag has reached another level. This cannot wait for the exporter's next status
+    // report, because an exporter that hangs sends none.
     if (isWarning) this.#tell();
     for (const id of givenUp) this.#host?.giveUp(id);
     if (stopsCommands === this.#stopsCommands) return;

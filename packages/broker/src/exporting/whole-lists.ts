@@ -1,9 +1,7 @@
 /**
- * Gives one exporter the whole values of lists that the log has item by item (ADR 244).
- *
- * Invariants:
- *  1. The lists in memory are a cache. One that is missing is rebuilt from the log, beginning at its base.
- *  2. The log keeps every base, the record with a list's whole value, that a record after the stored position may refer to.
+ * Gives one exporter the whole values of lists that the log has item by item (ADR 244). Each item update refers to a base, which
+ * is an earlier record with the whole list. The lists in memory are only a cache: a missing list is rebuilt from the log,
+ * starting at its base. The log therefore keeps every base that the records after the exporter's stored position may refer to.
  */
 import { ExportedRecord } from '@grevy/exporter-api';
 import { decodeRecords, LogError } from '@grevy/log';
@@ -36,28 +34,34 @@ export class WholeLists {
   /** The open lists, by the key of their scope. A scope has at most one output collection. */
   readonly #open = new Map<Key, OpenList>();
   #spans: BaseSpan[] = [];
-  /** The position of the newest base record that has been compacted away. */
+  /** The position of the newest whole-list record that was needed to rebuild a list, but had been compacted away. */
   #lostPosition = 0;
 
   constructor(options: RebuildOptions) {
     this.#options = options;
   }
 
-  /** Resumes from the stored base. */
+  /**
+   * After a restart, keeps the log from the oldest whole-list record that later item updates may refer to. Its position was
+   * stored with the exporter's position.
+   */
   restore({ basePosition }: StoredPosition): void {
     if (basePosition !== undefined) this.#keep(basePosition);
   }
 
   /**
-   * Resumes from a position that the exporter's target has reported. The bases that are in use there are unknown, so the earliest
-   * possible base is kept.
+   * Resumes from a position that the exporter's target has reported. Later item updates may refer to an earlier record with the
+   * whole list (their base). Which records those are is unknown, so the log is kept from the earliest possible base.
    */
   moved(from: number, to: number): void {
     for (const scopeKey of this.#open.keys()) this.#close(scopeKey, Infinity);
     if (to > from) this.#keep(Math.max(from + 1, listWindowStart(to)));
   }
 
-  /** The oldest base that records after this position may refer to. Positions must not decrease from call to call. */
+  /**
+   * Returns the position of the oldest whole-list record that item updates after `position` may refer to. `position` must not
+   * decrease from call to call.
+   */
   baseNeededAfter(position: number): number | undefined {
     for (const [scopeKey, { span }] of this.#open) {
       if (span.endPosition <= position) this.#close(scopeKey, position);
@@ -77,8 +81,8 @@ export class WholeLists {
       if (intent === 'ELEMENT_COMPLETED' || intent === 'ELEMENT_TERMINATED') this.#close(key, position);
     }
     if (exported.valueType === 'COMPACTION_POINT' && exported.record.intent === 'MARKED') {
-      // A compaction point ends all earlier spans. A span that was restored after a restart belongs to no open list, so nothing
-      // else would end it.
+      // After a compaction point, no list update refers to an earlier record, so the log need not be kept for those records. This
+      // is also the only way to end a span that was restored after a restart, because it belongs to no known list.
       for (const span of this.#spans) {
         if (span.basePosition < exported.position)
           span.endPosition = Math.min(span.endPosition, exported.position);
@@ -95,7 +99,10 @@ export class WholeLists {
     return update;
   }
 
-  /** The UPDATED record for the update that was observed last. Undefined if the log no longer has its base. */
+  /**
+   * Returns an UPDATED record with the whole list, for the item update that was observed last. Returns undefined if the log no
+   * longer has the earlier record of the list on which the update builds.
+   */
   async wholeRecordOf(
     update: ListUpdate,
     { recordFormat }: Pick<ExportedRecord, 'recordFormat'>,

@@ -70,7 +70,8 @@ async function checkVariables(
   const openFiles: OpenFiles = new Map();
   const target = new MigrationTarget(bound, plan, openFiles, contract);
   const results: Partial<MigrationVariables>[] = [];
-  // The groups below do not say which instances have a parent, so the instances count as called only if all of them are.
+  // The server groups the instances without saying which of them have a parent. They are therefore checked as called instances
+  // only if all of them have one.
   const isCalled = rows.every((row) => row.parentProcessInstanceKey !== null);
   for (const source of new Set(rows.map((row) => row.processDefinitionKey))) {
     const keys = rows.flatMap((row) => (row.processDefinitionKey === source ? row.processInstanceKey : []));

@@ -20,7 +20,10 @@ export type VariableEdit = {
 } & ({ readonly value: unknown } | { readonly unset: true } | { readonly expected: unknown });
 
 interface EditOptions {
-  /** Whether to recompute the copies of the variables that running steps and called processes hold. */
+  /**
+   * Whether to recompute the values that running steps and called processes have copied from the edited variables, for example
+   * through input mappings.
+   */
   readonly refreshCopies?: boolean;
   /** Whether to apply a change that would otherwise be rejected as a likely mistake. */
   readonly force?: boolean;

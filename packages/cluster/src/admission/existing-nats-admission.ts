@@ -19,7 +19,8 @@ import { isUnfinished } from '../installation/restore-id.js';
 import { untilAnswered, type WaitingOptions } from '../jetstream/until-answered.js';
 
 /**
- * Waits for a response from NATS only if the broker was restored, or is not a member according to its last known configuration.
+ * Checks that the broker may join the cluster on an external NATS. It waits for a response from NATS only if the broker was
+ * restored, or is not a member according to its last known configuration.
  * @throws {ClusterError} SETTINGS, CLOSED
  */
 export function admitToExistingNats(

@@ -21,8 +21,8 @@ interface Installation {
 }
 
 /**
- * Determines the installation from the greetings of member brokers. Other servers count only if no member responds, because such
- * a server may be converting a single broker or may have heard of a member.
+ * Determines the installation from the NATS greetings of member brokers. If no member responds, the greetings of other servers
+ * are used: they may name a restore ID too, for example if they have heard it from a member.
  * @returns undefined if the greetings are inconclusive
  * @throws {ClusterError} SETTINGS if the greetings come from several installations
  */

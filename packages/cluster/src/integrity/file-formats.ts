@@ -46,7 +46,8 @@ export class MessageBlock {
       record.subarray(contentStart, -CHECKSUM_BYTES),
     ]);
     if (highwayHash(this.#key, hashed) !== checksumOf(record)) return undefined;
-    // The checksum leaves out the length of the headers, which end with an empty line.
+    // The checksum does not cover the length of the headers, so that length is checked separately: the headers must end with an
+    // empty line.
     if (contentStart > subjectEnd) {
       const headersEnd = contentStart + record.readUInt32LE(subjectEnd);
       if (record.subarray(headersEnd - 4, headersEnd).toString() !== '\r\n\r\n') return undefined;

@@ -68,8 +68,8 @@ export function nextPlacementStep(stream: string, info: StreamInfo, wanted: Want
 }
 
 /**
- * Returns the next step for reducing the number of replicas. If NATS keeps the wrong follower, a later move replaces that
- * follower.
+ * Returns the next step for reducing the number of replicas. NATS chooses which followers it drops. If it keeps one on an
+ * unwanted server, a later step moves that replica.
  */
 function stepToFewerReplicas(
   stream: string,

@@ -158,8 +158,8 @@ function routesOf(settings: MemberSettings, brokers: number, { accepted, dialled
   const { clusterName, internalApi, tls } = settings;
   const user = routeUser(settings.restoreId);
   const points = contactPointsOf(settings);
-  // A short route list is padded with variants of this server's own address. The server counts them as routes, but recognises
-  // itself.
+  // NATS derives the size of a new cluster from the number of routes. If there are fewer contact points than brokers, variants of
+  // this server's own address fill up the list. NATS counts them, but recognises that they lead to itself.
   const own = hostAndPort(isEverywhere(internalApi.host) ? '127.0.0.1' : internalApi.host, internalApi.port);
   const fill = Array.from(
     { length: Math.max(0, brokers - points.length) },

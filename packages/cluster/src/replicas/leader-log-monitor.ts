@@ -51,8 +51,8 @@ export class LeaderLogMonitor {
   #leadStreamHereAfter(delayMs: number): Timer {
     const { partitionId, runtime, logger, stream } = this.options;
     return runtime.after(delayMs, () => {
-      // If the move is not allowed now, it is retried soon, because the brokers' links differ briefly whenever a broker starts or
-      // stops.
+      // If the stream's leader may not move to this broker now, try again soon. The obstacle is often temporary, because the
+      // brokers' connections change whenever a broker starts or stops.
       const mayLead = this.options.mayLeadStream();
       this.#streamTimer = this.#leadStreamHereAfter(
         mayLead ? STREAM_FOLLOWS_PERIOD_MS : STREAM_FOLLOWS_AFTER_MS,

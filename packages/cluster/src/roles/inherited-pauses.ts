@@ -30,7 +30,10 @@ export class InheritedPauses {
     return this.#isLikeLeader;
   }
 
-  /** Applies one difference from the leader's pauses. The next heartbeat triggers the next difference, or a retry. */
+  /**
+   * Pauses or resumes this replica to match the pauses that the leader has reported. Each heartbeat triggers at most one
+   * operation, which may be the retry of a failed one.
+   */
   leaderReported(pauses: Pauses): void {
     if (this.#isApplying) return;
     const operation = this.#failed ?? operationTowards(pauses, this.replica.pauses());

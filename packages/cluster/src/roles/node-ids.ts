@@ -48,8 +48,8 @@ export class NodeIds {
   async refuseTwin(): Promise<void> {
     const { nodeId, channel, runtime } = this.options;
     if ((await this.#twinSince(this.#startedMs)) === undefined) return;
-    // The last heartbeat of this broker's previous process may have been delayed, so only a duplicate that keeps sending counts
-    // as running.
+    // The broker that was seen may be this broker's previous process, whose last heartbeat arrived late. It counts as a running
+    // duplicate only if it sends another heartbeat.
     const askedMs = runtime.monotonicMs();
     alertBrokers(channel);
     await new Promise<void>((resolve) => runtime.after(3 * HEARTBEAT_MS, resolve));

@@ -387,8 +387,8 @@ export class ReplicatedPartition {
   }
 
   /**
-   * Handles a leader's initial entry that was read from the log. If this process wrote the entry, the confirmation came too late
-   * for it to take over, so the partition has no leader.
+   * Handles a leader's initial entry that was read from the log. The entry may be from this process's own attempt to lead, which
+   * was confirmed only after the process had given up. The partition then has no leader.
    */
   #marked({ nodeId, member }: LeaderInfo, epoch: number): void {
     this.#leads(nodeId, epoch);
@@ -410,11 +410,12 @@ export class ReplicatedPartition {
     if (heartbeat?.role !== 'failed' && heartbeat?.isUnhealthy !== true)
       this.#failureDetector.heardBroker(nodeId, nowMs);
     if (heartbeat === undefined) return;
-    // A later epoch also counts if a follower reports it, because this broker's link to the new leader may be cut.
+    // A later epoch means that there is a new leader. A follower's report of it counts too, because this broker's link to the new
+    // leader may be cut.
     if (heartbeat.epoch > this.#epoch) {
       this.#outrun();
-      // Pending entries are replayed at once. If the new leader's initial entry were replayed only after that leader had gone, it
-      // would wrongly count as a sign of life.
+      // The log is read at once, so that the new leader's initial entry is seen now. If the entry were read only after that
+      // leader had died, it would wrongly suggest that the leader is alive.
       void this.catchUp();
     }
     this.#ranking.heard({ nodeId, fitness }, heartbeat, nowMs);

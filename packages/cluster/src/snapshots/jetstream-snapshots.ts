@@ -64,8 +64,8 @@ export class JetStreamSnapshots implements SnapshotStore {
   }
 
   /**
-   * Erases purged messages from this stream's files. Only the partition metadata in the stream has to be moved for that, because
-   * the next snapshot replaces everything else.
+   * Erases purged messages from the disk. That requires rewriting the messages that must survive. Only the partition metadata
+   * must, because the next snapshot replaces everything else in this stream.
    */
   get erasure(): StreamErasure {
     return new StreamErasure(this.connection, this.stream, this.subject, `${this.subject}.note.>`);
@@ -111,7 +111,8 @@ export class JetStreamSnapshots implements SnapshotStore {
     // The chunks are deleted last, so that no end message is left without its chunks.
     for (const part of ['end', 'history', 'chunk'] as const) {
       const older = subjects.filter((subject) => (nameOf(subject, part)?.position ?? Infinity) < position);
-      // NATS reads all chunks of a snapshot before it responds to their purge.
+      // Each subject is purged in a request of its own, with retries. A purge can be slow, because NATS reads all chunks of the
+      // snapshot before it responds.
       for (const subject of older) await this.#retrying((timeoutMs) => this.#purge(subject, timeoutMs));
     }
   }

@@ -32,8 +32,8 @@ export class ReplicaThreads {
     cancelled: AbortSignal | undefined,
   ): Promise<readonly PartitionPort[]> {
     const { cluster, mayJoin, stopped } = this.options;
-    // This waits until the other brokers are reachable, which a response from any stream shows. It uses the metadata stream and
-    // not the log, because only the replica knows whether it may create the log.
+    // Reading the partitions' metadata waits until the other brokers are reachable. Opening the logs would show that too, but
+    // could create a log, and only the replica knows whether that is allowed.
     await untilCancelled(Promise.all(partitionIds.map((id) => cluster.metadata(id))), cancelled);
     await mayJoin();
     stopped?.throwIfAborted();

@@ -46,8 +46,8 @@ export function answerFields({ answered, calls }: AgentStep, { data }: AgentJob)
 }
 
 /**
- * Returns the default output, which stores the response in the variable `agent`, unless the element has `resultVariable` or
- * `resultExpression`. The sub-process's template has neither, and its output mapping reads `agent`.
+ * Returns `{ agent: response }`, or nothing if the element has the header `resultVariable` or `resultExpression`. This default
+ * exists for the template of the agent sub-process, which sets neither header and reads `agent` in its output mapping.
  */
 export function defaultOutput(response: JsonObject, { context: { headers } }: AgentJob): JsonObject {
   const hasHeader = ['resultVariable', 'resultExpression'].some(

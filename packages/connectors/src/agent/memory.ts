@@ -139,8 +139,8 @@ export function checkMemorySize({ messages, mcpServers }: Memory, storage: Stora
 }
 
 /**
- * Stores the conversation in a new document. The previous revision is not overwritten, because the job may be replaced by another
- * one, which needs that revision.
+ * Stores the conversation in a new document. The previous document is not overwritten: if this job is replaced by another before
+ * it completes, the new job continues from the previous document.
  */
 function store(content: string, storage: Storage, documents: Documents): Promise<JsonObject> {
   const { timeToLive, customProperties } = storage;

@@ -73,8 +73,8 @@ export function credentialOf(
 }
 
 /**
- * Returns the element's URL, or the credential's if the element's is blank. A concatenation that gives null does not count as
- * blank, because it means that a variable is missing.
+ * Returns the element's URL, or the credential's URL if the element's is blank or null. An expression such as `base + "/path"`
+ * gives null if a variable is missing. That null is returned as it is, so that the credential's URL does not hide the mistake.
  * @param source the expression of the element's URL in the model
  */
 export function urlWith({ url }: StoredCredential, own: JsonValue, source = ''): JsonValue {

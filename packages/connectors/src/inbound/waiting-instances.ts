@@ -66,7 +66,8 @@ export async function mayYetBeReached(rest: RestGateway, element: InboundElement
   const count = async (path: string, filter: object): Promise<number> =>
     (await rest.post<{ page: { totalItems: number } }>(path, { filter, page: { limit: 1 } })).page.totalItems;
   const { processDefinitionKey } = element.definition;
-  // The waiting instances are counted first, so that an instance that arrives between the two searches is not missed.
+  // More active instances than waiting ones means that some may still reach the element. The waiting instances are counted first,
+  // so that an instance that reaches the element between the two searches is not missed.
   const waiting = await count(SUBSCRIPTIONS, subscriptionFilterOf(element));
   return (await count('/process-instances/search', { processDefinitionKey, state: 'ACTIVE' })) > waiting;
 }

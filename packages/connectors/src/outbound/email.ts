@@ -109,7 +109,7 @@ async function send(
 ): Promise<SMTPSentMessageInfo> {
   const connection = await network.connect(endpoint);
   const abort = (): void => void connection.destroy();
-  // This listener covers the time before the library adds its own, after which the library reports errors through its result.
+  // This listener handles errors until the mail library has added its own. Later errors are reported by `sendMail`.
   connection.on('error', abort);
   signal.addEventListener('abort', abort);
   const options: SMTPTransportOptions = {

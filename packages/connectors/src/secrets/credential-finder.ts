@@ -155,7 +155,7 @@ export class CredentialFinder {
     if (this.#readable.has(password) && !this.secrets.has(username)) return;
     this.mask.addUserName(username);
     if (!this.#readable.has(password)) this.mask.add(password);
-    // The pair is masked too, because base64 mixes the password's first and last bits with those of the neighbouring characters.
+    // `username:password` is masked too, because the password's own Base64 form need not occur in the Base64 form of the pair.
     this.mask.add(`${username}:${password}`);
   }
 }

@@ -162,8 +162,8 @@ function joined(place: SecretPlace, isFirst: boolean, isLast: boolean): SecretPl
 }
 
 /**
- * Returns the places after a function call. A function may change the text around a placeholder, so only the placeholder itself
- * is searched for.
+ * Returns where secret placeholders may be in the result of a FEEL function call. The function may move a placeholder or change
+ * the text around it, so each placeholder is searched for anywhere in the result.
  */
 function anywhere(places: readonly SecretPlace[]): readonly SecretPlace[] {
   return places.flatMap(({ text }) =>

@@ -1,5 +1,6 @@
 /**
- * Creates chains, and looks them up where no follow-up command links their work, as with timers and other partitions (ADR 266).
+ * Creates and finds chains (ADR 266). A chain is all the work that one external command causes without waiting. It has to be
+ * looked up when that work continues at a timer or on another partition.
  */
 import type { AnyRecord, ChainTrace, Key } from '@grevy/protocol';
 import type { EngineEnvironment } from '../kernel/environment.js';

@@ -34,7 +34,8 @@ interface Read {
   readonly path: VariablePath;
   readonly dataSteps: number;
   /**
-   * If an input mapping reads the path, the number of the scope's copies that precede that mapping. It cannot see the later ones.
+   * Set if an input mapping reads the path: the number of local variables that the scope has mapped before that mapping. The
+   * mapping cannot see the variables that are mapped after it.
    */
   readonly earlierCopies?: number;
   readonly isInFilter?: boolean;
@@ -94,7 +95,10 @@ function linksIn(scope: ElementContext, body: ElementContext | undefined, copy: 
     : [{ at: [], source, passes: true, isInFilter: false }];
 }
 
-/** Continues the trace in the calling process. It ends at a value that the called process has changed. */
+/**
+ * Traces a variable of a called process back to the calling process that passed it. The trace ends if the called process has
+ * changed the value.
+ */
 function sourcesInCaller(
   scope: ElementContext,
   call: ElementContext | undefined,

@@ -1,6 +1,6 @@
 /**
- * PROCESS_INSTANCE_MODIFICATION MODIFIED (spec 11 §11.16.2): the scopes of the activated elements are no longer
- * interrupted, and each has a token on its way to the element.
+ * Applies PROCESS_INSTANCE_MODIFICATION MODIFIED (spec 11 §11.16.2). For each element to activate, it clears the interruption of
+ * the enclosing scopes, and counts the token that is on its way to the element.
  */
 import type { Key, ValueOf } from '@grevy/protocol';
 import type { EngineState } from '../state/engine-state.js';

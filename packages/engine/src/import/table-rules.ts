@@ -50,7 +50,8 @@ export const IMPORT_RULES = {
   'message-subscriptions': 'derived',
   'tagged-versions': 'derived',
 
-  // These tables are not moved: an export reports a banned instance as a finding, and idle partitions have no open correlation.
+  // These tables are not moved. A banned instance is only reported by the export, and no message correlation is in progress while
+  // the partitions are idle.
   'banned-instances': 'not moved',
   'deleted-resources': 'not moved',
   'idempotency-keys': 'not moved',

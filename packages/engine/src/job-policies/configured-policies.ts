@@ -24,8 +24,8 @@ const FIELDS: readonly (readonly (keyof JobPolicyValue)[])[] = [
 ];
 
 /**
- * Returns the values for the CONFIGURE commands that are due. Removals come last, so that jobs which move to another policy stay
- * limited.
+ * Returns the values of the CONFIGURE commands that bring the stored job policies in line with the settings. Removals come last,
+ * so that jobs which move from one policy to another are never without a limit.
  */
 export function editedPolicies(
   state: EngineState,

@@ -93,8 +93,9 @@ export function submissionRejection(
 }
 
 /**
- * Returns the variables of a completion, with the masked values that the form has kept put back. Such a completion is validated
- * for every sender, because a masked value could otherwise be moved into a visible field or another row.
+ * Returns the variables of a task's completion, after restoring the masked values that the user has left unchanged in the form. A
+ * completion with such values is always validated against the form. Otherwise, a sender could move a masked value into a visible
+ * field or into another row of a list.
  */
 export function variablesOfCompletion(
   processing: Processing,

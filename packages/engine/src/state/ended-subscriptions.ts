@@ -18,7 +18,10 @@ export class EndedSubscriptions {
    */
   #ended = new Set<string>();
   #endedBefore: ReadonlySet<string> = new Set();
-  /** Maps the key of each doubted subscription to the number of checks that remain for it. */
+  /**
+   * A subscription is doubted if it may have been opened after its end. This maps the key of each such subscription to the number
+   * of checks that remain for it.
+   */
   readonly #doubted = new Map<Key, number>();
 
   constructor(private readonly ownPartitionId: number) {}
@@ -38,7 +41,10 @@ export class EndedSubscriptions {
     this.#ended.add(textOf(elementInstanceKey, messageName));
   }
 
-  /** Records that a subscription was opened. If it had already ended before, it is marked as doubted (see the file header). */
+  /**
+   * Records that a subscription was opened. If its end was recorded before this opening, it is marked as doubted, so that later
+   * checks find out whether it is obsolete.
+   */
   open(subscriptionKey: Key, elementInstanceKey: Key, messageName: string): void {
     if (this.#ended.size === 0 && this.#endedBefore.size === 0) return;
     const text = textOf(elementInstanceKey, messageName);
@@ -47,7 +53,10 @@ export class EndedSubscriptions {
     this.#doubted.set(subscriptionKey, MAX_CHECKS_OF_DOUBTED);
   }
 
-  /** Yields the doubted subscriptions that satisfy `isWaiting`, so that their opening is acknowledged again. */
+  /**
+   * Yields the keys of the subscriptions that may have been opened after their end, and that satisfy `isWaiting`. The caller
+   * acknowledges each opening again, so that the process instance's partition closes the subscription if it is obsolete.
+   */
   *doubted(isWaiting: (subscriptionKey: Key) => boolean): Generator<Key, void, undefined> {
     for (const [key, left] of this.#doubted) {
       if (left === 0 || !isWaiting(key)) {

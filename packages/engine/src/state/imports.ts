@@ -1,4 +1,4 @@
-/** The hold of the partition, and the progress of an import (ADR 213). */
+/** Stores whether the partition is on hold for an import or an export, and the progress of an import (ADR 213). */
 import { entriesOfItems, HOLDS, instanceItem, NO_KEY, type InstanceEntry, type Key } from '@grevy/protocol';
 import { object, type Infer } from '@grevy/protocol/schema';
 import { entityCodec } from './entity-codec.js';

@@ -21,7 +21,10 @@ export const messageSubscription = object((field) => ({
   /** Whether a message has been sent to the element and is not acknowledged yet. */
   correlating: field.boolean(false),
   value: field.object(VALUE_TYPES.MESSAGE_SUBSCRIPTION.value),
-  /** Whether the acknowledgement is no longer expected, so that later messages do not wait for it (ADR 106). */
+  /**
+   * Whether the partition has stopped waiting for the element to acknowledge its message, so that later messages can proceed (ADR
+   * 106).
+   */
   isSkipped: field.boolean(false, STORED_ONLY_SINCE_1_1),
 }));
 export type MessageSubscription = Infer<typeof messageSubscription>;

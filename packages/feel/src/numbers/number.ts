@@ -202,7 +202,7 @@ export function doubleText(value: number): string {
   return `${digits.includes('.') ? digits : `${digits}.0`}E${exponent.replace('+', '')}`;
 }
 
-/** Mantissa and exponent of the text that Java gives. */
+/** Returns the mantissa and the exponent of a double, with the same digits as Java prints. */
 function shortestDigits(value: number): readonly [string, string] {
   // The smallest double is the only one for which Java's text is not the shortest that denotes it.
   const isSmallest = Math.abs(value) === Number.MIN_VALUE;

@@ -97,10 +97,10 @@ export function parseComparison(parser: Parser): Node | undefined {
 /** Parses the comparison that follows `left`, or returns `left` itself if none follows. */
 export function parseComparisonOf(parser: Parser, left: Node): Node {
   switch (parser.peek()) {
-    case 0x3c: // <
+    case 0x3c: // the character `<`
     case 0x3e: // >
-    case 0x3d: // =
-    case 0x21: // !
+    case 0x3d: // the character `=`
+    case 0x21: // the character `!`
       return parser.attempt(() => parseBinaryComparison(parser, left)) ?? left;
     case 0x62: // the letter `b`
       return parser.attempt(() => parseBetween(parser, left)) ?? left;

@@ -46,7 +46,7 @@ function startsIdentifier(code: number): boolean {
 function continuesIdentifier(code: number): boolean {
   if (Number.isNaN(code)) return false;
   if (isAsciiLetter(code) || isDigit(code)) return true;
-  // This is a fast path for the ASCII blanks and operators that usually end a name. Only `_` and `$` continue it.
+  // This is a fast path for the remaining printable ASCII characters, of which only `_` and `$` can be part of a name.
   if (code >= SPACE && code < 0x7f) return code === 0x5f || code === 0x24;
   return !isBlank(code) && IDENTIFIER_PART.test(String.fromCharCode(code));
 }

@@ -24,9 +24,8 @@ export type FeelValue =
   | FeelError;
 
 /**
- * How `list contains` compares a context. Contexts of a literal or a variable
- * are only equal to themselves there; those that a built-in function made are equal by content. (`=` always
- * compares by content.)
+ * How the function `list contains` compares a context. A context from a literal or a variable equals only itself, while a context
+ * that a built-in function has made is compared by content. The operator `=` always compares by content.
  */
 export type ContextIdentity = 'itself' | 'content';
 

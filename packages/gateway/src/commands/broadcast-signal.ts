@@ -33,7 +33,8 @@ export const broadcastSignal: UnaryCommand<
     warnOfIgnoredKey(caller, services);
     const variables = parseNewVariables(request.variables, caller.access, settings);
     const tenantId = tenants.ofRequest('BroadcastSignal', request.tenantId, caller.access);
-    // Check here too, because the partition that responds may not be the one on which an instance waits for the signal.
+    // The gateway checks the permission too. The engine's check is not enough, because the response may come from a partition on
+    // which no instance waits for the signal.
     if (!RECEIVING.some((each) => isPermittedAnywhere(caller.access.permissions, each)))
       authorize(caller.access, RECEIVING);
     const value = VALUE_TYPES.SIGNAL.value.create({ signalName: request.signalName, variables, tenantId });

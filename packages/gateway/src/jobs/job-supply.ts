@@ -1,14 +1,17 @@
 /**
- * Tracks whether one partition has jobs for a set of polls that can get the same jobs (ADR 28).
- * The state comes from the responses to activations. A notice comes from an announcement or a query, and allows one activation.
- * They are kept separately because a notice may be newer than the response to an activation that is in flight.
+ * Tracks whether one partition has jobs for a set of polls that can get the same jobs (ADR 28). There are two sources. The
+ * responses to activations determine the state. An announcement of new jobs, or a query that finds some, gives a notice that
+ * allows one more activation. The notice is kept apart from the state, so that a late response cannot erase it.
  */
 import { invariant } from '@grevy/protocol';
 
 export type SupplyState =
   /** No jobs are known to be left, so each activation needs an announcement or a query result first. */
   | 'DRAINED'
-  /** The last batch was full, so any number of rounds may activate at the same time without waiting for an announcement. */
+  /**
+   * The last batch was full, so more jobs are probably waiting. Any number of activations may run at once, without waiting for an
+   * announcement of new jobs.
+   */
   | 'BACKLOGGED'
   /**
    * The last activation found no job, because another gateway took it or another tenant owns it. A query must confirm each
@@ -65,7 +68,7 @@ export class JobSupply {
     );
   }
 
-  /** Consumes the notice, and returns whether the partition may have jobs. */
+  /** Returns whether the partition may have jobs. A pending notice of new jobs allows only one activation, so this clears it. */
   claim(takesLastAttempts: boolean): boolean {
     const mayHaveJobs = this.mayHaveJobs(takesLastAttempts);
     this.#become(this.#state, 'none');

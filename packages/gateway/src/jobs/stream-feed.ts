@@ -1,7 +1,7 @@
 /**
- * Polls on behalf of job streams that can get the same jobs, each time for the stream with the lowest load (spec 01 §4.4).
- * Invariants: one round runs at a time, and never while the stream's worker has its own poll open. The probe timer runs while
- * there are streams.
+ * Polls for jobs on behalf of job streams that can get the same jobs. Each poll is for the stream with the lowest load (spec 01
+ * §4.4). Only one poll runs at a time, and never while the stream's worker has its own poll open. While there are streams, a
+ * timer checks whether the jobs that they hold have ended.
  */
 import type { Runtime, Timer } from '@grevy/protocol';
 import { CLIENT_GONE } from '../errors.js';

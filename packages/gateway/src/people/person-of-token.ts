@@ -48,7 +48,8 @@ export function personOf(
 ): PersonValue {
   const { username, claims, idClaims } = signIn;
   const profile = { ...claims, ...idClaims };
-  // Keep stored values that the token lacks, unless it is a complete browser session: a bearer token may just have fewer scopes.
+  // Stored values that the token lacks are kept, because a bearer token may just have fewer scopes. Only a browser sign-in with
+  // all its claims replaces them.
   const kept = idClaims === undefined || signIn.isIncomplete === true ? stored : undefined;
   const keptClaims = kept?.mappedClaims.filter(({ claimName }) => !hasClaim(claims, claimName)) ?? [];
   const isKept = ({ claimName, claimValue }: MappingRule) =>

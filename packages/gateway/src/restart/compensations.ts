@@ -1,6 +1,7 @@
 /**
- * Derives which completed activities of a canceled instance could still be compensated (spec 30 §1.2, §7.6). The history has no
- * compensation subscriptions, but each completion opened one, and each one that was used shows as a passed boundary event.
+ * Derives which completed activities of a canceled instance could still be compensated (spec 30 §1.2, §7.6). The history does not
+ * store compensation subscriptions. Instead, every completed activity with a compensation handler counts, unless the history
+ * shows that its compensation boundary event was passed.
  */
 import type { SourceStep } from '@grevy/api';
 import {

@@ -103,8 +103,8 @@ function settle(step: Step, found: ReturnType<typeof phaseOf>): Phase {
 }
 
 /**
- * Reports that an element must run again as a whole. Each repeated step gets its own message, so that a preview of many instances
- * can count it.
+ * Reports that a partly executed element must run again from its start. Each step that is repeated gets a message of its own, so
+ * that a preview of many instances can count the instances per step.
  */
 function settleRerun({ canceled, element: { id }, source, findings, rerunElementIds }: Step): void {
   const finished = source.details?.finishedSteps.flatMap(({ owner, elementId }) =>
@@ -149,8 +149,8 @@ function lacksItsEvent({ element }: Step, found: ReturnType<typeof phaseOf>): bo
 }
 
 /**
- * Whether an element's progress is unknown, because an older release restored it and it may have done its work or run listeners
- * in an earlier instance.
+ * Whether it is unknown how far an element had come. This is the case if an earlier restart, made by an older release, restored
+ * the element. It may then have done its work or run listeners in the previous instance.
  */
 function lacksItsProgress({ canceled, element, source }: Step, found: ReturnType<typeof phaseOf>): boolean {
   if (canceled.since >= (source.details?.unknownProgressBefore ?? 0)) return false;
@@ -204,8 +204,8 @@ function completedListenersOf({ canceled: { jobs }, element, source, findings }:
 }
 
 /**
- * Returns the variables to restore on an element. For the process, these are only the changed ones: it is created with its
- * original variables, so that it shows the same request and can later restart from the beginning.
+ * Returns the variables to restore on an element. For the process itself, these are only the variables that changed after its
+ * start. The new instance is created with the original start variables, so that it can later be restarted from the beginning too.
  */
 function changedVariablesOf({ canceled, source }: Step): CanceledElement['variables'] {
   if (canceled.scopeKey !== null) return canceled.variables;

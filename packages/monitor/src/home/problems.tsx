@@ -7,8 +7,8 @@ import { counted } from '../format/numbers.js';
 import { ProblemRows } from './problem-rows.js';
 
 /**
- * How many problems are shown at first. Several kinds of problem share the rows, so that every kind stays on screen. "Show more"
- * reveals the rest.
+ * How many problems are shown before "Show more" is clicked. A single kind of problem gets `ofOnlyKind` rows. Several kinds share
+ * `ofAllKinds` rows, but each gets at least `minOfKind`.
  */
 const FIRST_PROBLEMS = { ofOnlyKind: 20, ofAllKinds: 10, minOfKind: 2 };
 

@@ -11,8 +11,8 @@ import { RecentVariables } from './recent-variables.js';
 import { DEFINITION, mapJobVariables, REFERENCE, scopeKeyOf } from './stored-form.js';
 
 /**
- * A YIELD command that has not been processed yet. Its resolved variables are kept because, if the next leader rejects the
- * command, the rejection record repeats the command's references.
+ * A YIELD command that has not been processed yet. The stored command may only refer to variables in earlier records. If the next
+ * leader rejects it, the rejection record repeats those references, so the resolved variables are kept until then.
  */
 interface WaitingYield {
   readonly position: number;

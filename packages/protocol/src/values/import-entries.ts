@@ -75,8 +75,8 @@ const elementInstance = object((field) => ({
   /** How often the conditional events of the process instance have been triggered. Only a Grevy source has this information. */
   conditionalTriggers: field.long(0),
   /**
-   * Whether the scope's event sub-processes can no longer be triggered. It is only needed if a modification has ended an
-   * interruption.
+   * Whether the scope's event sub-processes can no longer be triggered. This normally follows from an interruption of the scope.
+   * The field is needed only if a modification has cleared that interruption.
    */
   acceptsOnlyBoundaryEvents: field.boolean(false),
   /** The time at which the process instance was suspended, in epoch milliseconds; 0 if it is not suspended. */

@@ -70,7 +70,7 @@ export const processInstanceSuspensionIntents = {
   CONTINUE_RESUMING: command(5, STORED_ONLY_SINCE_8_10),
   COMMAND_DEFERRED: event(6, STORED_ONLY_SINCE_8_10),
   CONDITIONS_DEFERRED: event(7, STORED_ONLY_SINCE_8_10),
-  /** Releases the next part of the jobs and commands that have waited. */
+  /** After an instance has resumed, releases the next batch of the jobs and commands that its suspension held back. */
   RELEASE: command(8, STORED_ONLY_SINCE_8_10),
   /** A job of the resumed instance is released. The record has the job's key. */
   JOB_RELEASED: event(9, STORED_ONLY_SINCE_8_10),

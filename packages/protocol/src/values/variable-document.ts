@@ -28,8 +28,8 @@ const variableEdit = object((field) => ({
   expected: field.jsonText(NO_JSON),
   scopeKey: field.key(NO_KEY),
   /**
-   * Whether the edit only checks `expected` and changes nothing. Its `value` equals `expected`, because a leader of 1.6 would
-   * write that value.
+   * Whether the edit only checks `expected` and changes nothing. A 1.6 leader ignores this flag and writes `value`, so `value` is
+   * set to `expected`.
    */
   comparesOnly: field.boolean(false, STORED_ONLY_SINCE_1_7),
 }));
@@ -72,8 +72,8 @@ export const variableDocument = object(
     /** The variables that were changed. It is only set in the response to a command with `reportsOutcome`. */
     changes: field.listOf(variableChange, STORED_ONLY_SINCE_1_5),
     /**
-     * The names of the variables that are masked for the sender. A gateway of 1.6 sends them only if a placeholder hides a masked
-     * value that is repeated elsewhere.
+     * The names of the variables that are masked for the sender. A 1.6 gateway sends them only if the command has a placeholder
+     * for a masked value that was repeated in another variable.
      */
     maskedVariables: field.identifiers(STORED_ONLY_SINCE_1_6),
     /** The edits by path. This field and the next four are only set in commands, and in UPDATE they require `reportsResult`. */
@@ -82,7 +82,10 @@ export const variableDocument = object(
     isForced: field.boolean(false, STORED_ONLY_SINCE_1_6),
     /** In UPDATE, whether to skip the variables and paths that already have a value. */
     ifMissing: field.boolean(false, STORED_ONLY_SINCE_1_6),
-    /** Whether to recompute the copies of the variables that running steps and called processes hold. */
+    /**
+     * Whether to recompute the values that running steps and called processes have copied from the changed variables, for example
+     * through input mappings.
+     */
     refreshesCopies: field.boolean(false, STORED_ONLY_SINCE_1_6),
     reportsResult: field.boolean(false, STORED_ONLY_SINCE_1_6),
     /** A `CorrectionReport` as JSON. It is only set in the response to a command with `reportsResult`. */

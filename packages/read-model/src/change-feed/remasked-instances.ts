@@ -35,14 +35,15 @@ const NEW_MODELS = `
 export interface RemaskedInstances {
   readonly byChanges: readonly number[];
   /**
-   * The instances that are affected by deletions. Only their masked rows are exported again, because the deleted history may have
-   * held the masked value that those rows repeat.
+   * The instances in whose call hierarchy some history was deleted. The deleted history may have held a masked value that their
+   * rows repeat, so the rows that are subject to masking are exported again.
    */
   readonly byDeletions: readonly number[];
 }
 
 export function remaskedInstances(database: Database, names: MaskedNames, step: FeedStep): RemaskedInstances {
-  // A calling instance may have received a masked value just before it was deleted, and its decisions are deleted with it.
+  // Every deleted instance counts. Even if it had no masked value at the last export, it may have received one just before its
+  // deletion.
   const deleted = step.deletions.flatMap(({ resourceType, resourceKey }) =>
     resourceType === 'PROCESS_INSTANCE' ? [resourceKey] : [],
   );
@@ -68,8 +69,8 @@ function withNewMaskedValues(database: Database, names: MaskedNames, step: FeedS
 }
 
 /**
- * Returns the instances for which a newly added model has a constant that repeats a masked value. Such a constant does not count
- * as a copy (ADR 149). This is rare, so most instances need no new export.
+ * Returns the instances that have begun to use a model with a constant that equals one of their masked values. A value that the
+ * model itself contains is not hidden where it is repeated (ADR 149), so these instances must be exported again.
  */
 function withNewConstants(database: Database, names: MaskedNames, step: FeedStep): readonly number[] {
   const { decisionInstances = [], processInstances = [] } = step.changed;

@@ -37,15 +37,17 @@ export class MaskedNames {
     return this.pattern.test(name);
   }
 
-  /** Whether the name is masked, and by an entry that hides repetitions too. */
+  /**
+   * Whether the name is masked in such a way that its value is also hidden where it is repeated, for example in another variable.
+   */
   hidesRepetitions(name: string): boolean {
     const match = this.pattern.exec(name);
     return match !== null && match[1] === undefined;
   }
 
   /**
-   * Whether any entry also hides repetitions of its values. The entries that hide by name only form the last group of the
-   * pattern.
+   * Whether any masked name also hides its values where they are repeated. The names that do not are in the pattern's last group,
+   * so this checks whether anything comes before that group.
    */
   get hidesAnyRepetitions(): boolean {
     return !this.pattern.source.startsWith('^(?:(');
@@ -65,8 +67,8 @@ export class MaskedNames {
   }
 
   /**
-   * Hides the masked fields of a JSON text. The other fields stay visible, or a caller could hide a whole object by adding one
-   * field to it.
+   * Replaces the masked fields of a JSON text with a placeholder. The other fields stay visible. Otherwise, anybody could hide a
+   * whole object from others by adding a masked field to it.
    */
   hideFieldsIn(json: string): string {
     return splitAtFields(json, (field) => this.has(field)).around.join(HIDDEN);

@@ -28,8 +28,9 @@ interface ValueRow {
 }
 
 /**
- * Selects the plain instances. Trimmed and restarted instances keep values outside of their variables, and a terminated call may
- * have thrown values to its callers, so these are not plain.
+ * Selects the instances whose masked values are all in their own variables and those of their callers. It excludes trimmed and
+ * restarted instances, which keep values in other tables. It also excludes a root with a terminated instance in its hierarchy,
+ * which may have thrown values to its callers.
  */
 const PLAIN_INSTANCES = `FROM (
     WITH RECURSIVE chain(key) AS (
@@ -61,8 +62,8 @@ const valuesWhere = (mayBeMasked: (row: string) => string) => `FROM (
   CROSS JOIN names n ON n.id = w.name LIMIT ${MAX_PLAIN_VALUE_ROWS + 1}`;
 
 /**
- * Filters out in SQL the values that cannot contain a masked field, which are nearly all. `LIKE` ignores ASCII case as the masks
- * do, but an escape sequence can disguise the name of a field.
+ * Returns SQL that selects only the variables that may be masked or have a masked field. `LIKE` looks for the masked names, and
+ * ignores ASCII case as masking does. Values with a Unicode escape are always selected, because an escape can disguise a name.
  */
 function valuesOfNames({ plainParts }: MaskedNames): string {
   if (plainParts.length > MAX_CHAINED_CONDITIONS) return valuesWhere(() => 'true');
@@ -74,8 +75,8 @@ function valuesOfNames({ plainParts }: MaskedNames): string {
 }
 
 /**
- * Returns the distinct masked values of each plain instance (see the file header) and its callers, as JSON text. Other instances
- * are left out.
+ * Returns the distinct masked values of each instance and its callers, as JSON text. An instance is left out if its masking
+ * depends on anything but short variables of its own and of its callers.
  */
 export function plainValuesOf(
   database: Database,
@@ -122,7 +123,10 @@ function valueRowsOf(
   }
 }
 
-/** Returns the masked values of an instance and its callers, or undefined unless all of them are plain. */
+/**
+ * Returns the masked values of an instance and its callers. Returns undefined if any of these instances is missing from
+ * `instances`.
+ */
 function withCallers(
   key: number,
   instances: ReadonlyMap<number, PlainInstance>,

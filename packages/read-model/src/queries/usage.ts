@@ -39,9 +39,9 @@ export const USAGE: QueryDefinition<UsageQuery, readonly TenantUsage[]> = {
 };
 
 /**
- * Selects the usage in a period. The counters cover whole hours, so the rows of the first and last hour that lie outside the
- * period are subtracted. The result is exact unless such rows have been removed. A shard's share may be negative, because the
- * counters of a single broker that has joined a cluster stay with its first partition.
+ * Selects the usage in a period. The counters cover whole hours, so the instances that started in the first or last hour but
+ * outside the period are subtracted. That is exact unless those instances have been deleted. One shard's result may be negative:
+ * when a single broker joins a cluster, all its counters stay with its first partition.
  */
 const COUNTS = `
   SELECT tenantId, kind, n FROM usageCounts WHERE hour >= ?1 / ${HOUR_MS} AND hour < ?4 / ${HOUR_MS}

@@ -29,7 +29,10 @@ export interface Retention {
   readonly whileRunningMs?: number | null;
   /** How long a deleted resource can still be read. Default: null. */
   readonly deletedResourcesMs?: number | null;
-  /** Whether documents are deleted with the history. Otherwise a running instance keeps all references, for a later erasure. */
+  /**
+   * Whether documents are deleted together with their history. If not, a running instance keeps even its old document references,
+   * so that a later erasure still finds the documents.
+   */
   readonly deletesDocuments?: boolean;
 }
 

@@ -35,7 +35,10 @@ const ORDER = { $gt: '>', $gte: '>=', $lt: '<', $lte: '<=' } as const;
 
 const LITERALS = ['true', 'false', 'null'];
 
-/** SQL for the value to search. The index contains a short value in full, so its row is neither read nor counted. */
+/**
+ * SQL for the variable value that is searched. A short value is taken from the index, which contains it in full. Only a longer
+ * value needs its table row, which counts towards the search's limit on reads.
+ */
 const SEARCHED_VALUE = `CASE WHEN length(${INDEXED_VALUE}) < ${INDEXED_VALUE_LENGTH} THEN ${INDEXED_VALUE}
   WHEN ${IS_READ} THEN ${WHOLE_VALUE} END`;
 
@@ -62,8 +65,8 @@ export function variablesWithValue(database: Database, filter: ValueFilter): rea
     const isNamed = { sql: `name = ${id}`, parameters: [] };
     const own = fields.length === 0 ? scalars(comparison) : [];
     const within = ['[', '{'].map((bracket) => inStructure(bracket, fields, comparison));
-    // Negations need no masking: nearly all rows match them, and they reveal nothing that the filter `variables` does not reveal
-    // anyway.
+    // A negated comparison of a whole variable is not restricted by masking. Nearly all rows match it, and it reveals no more
+    // than the filter `variables` does.
     if (/^\$n/.test(comparison.operator) && comparison.timeZone === undefined)
       return [
         ...own.map((value) => join([isNamed, blocks, value], 'AND')),
@@ -178,8 +181,9 @@ function ordered(operator: string, bound: string, isMet: Condition): readonly Co
 }
 
 /**
- * Returns the ranges of strings that may be times at, before or after these dates, one for each possible date separator. The
- * index sorts a year's dates by separator, so earlier years adjoin the first range, and later years adjoin the last.
+ * Returns the index ranges of the strings that may be times at, before or after these dates. There is one range for each date
+ * separator (`-`, `.`, `/`), because the index sorts the dates of one year by separator first. For "before", the first range also
+ * covers all earlier years, and for "after", the last range covers all later years.
  */
 function dateRanges(dates: readonly WrittenTime[], operator: string): readonly Condition[] {
   const days = dates.flatMap(daysAround).sort();
@@ -218,7 +222,10 @@ function hasValue(json: string, match: ValueMatch): Condition {
   });
 }
 
-/** Rules out most JSON texts many times faster than parsing them does. */
+/**
+ * Returns a cheap SQL prefilter that checks whether a JSON text contains the searched value as a substring. It rules out most
+ * texts without parsing them.
+ */
 function mentions(json: string, comparison: Comparison): Condition {
   const texts =
     comparison.operator === '$like'

@@ -141,7 +141,8 @@ function soonestKeys(
   { inOrder, sorted, byFrequent, lookedUp }: Plans,
 ): SortedKey[] {
   if (matching.triesRows !== true) {
-    // When sorted by key, the open rows may come after the whole history, so reading in order is tried only briefly.
+    // In key order, the rows that are still open may come after all ended rows. Reading in that order is therefore given up after
+    // a few rows, and the open rows are sorted instead.
     const mayComeLast = matching.subset === 'open' && order.length === 1;
     return mayComeLast ? (withinRows(FEW_TRIED_ROWS, inOrder) ?? sorted()) : inOrder();
   }

@@ -58,7 +58,10 @@ function isAmongTasksWith(
   return { sql: `userTasks.key IN (${tasks})`, parameters };
 }
 
-/** Reads the former values of all variables with the name, in the order of the file. */
+/**
+ * Returns SQL for the former values of all variables with the filter's name. The variables are sorted by key, so that the file is
+ * read sequentially.
+ */
 function formerValuesOfName(database: Database, { name }: VariableFilter): string {
   expectScan();
   const keys = `SELECT key FROM variables INDEXED BY variablesByValue WHERE ${IS_PASSED} AND name = ${idOfName(database, name) ?? 'NULL'}`;
@@ -66,7 +69,10 @@ function formerValuesOfName(database: Database, { name }: VariableFilter): strin
     CROSS JOIN variables ON variables.key = named`;
 }
 
-/** The rule of `isAmongTasksWith` as a condition that checks one row of `userTasks`. */
+/**
+ * Returns a condition that checks one row of `userTasks` for a matching variable. It selects the same tasks as
+ * `isAmongTasksWith`.
+ */
 function taskHasVariable(variable: Condition, filter: VariableFilter): Condition {
   const ofInstance = { ...variable, sql: `instance = userTasks.instance AND ${variable.sql}` };
   const from = 'variables INDEXED BY variablesByInstance';

@@ -89,8 +89,8 @@ export function ownersOfFound({ sql, parameters }: Condition): Condition {
 }
 
 /**
- * Returns the condition for a business value. Each place where an instance may have the value is either looked up or checked per
- * candidate, as for a variable.
+ * Returns the condition that a process instance has a value in its business ID, its tags or its variables. Depending on the plan,
+ * the matching instances are looked up first, or each candidate is checked.
  */
 export function businessValueCondition(
   database: Database,

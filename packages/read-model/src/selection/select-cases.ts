@@ -62,7 +62,8 @@ export async function selectCases(
   for (const [root, members] of cases) {
     members.sort((one, other) => other.key - one.key);
     const processInstanceKey = keyToText(members.findLast(({ key }) => matching.has(key))?.key ?? root);
-    // If the root is already deleted, the remaining instances of the case are erased together and are not skipped as called.
+    // A called instance is skipped if its root exists but does not match the filter. If the root is already deleted, the
+    // remaining instances of the case are erased together.
     const reason = found.has(root) && !matching.has(root) ? 'CALLED' : obstacleOf(members, access);
     if (reason !== undefined) {
       skipped.push({ processInstanceKey, rootProcessInstanceKey: keyToText(root), reason } as const);

@@ -47,7 +47,8 @@ export function replaceReadModel(
   if (keepsReplaced || isMarkedDamaged(file)) moveAside(file, nowMs);
   else removeDatabase(file);
   renameSync(copy, file);
-  // A complete copy makes the salvage unnecessary. An incomplete copy may lack history that the damaged file has.
+  // If the copy is complete, no history has to be salvaged from a damaged file. Otherwise the salvage stays pending, because the
+  // damaged file may have history that the copy lacks.
   if (!keepsReplaced) endSalvage(file);
 }
 

@@ -38,7 +38,10 @@ export class RemoteReadModel extends RequestingReadModel implements ReadModel {
   readonly #progress = new Map<number, Progress>();
   /** By partition, the position up to which changes are announced, but not written yet. */
   readonly #announced = new Map<number, number>();
-  /** The partitions whose announced changes a query has missed. Listeners have to be notified of these changes again. */
+  /**
+   * The partitions for which a query has stopped waiting for announced changes to be written. The query has missed those changes,
+   * so listeners must be notified again when they are written.
+   */
   readonly #missed = new Set<number>();
   /** The callers that wait for a position. */
   readonly #awaited = new Set<() => void>();
@@ -142,7 +145,7 @@ export class RemoteReadModel extends RequestingReadModel implements ReadModel {
   protected request(request: Request, signal?: AbortSignal): Promise<unknown> {
     if (request.kind !== 'ask' || !('isPeriodic' in request.query)) return this.#readLatest(request, signal);
     if (this.#isClosed || this.failure !== undefined) this.#periodicResults.clear();
-    // Several callers share a periodic result, so none of them may end its query.
+    // Several callers share the result of a periodic query, so no caller's abort signal is passed to that query.
     return this.#periodicResults.resultOf(request, () => this.#readLatest(request));
   }
 

@@ -52,8 +52,8 @@ export async function editsForEngine(
       return { value: variable.before, path: part.path };
     });
     const masked = stored.find((each) => each.value.isMaskedAt(each.path));
-    // `ifMissing` has skipped this edit. Its expectation is dropped, so that the engine never compares a guess if the value
-    // disappears meanwhile.
+    // This edit was skipped because of `ifMissing`, so its expected value is dropped. That value is unchecked and may be a guess
+    // at a masked value, which the engine must not compare if the edit applies after all.
     if (stored.length === 0) return { ...edit, expected: undefined };
     if (masked === undefined) return edit;
     if (!stored.every((each) => looksLike(each.value.textAt(each.path), expected)))

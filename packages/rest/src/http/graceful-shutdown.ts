@@ -43,7 +43,7 @@ export class GracefulShutdown {
     return new Promise((resolve) => {
       // The timeout is deferred, so that requests which arrived during a long turn of the event loop are read first.
       const timer = this.runtime.after(timeoutMs, () => this.runtime.defer(resolve));
-      // The HTTP server's own `close` would also end the idle connections.
+      // This calls `close` of the underlying TCP server, because the HTTP server's `close` would also end the idle connections.
       Listener.prototype.close.call(this.server, () => {
         timer.cancel();
         resolve();

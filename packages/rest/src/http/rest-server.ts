@@ -275,8 +275,8 @@ export class RestServer {
         onAccessChange: identified.onAccessChange,
         signIn,
         asked: Positions.ofHeader(request.headers[POSITION_HEADER]),
-        // A client that sends its last event number is only refreshing a page, so its query does not wait for that client's
-        // earlier commands.
+        // `heard` is the number of the last change notification that a page has received. A request with this number only
+        // refreshes the page, so it does not wait until the read model shows the client's earlier commands.
         followed: heard === undefined ? this.#recentCommands.of(peer.address) : new Positions(),
         heard,
         reached,
@@ -305,8 +305,8 @@ export class RestServer {
       if (answer instanceof EventsResponse) this.#events.send(response, answer, call);
       else {
         const headers = reached.isEmpty ? [] : [POSITION_HEADER, reached.toHeader()];
-        // Only the responses of reads may be rejected for lack of memory, because a client would repeat a change. An MCP tool may
-        // have made a change.
+        // Only the response to a read may be replaced by an error if memory is short. After a change, that error would make the
+        // client repeat the change. MCP calls do not count as reads, because a tool may have changed something.
         const isRead = !operation.writes && !isMcpPath(operation.path);
         const unread = isRead ? this.#unreadResponses.reserve(ownerOf(access)) : undefined;
         if (unread !== undefined) incoming.onEnd = unread.release;

@@ -16,7 +16,8 @@ const IS_NO_COPY = anyOf(
 );
 
 /**
- * Restricts a filter to one subscription per start event if it comes from a client of 8.10.
+ * Every partition has a copy of a start event's subscription. This restricts a filter to one copy if the filter comes from a
+ * Camunda 8.10 client.
  * @param isAlways whether the compatibility setting demands this for all clients
  */
 export function withoutStartEventCopies(filter: Filter, isAlways: boolean): Filter {

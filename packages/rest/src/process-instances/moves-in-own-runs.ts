@@ -11,7 +11,7 @@ import {
 import type { ValueOf } from '@grevy/protocol';
 import type { Call } from '../call.js';
 
-/** Part of the rejection of spec 11 §11.16.1 for a flow scope with several instances. */
+/** The phrase by which the engine's rejection is recognized when a flow scope has several active instances (spec 11 §11.16.1). */
 const SEVERAL_RUNS = 'more than one active instance';
 
 /**

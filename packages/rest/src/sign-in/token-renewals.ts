@@ -1,9 +1,7 @@
 /**
- * Renews the tokens of sessions. The cookie is authoritative, and this cache only bridges the time until a browser has the new
- * cookie.
- *
- * Invariants: a session has at most one renewal in progress, and a request with an older cookie gets the newest tokens, because
- * many issuers accept a refresh token only once. An issuer that is busy or down ends no session.
+ * Renews the tokens of browser sessions. The tokens are stored in the cookie, and this cache holds new ones only until the
+ * browser has the new cookie. Many issuers accept a refresh token only once, so each session has at most one renewal in progress,
+ * and a request with an older cookie gets the newest tokens. A session does not end because its issuer is busy or down.
  */
 import type { Runtime } from '@grevy/protocol';
 import { BoundedMap } from '@grevy/runtime';

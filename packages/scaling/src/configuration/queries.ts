@@ -19,7 +19,10 @@ export function isCopy(configuration: ClusterConfiguration | undefined): boolean
   return configuration?.restore?.isCopy === true;
 }
 
-/** Returns the ID of an isolated restore, or undefined if the route passwords are derived from the settings alone. */
+/**
+ * Returns the restore's ID if the installation derives its NATS route passwords from that ID, which isolates it from the original
+ * cluster. Otherwise returns undefined.
+ */
 export function isolatedRestoreId(restore: Restore | undefined): string | undefined {
   return restore?.isIsolated === true ? restore.id : undefined;
 }
@@ -72,8 +75,8 @@ export function electableBrokers({ replicas }: PartitionConfiguration): readonly
 }
 
 /**
- * The tags that the `nats-server` of a broker is to carry. While streams move, their new servers carry the previous tag as well:
- * NATS chooses further replicas by the tag that a stream has (ADR 165).
+ * Returns the placement tags for a broker's `nats-server`. While a stream moves, its new servers also get its previous tag,
+ * because NATS chooses additional replicas by the tag that the stream still has (ADR 165).
  */
 export function placementTagsOf({ partitions }: ClusterConfiguration, brokerId: number): readonly string[] {
   return partitions.flatMap(({ placement, previousPlacement }) => {

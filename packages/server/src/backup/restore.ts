@@ -52,10 +52,7 @@ export async function restoreBackup(options: RestoreOptions): Promise<boolean> {
   return true;
 }
 
-/**
- * Throws if the directory holds a restored copy. It checks the stored mark instead of the original flag, because the copy may
- * have been released since.
- */
+/** Throws if the directory holds an installation that was restored as a copy and has not been released for production since. */
 async function refuseCopy({ backupId, dataDirectory }: RestoreOptions): Promise<void> {
   const stored =
     (await ConfigurationFile.stored(dataDirectory)) ??
@@ -126,8 +123,8 @@ async function fillDirectory(
   };
   // Another process may have finished a restore before this one got the lock.
   const isResumed = await refuseOtherData(options);
-  // The session secret is removed too. The restore's ID already ends all sessions, but an older release ignores that ID after a
-  // rollback.
+  // The session secret is deleted, which signs out all users. The restore's new ID does that too, but an older release would
+  // ignore the ID if the server were downgraded.
   await rm(secretFileOf(dataDirectory), { force: true });
   const aside = isResumed ? undefined : await moveReadModelAside(dataDirectory);
   const progress = progressOf(options, manifests.length);

@@ -96,8 +96,8 @@ export class ErasureSchedule {
     const { runtime, times, now, deadlineMs } = this.options;
     const [id, lagMs, beganMs] = [idOf(store), this.lagMs(store), runtime.monotonicMs()];
     if (lagMs < this.#periodMs && beganMs < (this.#repeatAtMs.get(id) ?? Infinity)) return undefined;
-    // After a long stop or a clock jump, a second pass is scheduled soon, because values that expired long ago are only now being
-    // deleted.
+    // After a long stop or a clock jump, retention is still deleting values that expired long ago, and this pass may miss them. A
+    // second pass is therefore scheduled soon.
     this.#repeatAtMs.set(id, lagMs < deadlineMs ? Infinity : beganMs + ERASURE.repeatAfterJumpMs);
     return {
       began: now(),

@@ -136,8 +136,8 @@ export class BrokerProblems {
 }
 
 /**
- * Returns an overload problem if starts have been shed for long. A bulk load that waits for the read model is healthy as long as
- * its starts are only delayed.
+ * Returns an overload problem if back-pressure has held back new instances for a long time. If the cause is a lagging read model,
+ * only rejections count, because a bulk load whose starts are merely delayed is healthy.
  */
 function overloadOf({ reason, forMs, rejectedForMs }: ShedStartsStatus): ServerProblem | undefined {
   if ((reason === 'history' ? rejectedForMs : forMs) < SHED_MS) return undefined;

@@ -341,7 +341,7 @@ export class TestWriter implements ReplayEngine {
     this.#advanceTo(toMs - ((toMs - this.#engine.nowMs) % SECOND_MS));
   }
 
-  /** Whether the given files have changed a timer's due date, which advancing the clock must not hide. */
+  /** Whether the model files that were given for the replay make a timer due at a different time than in the recording. */
   #isChangedByFiles(dueMs: number): boolean {
     return this.#source.givenFiles !== undefined && Math.abs(dueMs - this.#recordedMs) > MAX_TIMER_SHIFT_MS;
   }

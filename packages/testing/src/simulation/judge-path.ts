@@ -100,8 +100,8 @@ const isLongWait = ({ bpmnElementType, bpmnEventType }: ValueOf<'PROCESS_INSTANC
   bpmnElementType === 'USER_TASK' || bpmnEventType === 'TIMER';
 
 /**
- * Finds the messages that were lost because they arrived too early. A time to live fixes that if the message can only overtake a
- * worker and is awaited once.
+ * Finds the messages that were lost because they arrived before the instance had subscribed. If the instance does not get stuck,
+ * a loss is reported only if it is likely: the message came during a long wait, or between two waits for it.
  */
 function lostMessages({ state, process, early, records, end }: SimulatedPath): readonly FoundOnPath[] {
   return early.flatMap(({ name, correlationKey, recordCount, during }) => {

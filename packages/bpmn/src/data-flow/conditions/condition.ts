@@ -8,8 +8,8 @@ import type { Budget } from '../budget.js';
 import { Comparisons } from './comparisons.js';
 
 /**
- * A condition must give the same result in the runtimes `EARLY` and `LATE`, so that no finding depends on the date of the check
- * or on chance.
+ * A condition that uses the clock or random numbers is evaluated with both `EARLY` and `LATE`. Its result counts only if the two
+ * agree, so that no finding depends on the date of the check or on chance.
  */
 const EARLY: FeelRuntime = { nowMs: Date.UTC(2025, 0), zone: 'UTC', random: () => 0 };
 const LATE: FeelRuntime = { nowMs: Date.UTC(2100, 0), zone: 'UTC', random: () => 0.999 };

@@ -29,7 +29,10 @@ import { unreadDecisions } from './unread-decisions.js';
 import { unreturnedVariables } from './unreturned-variables.js';
 import { wrongTypes } from './wrong-types.js';
 
-/** The kinds of mistakes that are only suspected without a contract. With a contract, exact checks replace them. */
+/**
+ * The kinds of mistakes that the analysis can only guess from the models. If the project declares its variables in a contract,
+ * exact checks replace these guesses.
+ */
 const GUESSES: readonly Mistake['kind'][] = [
   'unknown-variable',
   'unused-variable',
@@ -59,8 +62,8 @@ export function* findMistakes(models: ModelData): Generator<Mistake> {
 }
 
 /**
- * Finds only the overlapping conditions. `grevy simulate` reports these too, because a simulated path cannot show that another
- * flow was intended.
+ * Finds the gateways at which several conditions can be true at once. `grevy simulate` adds these findings to its own, because a
+ * simulated path shows only which flow was taken, and not whether another was intended.
  */
 export function findOverlappingConditions(models: ModelData): readonly Mistake[] {
   const { contract } = models;

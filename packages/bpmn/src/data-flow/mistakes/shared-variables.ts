@@ -146,8 +146,9 @@ class ItemHistory {
   }
 
   /**
-   * Looks for a race on a variable that no model writes. It may be a worker's result for this item, or come from before the loop.
-   * It is suspected to be a result if an element is named after it, or if the read decides the item's path or output.
+   * Looks for a race between multi-instance items on a variable that no model writes. The variable may be a worker's result,
+   * which the items would overwrite, or it may come from before the loop. It is taken for a worker's result if an element is
+   * named after it, or if a condition or the output element reads it.
    */
   #suspectedRace(
     { name, text }: VariableRead,

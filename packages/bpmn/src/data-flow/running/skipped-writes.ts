@@ -40,7 +40,8 @@ export class SkippedWrites {
   }
 
   /**
-   * Returns an instance's skipped writes, at most one for each variable. The result is cached for instances in the same state.
+   * Returns the variables that an instance would still read after its migration, although no remaining step writes them. Each
+   * variable is listed once. The result is cached for instances in the same state.
    */
   of(state: InstanceState): readonly SkippedWrite[] {
     const present = new Set(state.variables);
@@ -73,7 +74,8 @@ export class SkippedWrites {
     for (const need of [...this.#version.needs, ...results]) {
       if (need.hasFallback === true) continue;
       const writer = need.writes.find((write) => !write.isDeclaredOptional && outlook.hasPassed(write));
-      // The output mapping `total` = `total` reads the worker's result.
+      // An output mapping with the same source and target, such as `total` to `total`, reads the worker's result and not an
+      // earlier variable.
       const readsResult =
         need.place.xml?.attribute('target') === need.name &&
         need.point.stage === 'result' &&

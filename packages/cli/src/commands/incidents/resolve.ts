@@ -48,8 +48,8 @@ export async function retry(
   if (!/^[1-9]\d{0,8}$/.test(retries)) {
     throw new UsageFailure(`--retries needs a number of at least 1, but got "${retries}"`);
   }
-  // With a correction, backoffs are not ended. It applies only to incidents, so a job in backoff would retry with the old
-  // variables.
+  // If the user also corrects variables, backoffs are not ended. A correction applies only to incidents, so a job in backoff
+  // would be retried with the old variables.
   const corrects = asksForCorrection(options);
   return again(words, rest, options, ofFailedJobs, Number(retries), corrects ? [] : keysIn(words));
 }

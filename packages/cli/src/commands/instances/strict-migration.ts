@@ -40,7 +40,8 @@ export async function migrateAsChecked(
   let dryRun = first;
   for (let rechecks = 0; ; rechecks++) {
     const fingerprint = dryRun.fingerprints.get(key);
-    // The dry run has passed, so the user has accepted that the server is too old for a fingerprint.
+    // The server is too old to return a fingerprint. The dry run has passed nevertheless, which means that the user has accepted
+    // this, so the instance is migrated without a fingerprint.
     if (fingerprint === undefined && dryRun.instancesWithUncheckedTokens > 0)
       return migrateInstance(key, plan, rest);
     try {

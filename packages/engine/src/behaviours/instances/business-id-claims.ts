@@ -105,8 +105,8 @@ export function verifyHolder(
 }
 
 /**
- * Yields the claim commands that the scheduled check resends. A banned instance gets GRANT again, which makes it release its
- * business id; the ban itself does not release the id.
+ * Yields the commands for business id claims that the scheduled check resends. Banning an instance does not release its business
+ * id. A banned instance is therefore sent GRANT again, to which it responds by releasing the id.
  */
 export function* pendingClaimCommands({
   businessIdClaims,

@@ -39,8 +39,8 @@ function readMasks(
     const variables = state.localVariables(key).map(({ name, value }) => [name, value] as const);
     for (const { text, isMasked } of scalarsOf(variables, names)) if (isMasked) values.add(text);
   }
-  // A correction or edit must not add the mask placeholder as literal text: its sender is a person, who may have copied a masked
-  // string from another instance.
+  // Whether the mask placeholder may be stored as ordinary text. Corrections and edits may not do that, because a person sends
+  // them and may have copied the placeholder from another instance by mistake.
   const allowsOwnText = reportsOutcome !== true;
   return { names, values: [...values].sort((one, other) => other.length - one.length), allowsOwnText };
 }

@@ -20,8 +20,9 @@ export const importMessage = contentHandler((processing, value, hash) => {
 });
 
 /**
- * Whether the entry equals the one imported under its key; undefined if there is none. A lock has no receipt, because its
- * instance has the same key, so it is compared with the state.
+ * Whether the entry equals the one that was already imported under its key, or undefined if none was. A message is compared by
+ * its stored hash. A start lock has no stored hash, because it shares its key with its instance, so it is compared with the
+ * state.
  */
 function isSameAsImported(state: EngineState, entry: MessageEntry, hash: string): boolean | undefined {
   if (entry.type === 'BUFFERED_MESSAGE')

@@ -1,9 +1,7 @@
 /**
- * PROCESS_DRAINING START and END: a partition reports that a deleted definition drains there, or has drained (spec 36 §8, ADR
- * 119).
- *
- * A scheduled check writes this partition's END, so that it follows the last instance's remaining commands, which still need the
- * model.
+ * PROCESS_DRAINING START and END: a partition reports that a deleted definition still has running instances there, or that the
+ * last one has ended (spec 36 §8, ADR 119). A scheduled check writes END, so that it comes after the last instance's remaining
+ * commands, which still need the model.
  */
 import { keyToText, NO_BYTES, NO_KEY, type ProcessDrainingValue, VALUE_TYPES } from '@grevy/protocol';
 import { otherPartitions } from '../../behaviours/partitions/command-distribution.js';

@@ -45,15 +45,15 @@ export function activateStartInstructions(
 }
 
 /**
- * Returns the incoming flows of a join that other start instructions can reach. An element in a sub-process reaches every flow
- * that the sub-process reaches.
+ * Returns the incoming flows of a join that tokens from the other start instructions can reach. A token inside a sub-process
+ * counts as reaching every flow that follows the sub-process.
  */
 function awaitedFlows(
   process: ExecutableProcess,
   join: FlowNode,
   started: readonly FlowNode[],
 ): readonly SequenceFlow[] {
-  // Each instruction in an ad-hoc sub-process gets an inner instance of its own.
+  // In an ad-hoc sub-process, each start instruction gets an inner instance of its own, so no other token can reach the join.
   if (join.flowScope.elementType === 'AD_HOC_SUB_PROCESS_INNER_INSTANCE') return [];
   const reachable = reachableFlows(join, process.elements);
   const positions = started

@@ -159,7 +159,7 @@ export const declaredByElement = declaredBy<ExecutableElement>({
   publication: 'passed',
   startFormId: 'passed',
 
-  // job-plan.ts uses the process's priority to compare a job that has no priority of its own.
+  // A job without a priority of its own has the priority of its process, and job-plan.ts compares that between the versions.
   jobPriority: 'applied',
   cancelRemainingInstances: 'applied',
   completionCondition: 'applied',

@@ -131,8 +131,8 @@ function kindOf({ loop }: MultiInstanceBody): string {
 }
 
 /**
- * Rejects adding or removing the job worker of an active ad-hoc sub-process. The sub-process would either have no job for its new
- * worker, or keep a job that outlives it.
+ * Rejects a migration that adds or removes the job worker of an active ad-hoc sub-process. An added worker would have no job, and
+ * the job of a removed worker would be left behind.
  */
 function changedSteering({ instance, source, target }: MappedInstance): Violation | undefined {
   if (source.elementType !== 'AD_HOC_SUB_PROCESS' || target.elementType !== 'AD_HOC_SUB_PROCESS')

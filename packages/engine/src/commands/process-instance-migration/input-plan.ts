@@ -45,7 +45,8 @@ export function planInputs(
   const failed = ({ message }: Failure) =>
     `the inputs of the element with id '${mapped.target.id}' cannot be evaluated: ${message}`;
 
-  // A mapping reads the scopes around its element and the inputs before it, so the old inputs are hidden.
+  // An input mapping may read only the outer scopes and the inputs that precede it. The local variables from the old input
+  // mappings are therefore hidden from it.
   const comparison = compareInputs(mapped);
   const hidden = new Set(comparison.kept.map(({ name }) => name));
   const loopVariables = loopVariablesOf(mapped, context, changes, hidden);

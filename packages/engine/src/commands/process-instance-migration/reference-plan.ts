@@ -61,7 +61,8 @@ function triggeredEvent(
   const { instance, source } = mapped;
   const eventSubProcess = eventSubProcessesOf(source).find(({ startEvent }) => startEvent.id === eventId);
   if (eventSubProcess !== undefined) return startOfEventSubProcess(migration, mapped, eventSubProcess);
-  // A pending trigger is expected only on a gateway with an incident, or on an activity that waits for a `canceling` listener.
+  // An event that was triggered but not handled yet is expected only on a gateway with an incident, or on an activity that waits
+  // for a `canceling` listener. Anywhere else, another command is still being processed.
   const isRestingGateway =
     source.elementType === 'EVENT_BASED_GATEWAY' && instance.state === 'ELEMENT_COMPLETING';
   if (!isRestingGateway && !isTerminating(instance)) return CONCURRENT_COMMAND;
@@ -70,8 +71,8 @@ function triggeredEvent(
 }
 
 /**
- * Maps the pending trigger of an event sub-process, which stays in the scope while that sub-process is activating. A trigger
- * without an activating instance belongs to a terminated instance, or to an activation that is still in the log (see
+ * Renames the trigger of an event sub-process, which stays in the scope until that sub-process is activated. If no instance of
+ * the sub-process is activating, then either it was terminated, or its activation command is still in the log (see
  * commands/process-instance/current-value.ts).
  */
 function startOfEventSubProcess(

@@ -40,7 +40,8 @@ export const releaseSuspendedWork: CommandHandler<'PROCESS_INSTANCE_SUSPENSION'>
       // A released command may be deferred again because of a new incident. Without this upper bound, the release would never
       // end.
       if (value.commandKey > 0 && key > value.commandKey) return;
-      // A catch-up releases the commands itself, between the timers.
+      // This command belongs to an event that the instance has missed. The catch-up on missed events releases it, in order with
+      // the missed timers.
       if (state.catchUps.missedEvents.has(key)) continue;
       if (isFull()) {
         const commandKey =

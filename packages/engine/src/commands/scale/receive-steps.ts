@@ -13,7 +13,8 @@ export const announcePartitions = distributedStep('ANNOUNCED', (processing, valu
   const { purgeId, purgeKey, clockKey: key, isClockPinned: isPinned, clockMs: valueMs } = value;
   if (value.lowestKeyCounter > 0)
     processing.event('LOWEST_KEY', 'RAISED', NO_KEY, { counter: value.lowestKeyCounter, previousCounter: 0 });
-  // Repeat the last purge here, because read models ignore a partition's records until it has reached that purge.
+  // A new partition repeats the cluster's last purge. Read models would otherwise ignore its records, because they would seem to
+  // predate that purge.
   if (purgeId > 0) purgePartition(processing, purgeKey, purgeId);
   if (key !== NO_KEY || isPinned || valueMs !== 0) adoptClock(processing, { key, isPinned, valueMs });
   create(processing, value.entities);

@@ -1,4 +1,4 @@
-/** Finds the obstacles that would keep a planned correction from a retried step (spec 13 §9.7). */
+/** Finds the reasons why a failed step would not see the corrected variables when it is retried (spec 13 §9.7). */
 import { documentEntries, EMPTY_DOCUMENT, type JsonText } from '@grevy/protocol';
 import type { CorrectionObstacle } from '@grevy/protocol/correction-reason';
 import { isFlowNode } from '../../elements/transitions.js';

@@ -31,29 +31,43 @@ export interface ScopeRequest {
   readonly loop: (() => ChangedLoop) | undefined;
   /** The names of the variables and fields that the sender cannot see. */
   readonly maskedNames: RegExp | undefined;
-  /** The variables with which a failed step was completed. They do not count as copies, even if a mapping has the same name. */
+  /**
+   * The variables with which a failed step was completed. They are never recomputed from an input mapping, even if its target has
+   * the same name.
+   */
   readonly result: ReadonlyMap<string, JsonText>;
-  /** Whether the scope's copies (mapped inputs and loop item) are recomputed from their changed sources. */
+  /**
+   * Whether the scope's mapped inputs and its multi-instance item are recomputed when the variables that they come from change.
+   */
   readonly refreshes: boolean;
   /** Whether to compute all inputs that a failed step gets when its activation is repeated. */
   readonly listsInputs: boolean;
-  /** Whether to find the copies that an earlier change has left outdated, in a failed step and the scopes around it. */
+  /**
+   * Whether to find the mapped inputs and multi-instance items that still have the values from before an earlier change. The
+   * search covers a failed step and the scopes around it.
+   */
   readonly findsOutdated: boolean;
 }
 
 export interface ChangedScope extends ChangedView {
   readonly scope: ElementContext;
-  /** The local variables that the request reaches. */
+  /** The scope's local variables that the request affects. */
   readonly own: readonly ReachedVariable[];
-  /** The copies that a retry computes anew. */
+  /** The mapped inputs and the multi-instance item that a retry computes again. */
   readonly repeatedInputs: readonly ReachedVariable[];
   /** The names of local variables that equal a changed outer variable and shadow it, although no mapping has copied them. */
   readonly hiding: readonly string[];
-  /** The copies that still differ from their sources after the request, in parts that it does not reach. */
+  /**
+   * The mapped inputs and multi-instance items that still differ from their source variables after the request, in fields that
+   * the request does not affect.
+   */
   readonly outdated: readonly string[];
 }
 
-/** The results of a copy's expression without and with the change. Each is evaluated when it is first needed. */
+/**
+ * The results of the expression of a mapped input or a multi-instance item, before and after the change. Each is evaluated when
+ * it is first needed.
+ */
 interface Computed {
   before(): FeelValue | undefined;
   after(): FeelValue | undefined;
@@ -73,8 +87,8 @@ export function changeScope(
     [...request.given].map(([name, each]) => [name, reachedByEdits(each, around, request)]),
   );
   const reached = new Map(isProcess ? receivedBy(scope, around, request, given) : around.reached);
-  // A given variable also affects the scope's mappings if it is new, or if the activation is repeated and so reads all local
-  // variables.
+  // A variable that the request sets also affects the scope's input mappings in two cases: if it is new, or if the retry repeats
+  // the activation, which reads all local variables.
   for (const [name, variable] of given)
     if (variable.previous === undefined || repeatsActivation(scope)) reached.set(name, variable);
   const copies = new CopyChanges(scope, around, request, reached, given);
@@ -198,7 +212,8 @@ function withInherited(
   );
   if (influence === undefined || parts === undefined || parts.length === 0) return given;
   const followed = follow({ ...influence, parts });
-  // A source that loses a list item cannot be followed, because the edits' list positions refer to the stored lists.
+  // If the change removes an item from the source list, the copy is not recomputed. The removal would shift the list indexes that
+  // the copy's own edits refer to.
   const canFollow = refreshes && parts.every(({ removedItem }) => removedItem === undefined);
   const value = canFollow ? editedValue({ ...given, previous: followed.value, edits }) : undefined;
   if (!canFollow || typeof value === 'object') return { ...given, stale: { isRefreshable: false } };
@@ -276,7 +291,8 @@ class CopyChanges {
     // There is no stored copy to change if a migration has added the mapping after the activation.
     if (stored === undefined && !isComputedAnew) return;
     const current = once(() => (isComputedAnew ? textOf(scope, computed.before()) : stored));
-    // Listing the rows of a loop takes time, so that is left out if the request reaches none of its variables.
+    // Evaluating a multi-instance input collection takes time, so it is skipped if the request affects none of the variables that
+    // the collection is computed from.
     const mayReachItem = copy.sources.some((source) => this.around.reached.has(source));
     const influence =
       (copy.isLoopItem ? (mayReachItem ? item()?.influence : undefined) : influenceOn(copy.links, reached)) ??
@@ -289,7 +305,8 @@ class CopyChanges {
       if (!copy.isLoopItem || followed.stale === undefined || !mayUpdate(scope)) return followed;
       const row = item()?.after;
       if (row === undefined) return { ...followed, stale: { isRefreshable: false, isMovedItem: true } };
-      // If the sender submits the list unchanged, the list was corrected earlier, and only this item still has the old value.
+      // The sender may submit a list unchanged because it was corrected earlier. If this instance's item still has the old value,
+      // it is updated from the list.
       const isBehind = inherited.isRepeated && inherited.stale === undefined && row === item()?.before;
       return isBehind && runsOnlyItsJob(scope) ? { ...followed, value: row, stale: undefined } : followed;
     };
@@ -311,7 +328,8 @@ class CopyChanges {
       );
     }
 
-    // Later mappings read the FEEL values of earlier ones, in which a date is not yet a string.
+    // Returns the value that later input mappings see. If it is unchanged, they get the FEEL value instead of the parsed JSON,
+    // because JSON would turn a date into a string.
     const typed = (text: JsonText | undefined, value: FeelValue = null): FeelValue =>
       text === undefined || text === textOf(scope, value) ? value : parsed(scope.processing, text);
     const valueBefore = once(() => typed(current(), computed.before()));

@@ -16,7 +16,8 @@ export const throwSignal: ElementProcessor<ThrowEvent<SignalEventDefinition>, st
   /** The signal carries the variables that are local to the event: the results of its input mappings. */
   beforeActivated({ processing, key, value }, signalName) {
     const variables = localDocument(processing.state, key);
-    // A later compact batch starts all subscribed processes. If they would not fit into it, this event gets the incident now.
+    // The signal starts all subscribed processes in one later batch. If they would not fit into that batch, this throw event gets
+    // an incident now.
     const starts = processing.state.signalSubscriptions
       .ofSignal(signalName, value.tenantId)
       .filter((each) => each.value.catchEventInstanceKey === NO_KEY);

@@ -188,7 +188,8 @@ const RULES: Rules = {
 
   EVENT_TRIGGER(hierarchy, { key, scopeKey, targetElementId }) {
     const { state, environment } = hierarchy;
-    // `claimKey` is not used here, because the result of a called process reuses the key of that ended process.
+    // Unlike other entries, a trigger may share its key with another entity, so `claimKey` is not used. The trigger that carries
+    // a called process's result has the key of that ended process instance.
     const violation = keyViolation(state, key, environment.partitionId);
     if (violation !== undefined) return hierarchy.findings.add('invalid-key', 'The event', key, violation);
     if (state.processStartTriggers.table.has(key) || !hierarchy.claimName('EVENT_TRIGGER', key, ''))

@@ -11,7 +11,7 @@ export interface StoredTable {
   readonly size: number;
   /** An estimate of the memory that the entities use, excluding evicted entities. */
   readonly hotBytes: number;
-  /** Deletes every entity, as a change like any other. */
+  /** Deletes every entity. The deletions are tracked like any other change to the table. */
   clear(): void;
   /** Freezes the changes since the last checkpoint, in constant time. */
   beginCheckpoint(): void;

@@ -1,6 +1,6 @@
 /**
- * Decides whether the PostgreSQL tables contain this partition's own history. Keys and positions repeat in every installation,
- * and after a restore by 1.0.0, so only timestamps distinguish two histories (ADR 239).
+ * Decides whether the PostgreSQL tables contain this partition's own history (ADR 239). It compares timestamps, because keys and
+ * positions are not unique: every installation uses the same ones, and a restore by version 1.0.0 reuses them.
  */
 import { randomUUID } from 'node:crypto';
 import { type Key, keyFromText, keyToText, makeKey, MAX_KEY_COUNTER } from '@grevy/protocol';
@@ -109,8 +109,9 @@ export class Lineage {
   }
 
   /**
-   * Whether the schema's installation id is ours although the read model lacks it. That happens if the read model is new, comes
-   * from a backup that predates the export, or has never been a leader's.
+   * Returns whether the PostgreSQL schema belongs to this installation, for a read model that has no installation id to compare.
+   * A read model lacks the id if it is new, was restored from a backup that predates the export, or has always been on a
+   * follower.
    */
   async #recognizes(connection: Connection, installation: string): Promise<boolean> {
     if (await this.#sharesInstance(connection)) return true;

@@ -19,8 +19,9 @@ export class OpenModels {
   ) {}
 
   /**
-   * Returns the open links whose files differ from what their elements would get now. It compares contents and not keys, because
-   * a deployment binding gives unchanged files new keys too.
+   * Running instances keep the forms and called processes that they have opened. This returns those that differ from the ones
+   * that the new version would use. It compares contents instead of keys, because with a deployment binding even an unchanged
+   * file gets a new key.
    * @throws Error if a kept model cannot be analysed
    */
   keptAgainst({ process, targets, files: current }: Linked, links: readonly OpenLink[]): readonly KeptLink[] {

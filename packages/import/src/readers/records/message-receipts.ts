@@ -1,7 +1,7 @@
 /**
- * Derives which buffered messages a migrated instance's new process has received. A process receives each buffered message once,
- * and Grevy copies these receipts at a migration, with events that are not exported (spec 30 §8.5). The reader assumes the copy,
- * and reports it.
+ * Derives which buffered messages count as received by the process to which an instance was migrated. Each process receives a
+ * buffered message only once. At a migration, Grevy copies the marks of receipt to the new process, but does not export those
+ * events (spec 30 §8.5). This reader therefore assumes that they were copied, and reports the assumption.
  */
 import { type Key, keyToText, partitionOfKey, type ValueOf } from '@grevy/protocol';
 import type { Finding } from '../../bundle/bundle-item.js';

@@ -167,8 +167,8 @@ export function foldUserTask(
 }
 
 /**
- * Converts the number of started listeners for a migrated task. The model's listeners run between the global listeners, and the
- * target model may have a different number of them.
+ * Returns how many listeners of a migrated task count as started in the target model. Some global listeners run before the
+ * model's own listeners, and some after them. The count shifts if the target model has a different number of listeners.
  */
 function startedListenersIn(migrated: UserTaskValue, task: UserTask, resources: DeployedResources): number {
   const countBeforeLastGlobals = ({ processDefinitionKey, elementId }: UserTaskValue): number => {

@@ -8,8 +8,9 @@ import { type Derivation, nameOf, type SearchedElement } from './searched-elemen
 import { keyOf } from './source-api.js';
 
 /**
- * Returns whether the instance may have been migrated after `sinceMs` from a model that has a matching element. A migration
- * before the first element ended leaves no trace, so in that case any other definition of the tenant may be the origin.
+ * Returns whether the instance may have been migrated after `sinceMs`, from a model with an element that `matches`. The history
+ * names the earlier definitions only if an element had ended before the migration. If it names none, all other definitions of the
+ * tenant are considered.
  */
 export async function mayBeMigrated(
   { value }: SearchedElement,

@@ -46,8 +46,8 @@ export class SourceApi {
   }
 
   /**
-   * Yields the items of all pages. Only an empty page ends a search of several pages, because the total shrinks when items that
-   * were already read stop matching the filter.
+   * Yields the items of all pages. A search of several pages continues until a page is empty. The reported total cannot mark the
+   * end, because it shrinks when items that were already read stop matching the filter.
    */
   async *#pages<Item>(
     resource: string,

@@ -63,8 +63,8 @@ export async function readIdentity(
     entities.push({ type: 'AUTHORIZATION', value });
   }
   const { items } = await server.json<Items<HeldReadyRole>>('GET', '/grevy/ready-roles');
-  // Incomplete roles are skipped, because granting them again would restore revoked permissions. Their remaining authorizations
-  // were added above.
+  // A predefined role from which permissions were revoked is skipped, because assigning it again would restore them. Its
+  // remaining authorizations were added above.
   for (const held of items.filter(({ isComplete }) => isComplete))
     for (const scope of held.scopes) entities.push(entityOfAssignment({ ...held, scope }));
   return entities;

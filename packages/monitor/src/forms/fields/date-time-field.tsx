@@ -119,7 +119,8 @@ function Calendar({ text, rules, onChoose }: CalendarProps) {
       <input
         ref={picker}
         type="date"
-        // With a second input in the form, Enter would no longer submit a form that has a single field.
+        // This detaches the hidden date input from the form. Browsers submit a single-field form on Enter only if it has no
+        // second input.
         form="no-form"
         tabIndex={-1}
         aria-hidden

@@ -1,6 +1,7 @@
 /**
- * Hides the parts of an evaluated decision that come from masked variables. Only the DMN file shows which parts those are: a
- * column is recorded by its label, and the variables of a decision that a client has evaluated directly are stored nowhere.
+ * Hides the parts of an evaluated decision that come from masked variables. The DMN file is needed to find those parts, because
+ * the history does not show which variables a decision has read: it stores only the label of each input column, and no variables
+ * at all for a decision that a client has evaluated directly.
  */
 import type { RowOf, WholeRowOf } from '@grevy/api';
 import { maskByInstance, type MaskingOf } from '../../masking/entity-masking.js';

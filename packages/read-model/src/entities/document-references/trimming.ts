@@ -24,8 +24,8 @@ export function inheritReferences({ statements }: Tables, caller: number, called
 }
 
 /**
- * Releases the old references that no current variable contains. The old values of the instance must already be removed from the
- * file.
+ * Releases a running instance's old document references, unless a current variable still contains the document. The caller must
+ * first remove the instance's old variable values from the read model.
  */
 export function releaseTrimmedReferences({ statements }: Tables, instance: number, beforeMs: number): void {
   if (!statements.prepared(`SELECT 1 FROM documentReferences WHERE ${IS_OLD}`).get(instance, beforeMs))

@@ -24,7 +24,10 @@ export function projectImports(tables: Tables): Projector<'IMPORT'> {
   return { IMPORT: (event) => applyImport(tables, event) };
 }
 
-/** Whether the record needs the parts that have been projected before, which are read from the file. */
+/**
+ * Whether the record is the last part of a call hierarchy that was imported in several parts. Projecting it reads the earlier
+ * parts from the read model's file.
+ */
 export function completesStoredParts({ valueType, intent, value }: AnyRecord): boolean {
   return valueType === 'IMPORT' && intent === 'INSTANCE_IMPORTED' && value.partCount > 1;
 }

@@ -80,8 +80,8 @@ export class Authors {
   }
 
   /**
-   * Takes the submitted variables from a task's COMPLETED event. With task listeners, they are written by the command of the last
-   * listener, which does not carry them.
+   * Remembers the variables that were submitted with a user task, as its COMPLETED event lists them. If the task has listeners,
+   * these variables are written while the last listener's command is processed, and that command does not contain them.
    */
   #noteCompletion({ key, value, sourceRecordPosition: position }: RecordOf<'USER_TASK'>): void {
     if (this.#commands.has(position)) return;

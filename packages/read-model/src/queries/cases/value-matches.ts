@@ -85,8 +85,8 @@ export class ValueMatches {
   }
 
   /**
-   * Returns one match for each word, or one for several words in the same value. Returns undefined if a word occurs only in a
-   * masked copy.
+   * Returns the values in which an instance has the searched words. A value with several of the words is returned once. Returns
+   * undefined if a word occurs only in text that is masked for the caller.
    */
   of({ instance, sources }: Candidate): readonly ValueMatch[] | undefined {
     const matches: ValueMatch[] = [];

@@ -9,7 +9,10 @@ export interface Arrival {
   readonly correlation: number | null;
   readonly position: number;
   readonly ms: number;
-  /** The element instance that has subscribed. Only a receive task or a plain catch event is itself the receiver. */
+  /**
+   * The element instance that has subscribed. For a receive task or a plain catch event, it also receives the message or signal.
+   * In other cases, such as a boundary event, another element instance does.
+   */
   readonly scope: number | null;
   readonly elementId: string;
   readonly name: string;
@@ -24,8 +27,8 @@ const ARRIVALS = `
   FROM instanceNotes WHERE instance = ?1 AND kind = ${NoteKind.SIGNAL} ORDER BY position`;
 
 /**
- * Selects the elements that can receive an arrival. The start event of an event subprocess counts from the beginning of that
- * subprocess, whose listeners may delay the event.
+ * Selects the element instances that can receive a message or a signal, in the order of their activation. The start event of an
+ * event sub-process gets the position of that sub-process, because listeners may delay the event's own activation.
  */
 const RECEIVERS = `SELECT key, (SELECT elementId FROM elements WHERE id = element) AS elementId,
     coalesce(iif(${isType('START_EVENT')},
@@ -85,7 +88,8 @@ function paired(arrivals: readonly Arrival[], receivers: readonly Receiver[]): R
       const queue = waiting.get(elementId);
       if (scope !== null && elementIds.get(scope) === elementId) pairs.set(scope, each);
       else if (queue?.[0]?.ms === ms) queue.push(each);
-      // Start a new queue, because an interruption has discarded any earlier messages and signals that no element has consumed.
+      // Arrivals with different timestamps do not share a queue. If an earlier arrival is still unconsumed, an interruption has
+      // discarded it.
       else waiting.set(elementId, [each]);
     }
   };

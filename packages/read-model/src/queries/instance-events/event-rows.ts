@@ -57,8 +57,8 @@ export const SUCCEEDED = `result = ${AuditResult.SUCCESS}`;
 export const IS_VARIABLE_ENTRY = `${isAbout('VARIABLE')} AND description IS NOT NULL`;
 
 /**
- * The condition for elements that are folded (hidden by default), mostly because other events already describe them: the events
- * inside them, in their called instance, or of their message.
+ * The SQL condition for elements whose events are hidden by default. Most of them add nothing to other events: a sub-process is
+ * shown by its children, a call activity by its called instance, and a catch event by its message.
  */
 const IS_FOLDED_ELEMENT = `
   ${isType('MULTI_INSTANCE_BODY', 'SUB_PROCESS', 'EVENT_SUB_PROCESS', 'AD_HOC_SUB_PROCESS', 'AD_HOC_SUB_PROCESS_INNER_INSTANCE')}
@@ -83,8 +83,9 @@ const AUDIT_POSITION = `coalesce(iif(batch IS NULL, NULL, (
   WHERE instance = l.instance AND sentMs = l.timestampMs AND position < l.key % ${KEYS_PER_PARTITION})), key % ${KEYS_PER_PARTITION})`;
 
 /**
- * The condition for audit entries that are events. Creations, completions, resolutions and finished cancellations only supply the
- * actor of other events. A command has one entry for each changed variable, and the first entry represents all of them.
+ * The SQL condition for audit entries that are listed as events of an instance. Entries for creations, completions, resolutions
+ * and finished cancellations are not, because they only tell who caused another event. If a command has changed several
+ * variables, only the first of its entries is listed.
  */
 const IS_AUDIT_EVENT = `description LIKE '${DENIED_BY_LISTENER}%' AND ${isAbout('USER_TASK')} OR ${SUCCEEDED} AND CASE
   WHEN ${IS_VARIABLE_ENTRY} THEN NOT EXISTS (
@@ -133,8 +134,8 @@ const OWN_EVENTS = Object.entries(SELECTIONS)
   .join(' UNION ALL ');
 
 /**
- * Selects the missed messages as events. Their positions belong to another partition's log, so each is placed after the last
- * event before its time.
+ * Selects the messages that the instance has missed, as events. A message's position belongs to another partition's log and
+ * cannot be used for sorting. It therefore gets the position of the instance's last event before it was published.
  */
 const MISSES = `SELECT ${EVENT_SOURCES.indexOf('miss')}, (SELECT max(position) FROM own WHERE ms <= value ->> 'publishedMs'),
   value ->> 'id', value ->> 'instance', value ->> 'publishedMs', 0 FROM json_each(?)`;

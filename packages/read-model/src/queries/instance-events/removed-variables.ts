@@ -16,8 +16,8 @@ export interface Removal extends VariableChange {
 }
 
 /**
- * Whether the last write of a variable was part of its removal. The entries of one command have the same time, and no other
- * request lies between them.
+ * The SQL condition that a variable's last write and its removal came from the same command. Their audit entries then have the
+ * same time, and no other variable command lies between them.
  */
 const IS_OVERWRITTEN = `a.timestampMs = (SELECT timestampMs FROM auditLog WHERE key = a.key - d.since + v.since)
   AND NOT EXISTS (SELECT 1 FROM commands INDEXED BY commandsByInstance

@@ -1,4 +1,7 @@
-/** The newest messages beside the open subscriptions, each with its near misses. */
+/**
+ * Lists the newest messages and the open subscriptions. It also reports near misses: a message and a subscription that almost
+ * match.
+ */
 import type { ListedMessage, MessageOverview, MessageState } from '@grevy/api';
 import type { Access } from '@grevy/protocol';
 import { nearMisses, type Subscription } from '@grevy/api/near-misses';

@@ -36,8 +36,8 @@ export const IS_RESTRICTED = hasPolicy('isRestricting');
 export const STOPPED_INSTANCES = `(SELECT instance FROM ${SUSPENDED_KEYS} UNION ALL SELECT key FROM bannedInstances)`;
 
 /**
- * Returns the condition for jobs whose instance is neither suspended nor banned. It costs a lookup per job, so it is `true` if no
- * instance is stopped.
+ * Returns the SQL condition for jobs whose instance is neither suspended nor banned. The check costs a lookup per job, so it is
+ * replaced by a plain `true` if there is no suspended or banned instance.
  */
 export function canRun(database: Database): string {
   const hasStopped = database.prepare(`SELECT 1 FROM ${STOPPED_INSTANCES} LIMIT 1`).get() !== undefined;

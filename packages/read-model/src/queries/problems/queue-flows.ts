@@ -12,7 +12,10 @@ export interface QueueFlowsQuery extends Pick<ProblemGroupsQuery, 'limit'> {
    * `sinceMs`.
    */
   readonly latestSinceMs: number;
-  /** The minimum age at `sinceMs` of a job that counts as having left the queue. A younger job has overtaken the queue. */
+  /**
+   * A departed job counts as having left the queue only if it was at least this old at `sinceMs`. A younger job has bypassed the
+   * backlog, so its departure does not shorten it.
+   */
   readonly minAgeMs: number;
 }
 
@@ -23,10 +26,13 @@ export interface QueueFlow {
   readonly tenantId: string;
   readonly processDefinitionId: string;
   readonly isLimited: number;
-  /** The longest period of the rates that apply; 0 without a rate. */
+  /** The longest period of the rate limits that apply to these jobs, or 0 if there is no rate limit. */
   readonly ratePeriodMs: number;
   readonly sinceMs: number;
-  /** The number of waiting jobs that were created since `sinceMs`, except for the later steps of a bulk of instances. */
+  /**
+   * The number of waiting jobs that were created since `sinceMs`. It leaves out the jobs for later steps of instances that were
+   * started in bulk.
+   */
   readonly joined: number;
   /** The number of older jobs that have left the queue since `sinceMs`, for any reason. */
   readonly left: number;
@@ -35,8 +41,9 @@ export interface QueueFlow {
 }
 
 /**
- * Instances that start within `spanMs` form one bulk. Their jobs are a fixed amount of work, even if an earlier step produces
- * them faster than workers complete them. Instances older than `maxAgeMs` may create jobs indefinitely.
+ * Instances that start within `spanMs` of each other count as one bulk start. Their jobs are a finite amount of work, so they do
+ * not indicate a queue that keeps growing. This does not apply to instances older than `maxAgeMs`, which may create jobs
+ * indefinitely.
  */
 const BULK = { spanMs: 5 * 60_000, maxAgeMs: 24 * 3_600_000 };
 

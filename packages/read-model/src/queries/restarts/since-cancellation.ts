@@ -35,7 +35,10 @@ const NEWEST_VERSION = `SELECT max(version) AS version FROM definitions WHERE pr
 
 const MESSAGES = `${MESSAGES_OF_ADDRESS} AND publishedMs >= ?4 ORDER BY publishedMs LIMIT ${MAX_MESSAGES_OF_ADDRESS}`;
 
-/** Finds the changes since the source stopped. Each shard returns one result. */
+/**
+ * Finds what has happened since the instance that is to be restarted was canceled, such as messages that it would have received.
+ * Each shard returns one result.
+ */
 export const SINCE_CANCELLATION = internalQuery<SinceCancellationQuery, SinceCancellation>(
   (database, query) => {
     const { processInstanceKey, processDefinitionId: id, tenantId, businessId, stoppedMs, nowMs } = query;

@@ -43,8 +43,8 @@ export const WAIT_STATES: QueryDefinition<WaitStatesQuery, Page<PlacedWaitState>
 };
 
 /**
- * The wait states of one kind: those of element instances, and those of process instances, which wait for their listeners and event
- * sub-processes. `CROSS JOIN` keeps the order of the tables, in which each join is a look-up by key.
+ * Returns SQL for the wait states of one kind. They belong to element instances, or to process instances that wait for a listener
+ * or an event sub-process. `CROSS JOIN` makes SQLite keep the given order of tables, so that each join is a look-up by key.
  */
 function rowsOf({ waitStateType, table, hasInstanceColumn, isAwaited }: WaitKind, kind: number): string {
   const select = (instance: string) => `

@@ -14,7 +14,10 @@ export const NUMBERED_TABLES: Readonly<Record<string, NumberedTable>> = Object.f
   Object.entries(MERGE_RULES).flatMap(([table, rule]) => (rule.kind === 'numbered' ? [[table, rule]] : [])),
 );
 
-/** Maps each column name that refers to the same numbered table wherever it occurs to that table. */
+/**
+ * For each column name, the table whose row numbers the column holds. For example, a column `process` in any table refers to
+ * `processes`.
+ */
 const REFERENCES: Readonly<Record<string, string>> = {
   process: 'processes',
   element: 'elements',

@@ -1,7 +1,7 @@
 /**
- * Finds jobs that keep failing or timing out, and still have retries. Consecutive failures indicate an outage, whereas transient
- * failures are scattered among successes. The problem lasts until the failed jobs have been retried, even if newer jobs succeed.
- * A timeout that is too short is detected from the completed jobs, because such jobs finish late but do not stay open.
+ * Finds jobs that keep failing or timing out, but still have retries. Only consecutive failures count, because they indicate an
+ * outage. The problem is listed until the failed jobs have been retried, even if newer jobs succeed. A job timeout that is too
+ * short leaves no open jobs behind, so it is detected from the jobs that were completed late.
  */
 import { FEATURE_LEVELS } from '@grevy/protocol';
 import { groupBy } from '@grevy/protocol/group-by';

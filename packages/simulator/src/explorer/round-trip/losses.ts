@@ -39,8 +39,8 @@ export function forgetLosses(reader: Reader, source: EngineState, twin: EngineSt
       ? row
       : { ...row, calledChildInstanceKey: NO_KEY },
   );
-  // A subscription needs its former processes only while it is being opened, and the import keeps the messages' correlation marks
-  // unchanged.
+  // The import drops `formerProcesses`. That is harmless: the field is used only while a subscription is being opened, and the
+  // import keeps each message's list of the processes that have received it.
   changeSubscriptions(source, { formerProcesses: [] });
   if (reader !== 'export') forgetUnexported(source, twin);
   // Exported records lack the kind of a cluster variable. The reader reports that loss if the value names a secret.
@@ -62,8 +62,9 @@ function normalizeGlobalListeners({ globalListeners }: EngineState): void {
 }
 
 /**
- * Copies the twin's checksum where the source's latest version was deleted. The source then deploys the previous version's file
- * as a new version, while the twin treats it as a duplicate.
+ * The source forgets a process's checksum when its latest version is deleted, while the imported twin has the checksum of the
+ * version before. This copies the twin's checksum. The difference only decides whether deploying that older file again creates a
+ * new version.
  */
 function forgetDeletedChecksums(source: EngineState, twin: EngineState): void {
   for (const [id, versions] of [...source.processVersions.entries()]) {
@@ -90,8 +91,8 @@ function forgetUnexported(source: EngineState, twin: EngineState): void {
     ...row,
     value: { ...row.value, inbound: NO_INBOUND_EVENT, publishedBy: '' },
   }));
-  // The cardinality is irrelevant for a sequential body, which follows its current collection, and for a terminating body, which
-  // starts no more items.
+  // The number of items (`loopCardinality`) does not matter for two kinds of multi-instance body. A sequential body follows its
+  // current input collection, and a terminating body starts no more items.
   take(source.elementInstances, twin.elementInstances, (row, { loopCardinality }) => {
     const element = source.modelElement(row.value);
     return 'loop' in element && (element.loop.isSequential || row.state === 'ELEMENT_TERMINATING')
@@ -122,8 +123,8 @@ function forgetUnsearchable(source: EngineState, twin: EngineState): void {
   source.runtimeInstructions.clear();
   // The import evaluates an input collection again.
   take(source.inputCollections, twin.inputCollections, (_, other) => other);
-  // After an uncaught error, the source's job has its element ID back early if it was migrated. Otherwise that happens when the
-  // incident is resolved.
+  // After an uncaught error, a job's element ID is replaced by a marker until the incident is resolved. A migration restores the
+  // real ID earlier, so the marker is put back here for the comparison.
   take(source.jobs, twin.jobs, (row) =>
     row.state === 'ERROR_THROWN' ? { ...row, value: { ...row.value, elementId: NO_CATCH_EVENT_FOUND } } : row,
   );
@@ -142,7 +143,8 @@ function forgetUnsearchable(source: EngineState, twin: EngineState): void {
             parentProcessInstanceKey: value.parentProcessInstanceKey,
             parentElementInstanceKey: value.parentElementInstanceKey,
           },
-    // The import treats an event sub-process that a modification has activated as an interruption.
+    // If a modification has activated an event sub-process, the import marks its scope as interrupted, although the source does
+    // not.
     eventScope: { ...row.eventScope, interrupted: row.eventScope.interrupted || eventScope.interrupted },
   }));
   changeSubscriptions(source, { messageKey: NO_KEY, variables: EMPTY_DOCUMENT });

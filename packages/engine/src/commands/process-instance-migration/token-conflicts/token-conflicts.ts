@@ -61,7 +61,8 @@ function* conflictsIn(migration: Migration, scopes: readonly ScopeTokens[]): Gen
     before: new Map([...stepProgress(scope.source)].map(([id, each]) => [mapped(id) ?? '', each])),
     after: stepProgress(scope.target),
   }));
-  // The passed steps of all scopes are combined, because a step may be in another scope in the target.
+  // The elements that tokens have passed are collected over all scopes, because the target model may have an element in a
+  // different scope.
   const mayHaveRun = passedIn(progress.map(({ before }) => before));
   const countsAsRun = passedIn(progress.map(({ after }) => after));
   for (const { scope, before, after } of progress) {
@@ -104,7 +105,10 @@ function passedIn(scopes: readonly ReadonlyMap<string, Progress>[]): ReadonlySet
   );
 }
 
-/** Returns the first element of the flow's branch that comes after every step that may already have run. */
+/**
+ * Returns the element at which to add a missing token to the parallel branch that leads to `flow`. It is the first element that
+ * comes after all steps of the branch that may already have run.
+ */
 function startOfBranch(
   flow: TokenNode,
   { target }: ScopeTokens,

@@ -22,8 +22,8 @@ const CONTINUING_COMMANDS = [
 ];
 
 /**
- * The value types that skip the tenant check, because their `tenantId` is an entity's ID or a filter, or their own rule checks
- * it.
+ * The value types that are exempt from the tenant check. Either their `tenantId` does not name the owning tenant (it is the ID of
+ * the changed entity, or a filter), or the rule for the value type checks the tenant itself.
  */
 const ACROSS_TENANTS: readonly ValueType[] = [
   'TENANT',
@@ -55,8 +55,8 @@ export function checkEffects(exchange: Exchange, rights: Rights, entities: Entit
 }
 
 /**
- * Returns the commands that the caller sent, as opposed to follow-up commands of the engine, which have a source position. Every
- * job activation counts, because it may lack a sender and no other worker is polling during a call.
+ * Returns the commands that the caller sent, as opposed to the engine's follow-up commands. A job activation may not name its
+ * sender, but always counts as the caller's, because no other worker polls during a call.
  */
 export function commandsOfCaller({ caller, records }: Exchange): readonly AnyRecord[] {
   return records.filter(
@@ -93,8 +93,8 @@ function checkTenants(caused: readonly AnyRecord[], rights: Rights, operation: s
 }
 
 /**
- * Whether the record is about a deferred or released step. Such records name only their instance, and always have the default
- * tenant.
+ * Whether the record is about a step that a suspension has deferred, or that was released after the instance resumed. Such
+ * records name only their instance, and always have the default tenant.
  */
 function isSuspendedStep({ valueType, intent }: AnyRecord): boolean {
   return valueType === 'PROCESS_INSTANCE_SUSPENSION' && intent !== 'SUSPENDED' && intent !== 'RESUMED';
