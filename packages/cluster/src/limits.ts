@@ -41,7 +41,10 @@ export const GREETING_PERIOD_MS = 1000;
 /** The maximum size of a greeting that is read. A real greeting of `nats-server` has less than 1 kB. */
 export const GREETING_BYTES = 64 * 1024;
 
-/** Brokers dial once a second, so after this many rounds all brokers that share the current password have connected. */
+/**
+ * A process that is the cluster's only contact point learns its installation from the brokers that dial it. It waits this many
+ * rounds first, because brokers dial only once a second.
+ */
 export const ROUNDS_UNTIL_CALLERS_COUNT = 3;
 
 /** How long a copy that was restored by 1.5.0 waits for a heartbeat from a contact point. Brokers that are starting send none. */
@@ -137,7 +140,10 @@ export const FOLLOWER_EXPORT_DELAY_MS = 1_000;
  */
 export const MAX_DELAYED_RECORDS = 20_000;
 
-/** How often a replica stores the position of its read model, which takes two syncs. The read model ignores repeated records. */
+/**
+ * How often a replica stores the position of its read model. Storing takes two disk syncs, so it is not done for every record. An
+ * outdated position is harmless, because the read model ignores repeated records.
+ */
 export const OWN_POSITIONS_PERIOD_MS = 4_000;
 
 /** A follower that has replayed the newest entry lets the next ones accumulate for this long. */
@@ -284,7 +290,10 @@ export const SLOWER_DISK_FACTOR = 4;
  */
 export const OUTRANK_AFTER_MS = 5000;
 
-/** An outranked replica waits this much longer before it tries to lead. The delay is longer than a leader election in NATS. */
+/**
+ * A replica waits this much longer before it tries to lead if another replica has a faster disk or more working links. The delay
+ * is longer than a leader election in NATS.
+ */
 export const OUTRANKED_DELAY_MS = 15_000;
 
 /**
@@ -359,8 +368,8 @@ export const VOTER_CHECK_PERIOD_MS = 3000;
 export const LEADERLESS_CHECKS_UNTIL_RESCUE = 4;
 
 /**
- * After this many checks for stray voters without a finding or a change of connections, the checks run this many times less
- * often.
+ * After this many checks for JetStream voters that are not brokers, without a finding or a change of connections, the checks run
+ * this many times less often.
  */
 export const CALM_VOTER_CHECKS = 10;
 
@@ -403,9 +412,9 @@ export const RESUBSCRIBE_MS = 1000;
 export const NATS_SERVER_CORE_SHARE = 0.5;
 
 /**
- * The timer slack of `nats-server`: how late Linux may wake its sleeping threads. Without it, Go's monitor thread wakes every few
- * microseconds after each message, which takes a tenth of a lightly loaded cluster's CPU time. The slack needs `minProcessors`,
- * because the delayed monitor thread is also what frees a processor that is blocked in a sync.
+ * The timer slack of `nats-server`, which is how late Linux may wake its sleeping threads. Without slack, Go's monitor thread
+ * wakes so often that it takes a tenth of a lightly loaded cluster's CPU time. Slack is used only with at least `minProcessors`,
+ * because it also delays that thread in freeing a processor that is blocked in a disk sync.
  */
 export const NATS_SERVER_TIMER_SLACK = { slackMs: 5, minProcessors: 2 } as const;
 

@@ -159,8 +159,8 @@ export const MAX_OBSERVED_HIERARCHIES = 200_000;
 export const MAX_REMEMBERED_ROOTS = 2_000;
 
 /**
- * The maximum number of edges (one definition starts another) in a chain's start graph. Beyond it, all starts of the chain share
- * one budget.
+ * Loop detection tracks which process definitions start which others, for example through messages. This is the maximum number of
+ * such pairs for one external command. Beyond it, all starts share one budget.
  */
 export const MAX_START_EDGES = 200;
 
@@ -180,8 +180,8 @@ export const REPEATED_STEPS_PER_FINITE_STEP = 20;
 export const MAX_BATCH_EXPRESSION_MS = 50;
 
 /**
- * The number of oldest scopes, and of newest scopes, that a chain tracks per hierarchy. Other scopes restart their count of
- * repetitions.
+ * Loop detection counts repeated elements in this many of a call hierarchy's oldest scopes, and in as many of its newest. For any
+ * other scope, the count starts again.
  */
 export const MAX_OBSERVED_SCOPES = 2_000;
 
@@ -403,7 +403,10 @@ export const RATE_BUCKETS = 32;
  */
 export const MAX_REFUNDABLE_ACTIVATIONS = 10_000;
 
-/** How long a poll counts as a worker that waits for permits. A gateway repeats a long poll every 10 s. */
+/**
+ * After a poll, a partition assumes for this long that a worker is waiting for permits to activate limited jobs. That covers the
+ * 10 s after which a gateway repeats a long poll.
+ */
 export const POLL_MEMORY_MS = 20_000;
 
 /**
@@ -419,8 +422,8 @@ export const LISTED_RUNS = 3;
 export const MAX_VISITED_CORRECTION_SCOPES = 20_000;
 
 /**
- * The maximum total size of a decision's versions that a correction searches. Beyond it, the result is reported as depending on
- * any variable.
+ * A correction searches the versions of a decision for the variables that it reads. This is the maximum total size of those
+ * versions. Beyond it, the decision's result is reported as depending on any variable.
  */
 export const MAX_SEARCHED_DECISION_BYTES = 4_000_000;
 

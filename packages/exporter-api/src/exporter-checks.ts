@@ -35,7 +35,10 @@ const UPDATE = 'updateLastExportedRecordPosition()';
 export class ExporterChecks {
   /** The last position of the log when exporting began. An earlier run of the exporter cannot have seen a later record. */
   logEnd = Infinity;
-  /** A position that was beyond the log at an earlier start. That position stays wrong when the log has grown past it. */
+  /**
+   * An exporter position that was rejected at an earlier start, because it was beyond the end of the log. It is still rejected
+   * after the log has grown past it.
+   */
   rejectedPosition: number | undefined;
   /** The highest position that the exporter has received through `export`. */
   #received: number | undefined;

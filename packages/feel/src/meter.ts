@@ -17,9 +17,9 @@ export interface Budget {
   /** Function invocations that are open. A host function that evaluates again with this budget adds to them. */
   callDepth?: number;
   /**
-   * Extra steps charged for each operation that may take a hundred times as long as a loop iteration: a call of a built-in
-   * function, whose strings then also cost a step per character, or arithmetic on anything but small integers. Callers set it if
-   * they need a tight time limit. By default there is no surcharge.
+   * The extra steps that are charged for each potentially slow operation, which is a call of a built-in function or arithmetic on
+   * anything but small integers. With a surcharge, the strings of a call also cost one step per character. Callers set it if they
+   * need a tight time limit. The default is no surcharge.
    */
   readonly surcharge?: number;
   /**

@@ -1,9 +1,7 @@
 /**
- * Notifies subscribed clients of changes. The first change is sent at once, later ones are batched, and no client gets events
- * faster than it reads them.
- *
- * Every event has a number. A client that sends back its last number may get a cached response made since that event
- * (`ResponseCache`), because the next event announces any later change.
+ * Notifies subscribed clients of changes. The first change is sent at once and later ones are batched, never faster than a client
+ * reads them. Events are numbered. A request that includes the client's last event number may be served from a response that was
+ * cached after that event (`ResponseCache`). That is safe, because any later change causes another event.
  */
 import type { Change } from '@grevy/api';
 import type { ReadModel } from '@grevy/read-model';

@@ -74,8 +74,8 @@ function chainOf(port: ServedCertificate['port'], pem: string): readonly ServedC
     return { expiresMs: Date.parse(validTo), lifeMs: Date.parse(validTo) - Date.parse(validFrom) };
   });
   return chain.map(({ expiresMs, lifeMs }, index) => {
-    // An issuer with a shorter lifetime than the first certificate gets that certificate's warning time, because the chain is
-    // renewed only together with its first certificate.
+    // A certificate is overdue when only a share of its lifetime is left. The chain is renewed together with its leaf
+    // certificate, so an issuer with a shorter lifetime is judged by the leaf's lifetime.
     const leftMs = Math.max(lifeMs, chain[0]?.lifeMs ?? 0) * OVERDUE.shareLeft;
     return {
       port,

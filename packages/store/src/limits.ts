@@ -36,5 +36,7 @@ export const MAX_MAPPED_BYTES = 16 * 1024 * 1024;
 /** A rewrite commits after this many bytes, which bounds its memory and the syncs that compete with the log's. */
 export const REWRITTEN_BYTES_PER_COMMIT = 8 * 1024 * 1024;
 
-/** The sizes of the values with which a checkpoint makes LMDB load its list of free pages, in pages (`free-list.ts`). */
+/**
+ * A checkpoint writes dummy values to make LMDB load its list of free pages (`free-list.ts`). These are their sizes, in pages.
+ */
 export const FREE_LIST_PROBE_PAGES = [8, 16, 32] as const;

@@ -31,8 +31,8 @@ export type Filter =
       readonly comparison: Comparison;
       readonly isLocal?: true;
       /**
-       * A regular expression for the names of masked variables, as in `ValueFilter`. If it is set, a pattern does not match the
-       * hidden part of an ended task's former value.
+       * A regular expression for the names of masked variables, as in `ValueFilter`. It applies to the values that an ended user
+       * task has seen: a `$like` pattern does not match their masked parts.
        */
       readonly maskedNames?: string;
     }
@@ -58,7 +58,7 @@ export interface ValueFilter {
 }
 
 export type ValueComparison = Comparison & {
-  /** The time zone of dates and times without an offset. With it, a date also equals the times within it. */
+  /** The time zone of dates and times without an offset. If it is set, a date also matches every time on that day. */
   readonly timeZone?: string | undefined;
 };
 

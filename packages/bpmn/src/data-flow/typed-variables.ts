@@ -12,7 +12,10 @@ import { chainOf, type Scope } from './scope.js';
 import { mergeFields, NULL, UNKNOWN, type Field, type Fields, type ObjectShape } from './shape.js';
 
 export interface VariableSet {
-  /** The variables of the processes, all optional. Sets that belong to the same processes share this object. */
+  /**
+   * All variables of the processes that this set belongs to, each marked as optional. Variable sets of the same processes share
+   * this object.
+   */
   readonly shared: ObjectShape;
   /** The variables that are not in `shared`, and those of `shared` that are required or have another shape here. */
   readonly own: Fields;

@@ -1,4 +1,7 @@
-/** Removes the draining process definitions that have no instance left (ADR 119). A partition at rest is not checked. */
+/**
+ * Removes the process definitions that were deleted while instances were running, once their last instance has ended (ADR 119).
+ * The check runs only if the partition's state has changed.
+ */
 import { drainedDefinitions, type EngineState } from '@grevy/engine';
 import type { CheckOutlet } from './check-outlet.js';
 import { DRAINING_CHECK_MS } from '../limits.js';

@@ -360,8 +360,8 @@ export class PartitionCore {
   }
 
   /**
-   * Reports how long commands have queued; see `CommandLimiter.queued`. Only the caller of `turn` can distinguish queueing from
-   * waiting for the log.
+   * Records a period in which commands have queued; see `CommandLimiter.queued`. The caller of `turn` reports it, because the
+   * core cannot tell time in the queue from time spent waiting for the log.
    */
   queued(fromMs: number, untilMs: number): void {
     this.#limiter.queued(fromMs, untilMs);

@@ -74,7 +74,7 @@ export interface KeptValue {
   readonly count: number;
   /** Whether the option `refreshCopies` would update this value. */
   readonly isRefreshable: boolean;
-  /** The affected rows of a loop, and their problem. It is set only for a loop. */
+  /** The affected items of a multi-instance activity, and their problem. It is set only for such an activity. */
   readonly rows?: { readonly problem: string; readonly names: readonly string[]; readonly count: number };
   /** True if the value may be old, but that is not certain. */
   readonly isUncertain?: boolean;

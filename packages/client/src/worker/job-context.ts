@@ -185,7 +185,8 @@ export class JobContext<
           },
           this.#reportOptions,
         ),
-      // If the gateway rejects this failure, the worker reports another one, which keeps the handler's 0 retries and backoff.
+      // If the gateway rejects this failure as invalid, the worker reports a replacement. The replacement keeps these options: no
+      // retries if the handler asked for none, and the handler's backoff.
       {
         ...(retries === 0 && { retries }),
         ...(retryBackOffMs !== undefined && Number.isSafeInteger(retryBackOffMs) && { retryBackOffMs }),

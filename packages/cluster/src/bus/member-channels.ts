@@ -52,8 +52,8 @@ export class MemberChannels {
   }
 
   /**
-   * The processes to which this process has a working link (see `Fitness.links`). One incoming frame proves both directions,
-   * because a process keeps a channel open only to a broker whose heartbeats it receives.
+   * The processes to which this process has a working link (see `Fitness.links`). A frame from a process shows that the link
+   * works in both directions, because that process keeps its channel open only while it receives this broker's heartbeats.
    */
   get links(): readonly string[] {
     const { member, runtime } = this.options;

@@ -100,8 +100,8 @@ export class ReplicaScrubber {
   }
 
   /**
-   * Compares the replicas with those of the peers. The first round finds suspects at once, and two more rounds give the peers
-   * time to apply the same deletions.
+   * Checks whether this server's replicas lack messages that its peers have. A first comparison finds the suspect replicas. Two
+   * more follow after pauses, because a peer may just not have applied the same deletions yet.
    */
   async #compare(): Promise<void> {
     const { store, system, peers } = this;
@@ -156,8 +156,8 @@ export class ReplicaScrubber {
       if (damagedFiles.length > 0) return { ...result, evidence: formatDamagedFiles(damagedFiles) };
       const after = await stateNow();
       if (!isComplete || before === undefined || after === undefined) return result;
-      // A missing block is detected by comparing the messages in the files with the server's count, which includes that block's
-      // messages until a client reads them.
+      // A missing block file shows as fewer messages in the files than the server counts. The server keeps counting the lost
+      // messages until a client tries to read them.
       const expected = Math.min(before.lastSequence, after.lastSequence) - absentMessages(after);
       return {
         ...result,

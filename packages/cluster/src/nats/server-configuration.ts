@@ -55,18 +55,18 @@ export function brokerRole(settings: ClusterSettings): ServerRole {
 }
 
 /**
- * Returns the role for a server that joins an existing cluster with an empty directory. Its route list is padded so that not even
- * all brokers form a majority of it, which keeps empty servers from bootstrapping their own cluster. The leader later tells the
- * server the real size.
+ * Returns the role for a NATS server that joins an existing cluster with an empty directory. NATS derives the cluster's size from
+ * the number of routes, so this claims more than twice the real size. Empty servers then cannot reach a majority and bootstrap a
+ * cluster of their own. The leader later tells the server the real size.
  */
 export function withPaddedRoutes(role: ServerRole): ServerRole {
   return { ...role, brokers: 2 * role.brokers + 1 };
 }
 
 /**
- * Returns the role for a broker's server that temporarily runs without streams. The server gets another name, so that the other
- * servers do not count on it. That name is unique, because a broker with a duplicate node ID must be able to connect in order to
- * be refused.
+ * Returns the role for a broker's NATS server that temporarily runs without streams. The server gets another name, so that the
+ * other servers do not expect replicas on it. The name has a random suffix: a broker with a duplicate node ID could otherwise not
+ * connect, and so never learn of the duplicate.
  */
 export function withoutStreams(role: ServerRole): ServerRole {
   const name = `gateway-of-${role.name}-${randomBytes(4).toString('hex')}`;

@@ -115,8 +115,8 @@ export async function saveMemory(
 
 /**
  * Serialises the conversation. Each message has both `content`, which processes read, and `text`, which the previous release's
- * workers read. If both do not fit into a variable, `text` is left out, and `mcpServers` is renamed so that those workers reject
- * the conversation (ADR 161).
+ * workers read. If the result is too large for a variable, `text` is left out. The field `mcpServers` is then renamed, so that
+ * those older workers reject the conversation instead of misreading it (ADR 161).
  */
 function conversationJson({ messages, mcpServers }: Memory, storage: Storage): string {
   const written = messages.map((message) => ({ ...message, content: contentOf(message) }));

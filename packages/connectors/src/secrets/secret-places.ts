@@ -1,9 +1,7 @@
 /**
- * Where the input mappings of an element put secrets (ADR 157). A job has only the values of the mappings, in which the
- * model's text and that of variables look alike. So the mappings are traced without their variables:
- *
- *   ={token: "Bearer {{secrets.A}}", note: note}    the whole string at `token`, and nothing at `note`
- *   ="{{secrets.URL}}/orders/" + id                 the start of the string
+ * Finds where an element's input mappings put secret placeholders (ADR 157). A job has only the results, in which text from the
+ * model cannot be told from text from variables. So the mappings themselves are analysed.
+ * For example, `={token: "Bearer {{secrets.A}}", note: note}` has a secret at `token`, and none at `note`.
  */
 import { type Node, readExpression } from '@grevy/feel/syntax';
 import { ConnectorInputError } from '../errors.js';

@@ -17,7 +17,7 @@ export interface Origin {
   readonly scope: ElementContext;
   /** The path of the origin, whose variable or field may be missing. */
   readonly path: VariablePath;
-  /** The number of steps at the end of the path that come from the data, and not from the model. */
+  /** How many segments at the end of the path are field names from the data, as opposed to being written in the model. */
   readonly dataSteps: number;
   readonly end: End;
 }
@@ -86,7 +86,10 @@ function sourcesOf(
   });
 }
 
-/** Returns the links of a copy. A loop item is linked to one row of its list. */
+/**
+ * Returns the links from a mapped input or a multi-instance item to the variables that it is computed from. An item is linked to
+ * its element of the input collection.
+ */
 function linksIn(scope: ElementContext, body: ElementContext | undefined, copy: Copy): readonly Link[] {
   if (!copy.isLoopItem) return copy.links;
   const source = rowPathOf(body, scope.key);

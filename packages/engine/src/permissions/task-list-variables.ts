@@ -1,4 +1,7 @@
-/** Restricts the variables of a requester or a clerk to the form that the task list shows (spec 31 §7, ADR 205). */
+/**
+ * A user with the ready role of a requester or a clerk may submit only the variables of the form that the task list shows. This
+ * file enforces that (spec 31 §7, ADR 205).
+ */
 import { EMBEDDED_FORM_PREFIX } from '@grevy/bpmn';
 import { checkSubmission, formatViolations, type Violation, withKeptValues } from '@grevy/forms';
 import { beyondTaskListReason } from '@grevy/identity';

@@ -70,7 +70,8 @@ export class ClusterVariables {
   delete(changeKey: Key, { tenantId, name }: ClusterVariable): void {
     const key = this.#byName.first(tenantScoped(tenantId, name));
     if (key !== undefined) this.table.delete(key);
-    // The last change key must not decrease: a partition that is being added receives copies of old values between newer changes.
+    // The stored key of the last change must not decrease. A newly added partition may receive the copy of an old value after a
+    // newer change.
     if (!this.hasApplied(changeKey)) this.#lastChange.put(ONLY_ROW, { key: changeKey });
   }
 }

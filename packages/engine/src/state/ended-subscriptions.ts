@@ -1,13 +1,8 @@
 /**
- * Remembers recently ended message subscriptions, to detect one that is opened after its end (spec 12 §12.6).
- *
- * The command that opens a subscription may be repeated or delayed until after the closing, and nothing in the command shows
- * that. Such a subscription is "doubted": its opening is acknowledged again, and the partition of the process instance closes it
- * if it does not know it. Within one partition, only a closing can overtake the opening, because a command's follow-ups run
- * before older commands.
- *
- * Invariant: this is kept only in memory, so a restart forgets everything before its checkpoint. A forgotten subscription stays
- * open until its next message. A needless doubt causes only an acknowledgement that is rejected.
+ * Remembers recently ended message subscriptions, to detect one that is opened after its end by a repeated or delayed command
+ * (spec 12 §12.6). Such a subscription is "doubted": its opening is acknowledged again, and the process instance's partition
+ * closes it if it is obsolete. The list is kept only in memory. If a restart loses an entry, the obsolete subscription stays open
+ * until its next message.
  */
 import { partitionOfKey, type Key } from '@grevy/protocol';
 import { MAX_CHECKS_OF_DOUBTED, MAX_REMEMBERED_SUBSCRIPTIONS } from '../limits.js';

@@ -29,7 +29,10 @@ export const messageSubscription = object((field) => ({
 }));
 export type MessageSubscription = Infer<typeof messageSubscription>;
 
-/** Whether a message is for an element with this fingerprint (ADR 160). */
+/**
+ * Returns whether a message is meant for an inbound connector element. The fingerprint is a hash of that element's properties
+ * (ADR 160).
+ */
 type Accepts = (fingerprint: string) => boolean;
 
 /** The only group in the index of subscriptions that wait for an acknowledgement. */

@@ -98,7 +98,7 @@ export function parseComparison(parser: Parser): Node | undefined {
 export function parseComparisonOf(parser: Parser, left: Node): Node {
   switch (parser.peek()) {
     case 0x3c: // the character `<`
-    case 0x3e: // >
+    case 0x3e: // the character `>`
     case 0x3d: // the character `=`
     case 0x21: // the character `!`
       return parser.attempt(() => parseBinaryComparison(parser, left)) ?? left;

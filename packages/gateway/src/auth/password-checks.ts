@@ -1,8 +1,8 @@
 /**
  * Checks passwords, with a cache that avoids hashing on every call and with a rate limit on guesses (spec 32 §2, ADR 73).
- * Invariants: the cache key includes the stored hash, so a new password invalidates it. An unknown user takes the same steps as a
- * wrong password. An address that is out of attempts for a user learns nothing about more guesses, even from the cache; other
- * addresses are unaffected.
+ * Changing a password invalidates its cache entry, whose key includes the stored hash. An unknown user is handled like a wrong
+ * password. Once an address has used up its attempts for a user, even the cache tells it nothing about further guesses. Other
+ * addresses are not affected.
  */
 import { createHmac, randomBytes } from 'node:crypto';
 import type { Runtime } from '@grevy/protocol';

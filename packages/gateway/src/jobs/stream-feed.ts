@@ -203,7 +203,7 @@ export class StreamFeed {
     const isPollOpen = this.openPolls.has(this.scopeId);
     const isPolled = isPollOpen || nowMs - this.#lastPollMs < this.dependencies.probeMs;
     const skipsSuspects = isPolled || [...this.#members.values()].some(({ room }) => !room.isSuspect(nowMs));
-    // An open poll shows that another worker has capacity, so in that case only a stream without any job may take one.
+    // If a worker has a long poll open, it has capacity for the jobs. A stream then gets a job only if it holds none.
     const freeOf = ({ room }: Member) =>
       isPollOpen ? 1 - room.load : room.free(nowMs, !isPolled && this.#members.size === 1);
     const ready = this.#candidates.filter(

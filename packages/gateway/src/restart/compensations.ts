@@ -122,16 +122,16 @@ function nodesOf({ source, process }: Cancellation, steps: readonly SourceStep[]
 }
 
 /**
- * Orders nodes by completion. Activities inherited from an earlier restart have no position, so among them higher keys come
- * first, which puts content before its scope.
+ * Orders nodes by the log position of their completion. Activities inherited from an earlier restart have no position. Among
+ * them, higher keys come first, so that an activity comes before the sub-process that contains it.
  */
 function byCompletion(one: Node, other: Node): number {
   return (one.completedAt ?? 0) - (other.completedAt ?? 0) || other.key - one.key;
 }
 
 /**
- * Returns the completed activities that were not compensated. One that the last version lacks counts too, because a migration may
- * have mapped its boundary event.
+ * Returns the completed activities that were not compensated. An activity that is missing from the instance's last process
+ * version is included, because a migration may have mapped its compensation boundary event to that version.
  */
 function uncompensated(nodes: readonly Node[]): readonly Node[] {
   const open = new Map<string, Node[]>();

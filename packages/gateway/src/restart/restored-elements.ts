@@ -180,8 +180,8 @@ function tokensOf({ canceled, element, runs, findings }: Step): readonly string[
 }
 
 /**
- * Returns the id of the event sub-process that interrupted the scope, or ''. It must be the only child, because one that a client
- * activated interrupts nothing.
+ * Returns the id of the event sub-process that interrupted the scope, or ''. It counts only if it is the scope's only child. With
+ * other children beside it, a client must have activated it, which interrupts nothing.
  */
 function interruptionOf({ process, children }: Step): string {
   const only = children.length === 1 ? process.elementsById.get(children[0]?.elementId ?? '') : undefined;

@@ -16,7 +16,8 @@ import { ResponseTooLarge, type SearchServer } from './search-server.js';
 export const DEFAULT_INDEX_PREFIX = 'zeebe-record';
 
 /**
- * If the newest record is younger than this, the exporter may be in a bulk request, whose records become visible index by index.
+ * If the newest record is younger than this, the exporter counts as still running. It may then be in the middle of a bulk
+ * request, of which only some records are visible yet.
  */
 const LIVE_AGE_MS = 60_000;
 /** The time to wait for a live exporter. It is longer than a bulk request and the default refresh interval. */

@@ -15,7 +15,8 @@ export function encodeInitialEntry({ nodeId, member, version }: LeaderInfo, atte
 
 /**
  * Decodes the leader from an initial entry. Returns undefined if the payload is not an initial entry.
- * @throws {LogError} NEWER_FORMAT if that leader may have more appends in flight than this version fences
+ * @throws {LogError} NEWER_FORMAT if that leader allows more appends in flight than this version could fence off when it takes
+ * over
  */
 export function decodeInitialEntry(payload: Uint8Array): LeaderInfo | undefined {
   if (payload.length === 0) return undefined;

@@ -2,8 +2,8 @@
 import type { EventVariable, InstanceEvent } from '@grevy/api';
 
 /**
- * Returns one line for each variable of an event. Removed variables come last, because all the other lines continue one leading
- * "set" or "with".
+ * Returns one line for each variable of an event. The first line begins with "set" or "with", and the following lines continue
+ * that phrase. Removed variables come last, each with its own "removed".
  */
 export function valueLinesOf({ kind, variables, omittedVariables }: InstanceEvent): readonly string[] {
   const verb = kind === 'VARIABLES_SET' ? 'set ' : 'with ';

@@ -100,8 +100,8 @@ export function targetOf(text: string): string {
   const line = text.trim();
   const process = valueOfTerm(line, 'process');
   const tenantId = valueOfTerm(line, 'tenant');
-  // An explicit default tenant needs the instance list, because a process page's URL omits that tenant and could fall back to
-  // another.
+  // A search that names the default tenant goes to the instance list. The URL of a process page omits that tenant, so the page
+  // could show the process of another tenant.
   if (process === undefined || /[,*?]/.test(process) || tenantId === DEFAULT_TENANT) return toInstances(line);
   return toProcess(process, withoutTerms(line, 'process', 'tenant'), undefined, tenantId);
 }

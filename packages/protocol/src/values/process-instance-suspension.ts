@@ -44,8 +44,8 @@ export const processInstanceSuspension = object((field) => ({
   /** The username or client id of the sender; empty without authentication. */
   actor: field.identifier(''),
   /**
-   * This field and the next two describe the command in COMMAND_DEFERRED. In a continued RELEASE, this is the key of the last
-   * COMMAND_DEFERRED event to release.
+   * In COMMAND_DEFERRED, this field and the next two describe the deferred command. In a RELEASE that continues an earlier one,
+   * this field is the key of the last COMMAND_DEFERRED event to release.
    */
   commandKey: field.key(NO_KEY, STORED_ONLY_SINCE_8_10),
   commandIntent: field.identifier('', STORED_ONLY_SINCE_8_10),

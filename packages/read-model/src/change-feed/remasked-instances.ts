@@ -1,4 +1,7 @@
-/** Finds the process instances whose masks a step has changed, because their earlier rows have to be exported again. */
+/**
+ * Finds the process instances in which the values to mask have changed since the last export. Their rows were exported with the
+ * old masking, and have to be exported again.
+ */
 import { CALLED_INSTANCES } from '../entities/variables/removed-callers.js';
 import { InstanceMasks } from '../masking/instance-masks.js';
 import type { MaskedNames } from '../masking/masked-names.js';
@@ -14,8 +17,8 @@ const NEW_VALUES = `
   WHERE v.key = ?1`;
 
 /**
- * Selects the models that the evaluations `?1` or the instances `?2` add to a call hierarchy, together with the instances of that
- * hierarchy from before the position `?3`.
+ * Selects the models that are new to a call hierarchy because of the decision evaluations `?1` or the called instances `?2`. Each
+ * model is paired with every instance of that hierarchy that existed at position `?3`.
  */
 const NEW_MODELS = `
   WITH evaluated AS (

@@ -8,7 +8,10 @@ export interface Copies {
   areIn(json: string): boolean;
   /** Whether an object or a list equals a masked one. */
   isMaskedStructure(json: string): boolean;
-  /** Whether a value has to be hidden although it cannot be recognized as a copy. */
+  /**
+   * Whether a scalar must be hidden as a precaution, because it may come from a masked object or list, although it cannot be
+   * recognized as a copy.
+   */
   mayBeCopy(scalar: string): boolean;
 }
 
@@ -20,8 +23,9 @@ interface OpenStructure {
 }
 
 /**
- * Hides the copies in a JSON text. A string loses only the repeated part. A number is hidden whole, and so is an object that has
- * a copy as a property name, because the placeholder could not be distinguished from the other names.
+ * Hides the repetitions of masked values in a JSON text. In a string, only the repeated part is hidden, and a number is hidden
+ * whole. If a property name repeats a masked value, its whole object is hidden, because a placeholder would look like an ordinary
+ * name.
  */
 export function withoutCopies(json: string, copies: Copies): string {
   const shown: string[] = [];

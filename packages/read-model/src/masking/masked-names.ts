@@ -61,7 +61,7 @@ export class MaskedNames {
     return valuesUnder(name, json, (each) => this.hidesRepetitions(each));
   }
 
-  /** Like `valuesIn`, but also returns the values that are hidden by name only. */
+  /** Like `valuesIn`, but also returns the masked values whose repetitions elsewhere are not hidden. */
   allValuesIn(name: string, json: string): readonly string[] {
     return valuesUnder(name, json, (each) => this.has(each));
   }

@@ -21,8 +21,9 @@ const USER = ACTOR_KINDS.indexOf('USER');
 const TREE = 'WITH tree AS (SELECT key FROM processInstances WHERE key = ?1 OR root = ?1)';
 
 /**
- * Selects the submitted values, which are written before the instance is activated at position `?2`. An import writes later
- * values there too, so the author must be the user `?3` or, without authentication, the sender of a command.
+ * Selects the variables that were submitted with a request. These are the values written before the instance's activation at
+ * position `?2`. An import also writes later values before that position, so the author is checked too: it must be the user `?3`
+ * or, without authentication, any user or client.
  */
 const SUBMITTED = `
   SELECT n.name, w.value, w.whole FROM (

@@ -37,8 +37,8 @@ export interface Retention {
 }
 
 /**
- * Runs one step of the removal. The projection must write everything before the step, and must write again after it.
- * @param sweptMs the time up to which the document sweep has had time to see the released references
+ * Removes one batch of expired history. The projection must write its pending changes both before and after this call.
+ * @param sweptMs the time up to which released document references may be removed, because the document sweep has seen them
  * @returns whether there may be more to remove
  */
 export function removeExpired(

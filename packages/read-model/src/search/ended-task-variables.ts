@@ -12,8 +12,9 @@ const IS_DELAYED = `(place.until IS NULL OR place.isOutcomeUnknown
     AND kind = ${JOB_KINDS.indexOf('EXECUTION_LISTENER')}))`;
 
 /**
- * Returns the condition that a value was written by the end of the task. The end of the task's element is used, because submitted
- * variables are written after the task's last record. The task's local variables always count.
+ * Returns the SQL condition that a value was written no later than the end of a user task. The cut-off is the end of the task's
+ * element instance, because submitted variables are written after the task's last record. The task's local variables always
+ * count.
  */
 function isWrittenBy(task: string, variable: string, write: string): string {
   return `EXISTS (
@@ -24,7 +25,10 @@ function isWrittenBy(task: string, variable: string, write: string): string {
       ELSE ${write}.changedMs <= ended.endedMs OR NOT ${IS_DELAYED} END)`;
 }
 
-/** Reads one column of the value that a row of `variables` had at the end. Null if the variable was created later. */
+/**
+ * Returns SQL for one column of the value that a variable had when the user task ended. It gives null if the variable was created
+ * later.
+ */
 function atEnd(task: string, variable: string, current: string, former: string): string {
   const until = `SELECT until FROM elementInstances WHERE key = (SELECT elementInstance FROM userTasks ended WHERE ended.key = ${task})`;
   return `iif(${isWrittenBy(task, variable, variable)}, ${current}, (

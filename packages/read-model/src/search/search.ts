@@ -125,7 +125,10 @@ interface Plans {
   readonly inOrder: () => SortedKey[];
   /** Finds all matches among the candidates, and sorts them. */
   readonly sorted: () => SortedKey[];
-  /** Takes the first instances of a frequent value from its index, if the order allows that. */
+  /**
+   * For a searched variable value that many instances have, takes the first matches from the index of values, if the sort order
+   * allows that.
+   */
   readonly byFrequent: () => SortedKey[] | undefined;
   /** Finds all matches through their variables and other related rows, and sorts them. */
   readonly lookedUp: () => SortedKey[];

@@ -20,8 +20,8 @@ const FORMER_BY_VARIABLE = 'CROSS JOIN formerValues former ON former.variable = 
 const FORMER_BY_VALUE = 'formerValues former CROSS JOIN variables ON variables.key = former.variable';
 
 /**
- * Returns a condition on `userTasks`. If the candidates are few, each is checked, unless the former values can be looked up as
- * cheaply as the current ones.
+ * Returns the condition that a user task has a matching variable. Normally the variables are looked up first. If there are few
+ * candidate tasks, each task is checked instead, unless few former values match.
  * @param found the result of `lookedUpVariables`
  */
 export function taskVariableCondition(
@@ -43,7 +43,9 @@ function isIndexed({ comparison }: VariableFilter): boolean {
   return comparison.operator === '$eq' || comparison.operator === '$in';
 }
 
-/** Begins with the variables, and finds the tasks that see one of them. */
+/**
+ * Returns the condition that a user task sees a matching variable. The SQL looks up the variables first, and then their tasks.
+ */
 function isAmongTasksWith(
   database: Database,
   variable: Condition,

@@ -27,8 +27,8 @@ export async function editsForEngine(
     ({ path, unset, expected, value = unset === true ? undefined : expected, scopeKey }) => ({
       path,
       value,
-      // A server of 1.6 cannot expect a value without setting one, so clients may send a pure comparison as an edit that sets the
-      // expected value.
+      // An edit that sets the value which it expects is only a comparison. Clients send comparisons in that form, because a 1.6
+      // server cannot check a value without setting one.
       comparesOnly: expected !== undefined && value === expected,
       expected,
       scopeKey: scopeKey === undefined ? undefined : givenKey(scopeKey),
@@ -60,8 +60,8 @@ export async function editsForEngine(
       throw new CorrectionError(intent, 'INVALID_STATE', {
         kind: 'UNEXPECTED_VALUE',
         path,
-        // Do not blame the mask if the caller expects the placeholder, because the mismatch must then be in another part of the
-        // value.
+        // The error says that the value is masked only if the caller has not expected the placeholder. If the caller has, the
+        // mismatch is in another part of the value.
         ...(!expected.includes(PLACEHOLDER) && { isMasked: true }),
       });
     return { ...edit, expected: masked.value.real?.at(masked.path)?.text };
@@ -72,7 +72,10 @@ function looksLike(shown: string | undefined, expected: string): boolean {
   return shown !== undefined && isDeepStrictEqual(parseExactly(shown), parseExactly(expected));
 }
 
-/** `10.0` equals `10`, as in the engine. A number whose digits a double would lose is kept as text. */
+/**
+ * Parses JSON for a comparison in which `10.0` equals `10`, as in the engine. A number whose digits a double would lose is kept
+ * as text.
+ */
 function parseExactly(json: string): unknown {
   return JSON.parse(
     json.replace(STRING_OR_NUMBER, (literal) => {

@@ -1,6 +1,6 @@
 /**
- * Finds the tasks and requests that a new user would inherit through the username alone (ADR 205). The engine decides whether
- * they belong to another person.
+ * Checks whether existing user tasks or started instances already name the username of a new user, who would inherit them (ADR
+ * 205). The engine then decides whether the username was another person's.
  */
 import type { Filter } from '@grevy/api';
 import { FULL_ACCESS, type UsernameUse } from '@grevy/protocol';

@@ -15,8 +15,9 @@ import type { Call } from '../call.js';
 const SEVERAL_RUNS = 'more than one active instance';
 
 /**
- * Sends a modification, and retries it with inferred scopes if the engine finds the flow scope ambiguous. Inferring from the
- * start would keep a token from entering an existing sub-process instance.
+ * Sends a modification. If the engine finds the flow scope ambiguous, it retries with each token's scope inferred from its source
+ * element. The first attempt does not infer scopes, because a token could then not enter a sub-process instance that already
+ * exists.
  */
 export async function modifyInOwnRuns(
   call: Call,

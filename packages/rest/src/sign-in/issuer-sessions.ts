@@ -108,8 +108,8 @@ export class IssuerSessions implements SignInMethod {
     // Some issuers cannot revoke a refresh token. Without this limit, a sign-out would have to be remembered for ever.
     if (nowMs >= tokens.expiresAtMs + TOKEN_SESSION_IDLE_MS) return undefined;
     return {
-      // The sign-out is kept for twice the limit, because another gateway may have renewed a copy of the cookie with newer
-      // tokens.
+      // A sign-out must be remembered as long as any copy of the cookie is valid. Another gateway may have renewed a copy with
+      // newer tokens, so the idle time is counted twice.
       forgetAtMs: Math.ceil(Math.max(nowMs, tokens.expiresAtMs)) + 2 * TOKEN_SESSION_IDLE_MS,
       open: () => this.#open(sealed, presented),
       endAtIssuer: (request) => this.#end(id, tokens, request),

@@ -1,6 +1,6 @@
 /**
- * Stores the configuration that a restored installation inherits: the mark of its restore (ADR 76), and the routing of partitions
- * that were added after the first start, so that messages keep their partitions (ADR 165).
+ * Stores the cluster configuration of a restored installation. It has the ID of the restore (ADR 76). If partitions were added
+ * after the first start, it also has their routing, so that messages still go to the same partitions (ADR 165).
  */
 import { ConfigurationFile } from '@grevy/broker';
 import type { Routing } from '@grevy/protocol';

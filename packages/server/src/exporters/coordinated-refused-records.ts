@@ -24,7 +24,8 @@ export class CoordinatedRefusedRecords implements RefusedRecordsControl {
   constructor(private readonly brokers: RefusingBrokers) {}
 
   async list(exporterId: string | undefined): Promise<RefusedRecordsReport> {
-    // A record is counted only once it is in a file, so the counts are read first.
+    // Records that are counted but in no file are reported as lost. A record is written to its file before it is counted, so
+    // reading the counts first avoids a false report.
     const counts = await this.#unresolved(exporterId);
     const report = await this.#listFiles(exporterId);
     return report.problems.length > 0 ? report : { ...report, problems: formatLost(counts, report.files) };

@@ -28,7 +28,10 @@ interface BrokerProblemsOptions {
   readonly history: HistoryProblems | undefined;
   readonly disk: DiskProblems | undefined;
   readonly retention: RetentionProblems | undefined;
-  /** The check for a long-lived copy, or undefined unless the broker has started as a restored copy. */
+  /**
+   * The check that reports a restored copy which has run for longer than a restore drill. Undefined unless the broker has started
+   * as a restored copy.
+   */
   readonly copy: CopyProblem | undefined;
   readonly runtime: Runtime;
 }

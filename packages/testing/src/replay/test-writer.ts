@@ -63,7 +63,10 @@ export class TestWriter implements ReplayEngine {
    * The keys of the replayed instance and its called instances. Start events may start other instances, which are not included.
    */
   readonly #instanceKeys = new Set<Key>();
-  /** For each message or signal, how often the instance has received it, minus the recorded receipts that have been replayed. */
+  /**
+   * For each message or signal, how many times the test's instance has received it beyond the receipts that were replayed from
+   * the recording so far.
+   */
   readonly #received = new Map<string, number>();
   readonly #listenerIds = new Set<string>();
   #rootKey = NO_KEY;

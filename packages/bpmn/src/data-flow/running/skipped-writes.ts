@@ -58,15 +58,19 @@ export class SkippedWrites {
     return skipped;
   }
 
-  /** The reasons why a kept form or called instance does not fit the process. */
+  /**
+   * Returns the reasons why a form or a called instance, which a migrated instance keeps from its old version, does not fit the
+   * target process.
+   */
   misfitsOf(link: KeptLink, state: InstanceState): readonly string[] {
     const needs = [...this.#version.needs, ...(state.isCalled ? this.#results : [])];
     return keptMisfits(link, new Outlook(this.#version, state), needs).map(({ message }) => message);
   }
 
   /**
-   * Finds the skipped writes of an instance. Only reads with an explicit fallback are exempt, because without its variable even
-   * `isFraud = true` silently takes the wrong flow.
+   * Finds the variables that an instance will read, but that are written only by steps that it has passed. A read is exempt only
+   * if it has an explicit fallback. A comparison such as `isFraud = true` is not exempt, because it silently takes the wrong flow
+   * if the variable is missing.
    */
   #find(outlook: Outlook): readonly SkippedWrite[] {
     const skipped = new Map<string, SkippedWrite>();

@@ -14,7 +14,8 @@ export function* wrongResults(flow: ContractFlow): Generator<Violation> {
       const accepted = ACCEPTED_KINDS[text.expected];
       const position = flow.positionOfRead({ by, text });
       if (text.feel === undefined || accepted.length === 0 || position === undefined) continue;
-      // A conditional event waits while its condition is null, and a skipped write has a finding of its own.
+      // Null is not reported in two further cases. A conditional event simply waits while its condition is null. A variable that
+      // is null because its writer was skipped is reported by another check.
       let mayBeNull = NULLABLE.includes(text.expected) || text.name === 'condition';
       const nullable = new Set<string>();
       let isUnproven = false;

@@ -40,7 +40,8 @@ function withMappedIds(term: Term, mappings: readonly MappingInstruction[]): Ter
   const ids = term.value.split(',').flatMap((id) => {
     const mapped = mappings.find(({ sourceElementId }) => sourceElementId === id.trim())?.targetElementId;
     if (!mapped) return id;
-    // An element that has ended keeps its old ID, so the term needs both IDs.
+    // After a migration, element instances that had already ended still have the old element ID. The term `element:` matches
+    // those too, so it needs both IDs.
     return term.name === 'element' ? [id, mapped] : mapped;
   });
   return { ...term, value: ids.join(',') };

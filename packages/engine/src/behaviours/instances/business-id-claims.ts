@@ -1,8 +1,7 @@
 /**
- * A message starts its instance on the partition of its correlation key. If another partition owns its unique business id, the id is
- * claimed from there first (ADR 106).
- *
- * Invariant: an instance starts only after GRANT, and the owner grants the id to nobody else until it has been told of the end.
+ * Keeps business ids unique when a message starts an instance (ADR 106). The instance starts on the partition of the message's
+ * correlation key, but another partition may own the business id. The id is then claimed from that owner first, and the instance
+ * starts only after GRANT. The owner grants the id to nobody else until it learns that the instance has ended.
  */
 import {
   type BusinessIdClaimValue,
@@ -48,7 +47,8 @@ export function requestClaim(
     message: { type: 'MESSAGE', value: message },
   });
   processing.event('BUSINESS_ID_CLAIM', 'REQUESTED', claim.processInstanceKey, claim);
-  // The start writes the variables twice. If they are too large for that, reject the message now, while its sender still waits.
+  // Starting the instance later will write the variables twice in one batch. If they are too large for that, the message is
+  // rejected now, while its sender still waits for a response.
   processing.batch.requireCapacityFor(claimValue.measureSize(claim));
   sendAfterBatch(processing, claimCommand('ACQUIRE', claim));
 }

@@ -11,8 +11,8 @@ import { activateEvent } from '../events/event-triggers.js';
 type StartOptions = Partial<Pick<ValueOf<'PROCESS_INSTANCE'>, 'businessId' | 'startedBy'>>;
 
 /**
- * Triggers the start event for a process instance whose key was reserved; the instance is activated by a follow-up
- * command, which finds the trigger at the definition.
+ * Starts a process instance with a reserved key at a start event. It stores the event's trigger under the process definition's
+ * key, where the follow-up command that activates the instance finds it.
  */
 export function startProcess(
   processing: Processing,

@@ -131,8 +131,8 @@ function instancesOf(state: EngineState, parentKey: Key, { id }: FlowScope): rea
 }
 
 /**
- * Returns the ad-hoc inner instances that can receive the element. The element gets a new inner instance, unless it lies in a
- * sub-process that already runs in one (spec 30 §4.7).
+ * Returns the existing inner instances of an ad-hoc sub-process in which the element can be activated. There are some only if the
+ * element lies in a nested sub-process that is already running. Otherwise the element gets a new inner instance (spec 30 §4.7).
  */
 function innerInstancesAround(
   state: EngineState,

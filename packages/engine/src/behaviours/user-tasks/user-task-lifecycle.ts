@@ -176,8 +176,8 @@ const FINAL_STEPS: Readonly<Record<ChangingState, (context: ElementContext, task
   UPDATING(context, task) {
     const { processing, value: owner } = context;
     const { value, variableDocumentKey } = task.change;
-    // An update of the assignee continues as ASSIGNING. The stored task is unchanged, so either kind of listener can deny the
-    // whole update.
+    // An update that changes the assignee also runs the `assigning` listeners. The task is stored only after those, so both
+    // `updating` and `assigning` listeners can deny the whole update.
     if (ASSIGNING_UPDATES.includes(value.action) && value.assignee !== task.value.assignee)
       return void beginChange(context, 'ASSIGNING', value, actorOf(task));
     if (!setsVariables(task)) return writeAndRespond(processing, 'UPDATED', value);

@@ -1,6 +1,6 @@
 /**
- * Limits an activation to the jobs that fit into both the record and the gateway's response. In the response, variables are JSON
- * text, which may be many times larger than in the record (where `false` is one byte). A job that the gateway could only yield
+ * Limits an activation to the jobs that fit into both the record and the gateway's response. The response has variables as JSON
+ * text, which may be many times larger than in the record. If a job did not fit there, the gateway would have to yield it, and it
  * would be activated again without end.
  */
 import { utf8Size, VALUE_TYPES, type ValueOf } from '@grevy/protocol';

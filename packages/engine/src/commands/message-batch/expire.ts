@@ -15,7 +15,8 @@ export const expireMessages: CommandHandler<'MESSAGE_BATCH'> = {
       const denied = processing.state.businessIdClaims
         .ofMessage(key)
         .filter(({ state }) => state === 'DENIED');
-      // Dropping a claim also sends a command to another partition, so such a message needs much more free space in the batch.
+      // A message with a denied business id claim needs much more free space in the batch, because dropping the claim also sends
+      // a command to another partition.
       if (denied.length > 0) sizeBytes = processing.environment.limits.maxBatchBytes / 2;
       if (!processing.batch.hasCapacityFor(sizeBytes)) return;
       for (const { value } of denied) dropClaim(processing, value);

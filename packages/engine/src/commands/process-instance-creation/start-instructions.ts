@@ -11,8 +11,8 @@ type StartInstructions = ValueOf<'PROCESS_INSTANCE_CREATION'>['startInstructions
 
 /**
  * Creates the process instance with the scopes of each element, and requests the activation of the elements.
- * @returns the instructions for the CREATED event. A waiting join is given as a flow id, so that the applier places no token for
- * it.
+ * @returns the instructions for the CREATED event. A join that still waits is listed by the id of an incoming flow, because
+ * applying the event would add another token for the join's own id.
  */
 export function activateStartInstructions(
   root: ElementContext<ExecutableProcess>,

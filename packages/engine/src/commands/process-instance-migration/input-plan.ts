@@ -79,8 +79,8 @@ export function planInputs(
 }
 
 /**
- * Writes the new inputs, and deletes the dropped ones. Exporters do not see deletions, so a dropped input is first set to the
- * value of the outer variable that it has shadowed.
+ * Writes the new input variables, and deletes those that the target no longer maps. Exporters do not see deletions. So that they
+ * still show the right value, such a variable is first set to the value of the outer variable with the same name.
  */
 export function migrateInputs(context: ElementContext, { values, secretPlaces, dropped }: InputPlan): void {
   const { processing, key, value } = context;

@@ -151,7 +151,8 @@ function planElements(migration: Migration, root: ElementInstance): readonly Ele
     if (isViolation(mapped)) return mapped;
     const plan = hasCommandInFlight(migration, mapped) ? CONCURRENT_COMMAND : planElement(migration, mapped);
     if (isViolation(plan)) return plan;
-    // This is not part of `planElement`, because a new policy must not stop a migration between two of its parts.
+    // This check is not in `planElement`, which runs again for each part of a large migration. A job policy that is added between
+    // two parts must not stop the migration halfway.
     const bypassedLimit = bypassedJobLimit(plan);
     if (bypassedLimit !== undefined) return bypassedLimit;
     elements.push(plan);

@@ -95,8 +95,8 @@ function startOfEventSubProcess(
 }
 
 /**
- * Returns a violation if the element that interrupted a scope has no counterpart, which the scope needs after its `canceling`
- * listeners.
+ * An interrupted scope may be waiting for `canceling` listeners, after which it continues with the element that interrupted it.
+ * Returns a violation if that element has no counterpart in the target.
  */
 function lostInterruption(migration: Migration, { instance, target }: MappedInstance): Violation | undefined {
   const { interruptingElementId: id } = instance;

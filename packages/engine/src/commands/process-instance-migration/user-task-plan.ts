@@ -69,7 +69,8 @@ export function migrateUserTask(context: ElementContext, { task, replacesJob }: 
   const { processing } = context;
   if (!replacesJob) {
     const { userTaskKey, creationTimestamp } = task;
-    // Version 2 keeps the change that waits for a listener. Older followers know only version 1.
+    // Version 2 of the event keeps a pending change that waits for a listener. It is written only if there is such a change,
+    // because older followers know only version 1.
     const version = processing.state.userTasks.native.getOrThrow(userTaskKey).state === 'CREATED' ? 1 : 2;
     processing.event(
       'USER_TASK',

@@ -1,9 +1,7 @@
 /**
- * PROCESS_INSTANCE_SUSPENSION RELEASE: offers the jobs of a resumed instance and writes its deferred commands, in portions that
- * fit into a batch and do not starve other instances (ADR 221).
- *
- * Invariant: a deferred command starts its own batch at the end of the log. A subscription is therefore reopened only after the
- * command that closed it.
+ * PROCESS_INSTANCE_SUSPENSION RELEASE: makes the jobs of a resumed instance available and writes its deferred commands, in
+ * portions that fit into a batch and do not starve other instances (ADR 221). Each deferred command is appended to the log and
+ * starts its own batch. That ensures that a command which reopens a subscription runs after the one that closed it.
  */
 import { isKey, type Key, NO_KEY, type ProcessInstanceSuspensionValue } from '@grevy/protocol';
 import { publishWork } from '../../behaviours/jobs/jobs.js';

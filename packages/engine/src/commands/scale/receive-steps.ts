@@ -35,7 +35,8 @@ export const copyStartEvents = distributedStep('START_EVENTS_COPIED', (processin
   const definitionKeys = entities.flatMap(({ content }) =>
     content !== null && 'processDefinitionKey' in content.value ? [content.value.processDefinitionKey] : [],
   );
-  // Close existing subscriptions first, because the deletion of a later version may already have opened them.
+  // If a later version of a process was deleted meanwhile, this partition has already opened the start event subscriptions of the
+  // copied version. They are closed first, to avoid duplicates.
   closeStartEventSubscriptions(processing, [...new Set(definitionKeys)]);
   create(processing, entities);
 });

@@ -51,7 +51,8 @@ export function findFixedObstacle({ request, scopes }: ChangePlan): CorrectionOb
 }
 
 /**
- * Finds an obstacle in output mappings that have already been applied, because only a later part of the completion has failed.
+ * Handles a step whose output mappings were applied before a later part of its completion failed. Returns the reason why those
+ * outputs would defeat the correction, if they would.
  */
 function appliedOutput(
   changed: ChangedScope,

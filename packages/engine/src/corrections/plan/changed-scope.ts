@@ -137,8 +137,8 @@ function reachedByEdits(
 }
 
 /**
- * Returns the masked parts that the sent value overwrites instead of keeping their placeholder. A correct guess counts as
- * overwriting too, because a dry run would otherwise confirm the guess.
+ * Returns the masked parts for which the sender has sent a value instead of the placeholder. A part counts even if the sent value
+ * equals the stored one. Otherwise a dry run would tell the sender that a guess was correct.
  */
 function overwrittenMasks(
   stored: JsonTree | undefined,
@@ -199,7 +199,10 @@ function merged(
   return { ...variable, value, parts: isNamed ? [WHOLE] : parts };
 }
 
-/** Combines the edits of a copy with the changes that its other parts inherit from their source. */
+/**
+ * Handles a local variable that is edited directly and is also mapped from a changed source. The edited fields get the edits, and
+ * the other fields follow the source.
+ */
 function withInherited(
   given: ReachedVariable,
   influence: Influence | undefined,
@@ -269,8 +272,8 @@ class CopyChanges {
   }
 
   /**
-   * Applies the change to one copy.
-   * @param isComputedAnew whether the copy is not stored, or is about to be replaced
+   * Applies the change to one mapped input or multi-instance item.
+   * @param isComputedAnew whether its value is not stored, or is about to be replaced by the retry
    */
   #change(copy: Copy, isComputedAnew: boolean): void {
     const { scope, request, reached } = this;

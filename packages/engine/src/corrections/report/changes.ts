@@ -89,7 +89,7 @@ function lostFieldsOf(changes: readonly Change[]): readonly (readonly string[])[
       : differencesOf(old, next, start.slice(1))) {
       if (lost.size > MAX_REPORTED_LOST_FIELDS) break;
       const names = path.filter((step) => typeof step === 'string');
-      // An object that is replaced as a whole is a single difference, so its missing fields are listed here.
+      // If an object is replaced as a whole, it is reported as one difference. The fields that it loses are therefore found here.
       const fields =
         before?.isObject === true
           ? [...before.children.keys()]

@@ -1,6 +1,7 @@
 /**
- * Detects past migrations and modifications of an instance, after which the model alone does not determine an element's state.
- * Searches do not show them, but ended element instances reveal both, because they keep their states and their definitions.
+ * Detects whether an instance was migrated or modified, in which case its state cannot be derived from the model alone. Searches
+ * do not report these operations. They are inferred from the ended element instances, which keep their final state and their
+ * process definition.
  */
 import type { ElementInstance } from '@grevy/api';
 import type { CatchEvent, FlowNode } from '@grevy/bpmn';
@@ -33,8 +34,8 @@ export async function mayBeMigrated(
 }
 
 /**
- * Reports a loop that may have been migrated. A running loop keeps its way of reading the input collection, whereas an import
- * takes that from the model (spec 30 §8.3).
+ * Reports a multi-instance activity that may have been migrated. A migrated activity still reads its input collection as its old
+ * model said, either once or for each item. The import can only follow the current model (spec 30 §8.3).
  */
 export async function reportMigratedLoop(body: SearchedElement, derivation: Derivation): Promise<void> {
   const { element, startedMs } = body;

@@ -8,8 +8,9 @@ function ofOperation(source: Source): Source {
 }
 
 /**
- * The sort order of item keys, which are stored as text and have more than 16 digits from partition 5 on. One tilde per extra
- * digit sorts the longer keys last, and leaves the cursors of shorter keys compatible with older brokers.
+ * SQL for sorting item keys. They are stored as text, and have more than 16 digits from partition 5 on, so a text order would be
+ * wrong. Each extra digit adds a leading tilde, which sorts longer keys last. Keys of 16 digits are unchanged, so their cursors
+ * still work with older brokers.
  */
 const ITEM_KEY_ORDER = "(substr('~~~', 1, length(CAST(itemKey AS INTEGER)) - 16) || itemKey)";
 

@@ -26,7 +26,10 @@ const COMMANDS_OF_PEOPLE = new Map<ValueType, readonly string[]>([
 
 const DISTRIBUTED: ReadonlySet<string> = new Set(['DEPLOYMENT', 'RESOURCE_DELETION', 'SIGNAL']);
 
-/** The intents of the commands for batch operation items. As follow-up commands, they are written only by batch operations. */
+/**
+ * The intents of the commands that a batch operation writes for its items. A follow-up command with one of these intents always
+ * comes from a batch operation.
+ */
 const INTENTS_OF_BATCH_ITEMS: ReadonlySet<string> = new Set([
   'CANCEL',
   'SUSPEND',

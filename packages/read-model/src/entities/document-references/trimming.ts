@@ -8,8 +8,8 @@ const INHERIT = `INSERT ${INTO_REFERENCES} SELECT ?1, document, proof, tenantId,
   WHERE holder = ?2 AND releasedMs IS NULL ${RENEW_REFERENCE}`;
 
 /**
- * The condition for a reference that is old enough to be trimmed. A former value may be truncated, so it is assumed to contain
- * every reference that was written since that value was set.
+ * The SQL condition for a document reference that is old enough to be trimmed. It must also be older than all former variable
+ * values that are still kept. Those may be truncated, so they cannot be searched for the reference.
  */
 const IS_OLD = `holder = ?1 AND releasedMs IS NULL AND writtenMs < ?2 AND writtenMs < (
   SELECT coalesce(min(former.changedMs), ?2) FROM variables v CROSS JOIN formerValues former ON former.variable = v.key

@@ -11,7 +11,10 @@ import { manyRows } from '../../storage/many-rows.js';
 import type { NameRow } from '../../storage/shared-rows.js';
 import type { Database } from '../../storage/sqlite.js';
 
-/** The label or variable in which an instance has a word, before the copies of masked values are ruled out. */
+/**
+ * Where a searched word occurs in an instance: in its business ID or a tag (`label`), or in a variable. The occurrence may still
+ * turn out to be masked.
+ */
 type Source = { readonly label: ValueMatch } | { readonly variable: number };
 
 export interface Candidate {
@@ -34,8 +37,8 @@ const OF_SAME_NAME = `FROM variables other INDEXED BY variablesByInstance
   WHERE other.instance = variables.instance AND other.name = variables.name AND ${isNotDropped('other')}`;
 
 /**
- * The condition for the searched variables. An instance without a display name is listed under its first local display name, even
- * after that element has ended, so that variable is searched too.
+ * The SQL condition for the variables that are searched: the current ones, and the one that gives the instance its name. If an
+ * instance has no display name of its own, that is its first local display name, even if the element has ended.
  */
 const IS_SEARCHED = `(${IS_CURRENT_VARIABLE} OR variables.name IN (SELECT id FROM names WHERE name = '${DISPLAY_NAME}')
   AND ${namesCase('variables')} AND ${isNotDropped('variables')} AND NOT EXISTS (

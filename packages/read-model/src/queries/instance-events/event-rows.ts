@@ -1,4 +1,7 @@
-/** Decides which rows of the history are events, which of them are folded, and in which order they have happened. */
+/**
+ * Decides which rows of the history are listed as an instance's events, which of them are hidden by default, and in which order
+ * they happened.
+ */
 import {
   AUDITED_ENTITIES,
   AUDITED_OPERATIONS,
@@ -75,8 +78,8 @@ const IS_FOLDED_ELEMENT = `
       SELECT instance, elementId FROM correlations WHERE instance IN tree))`;
 
 /**
- * SQL for the position of an audit entry. For an item of a batch operation it is that of the command, which precedes the item's
- * effects, whereas the entry follows them.
+ * SQL for the log position at which an audit entry is listed. The entry for an item of a batch operation is written after the
+ * item's effects. It gets the position of the item's command instead, so that it is listed before them.
  */
 const AUDIT_POSITION = `coalesce(iif(batch IS NULL, NULL, (
   SELECT max(position) FROM commands INDEXED BY commandsByInstance
@@ -99,7 +102,10 @@ const ENDED_WITH_ELEMENT = `n.key NOT IN (SELECT entityKey FROM audit WHERE ${is
 
 const IS_READABLE = 'instance IN tree AND element NOT IN hiddenElements';
 
-/** The SQL of each source. It selects the position, the key, the instance, the time, and whether the event is folded. */
+/**
+ * The SQL for each source of events. It selects the position, the key, the instance, the time, and whether the event is hidden by
+ * default.
+ */
 const SELECTIONS: Readonly<Record<Exclude<EventSource, 'miss'>, string>> = {
   start: `since, key, key, startedMs, coalesce(parent IN tree, 0) FROM processInstances WHERE key IN tree`,
   audit: `${AUDIT_POSITION}, key, instance, timestampMs, description IS NULL AND ${isAbout('JOB', 'VARIABLE')}
@@ -109,8 +115,8 @@ const SELECTIONS: Readonly<Record<Exclude<EventSource, 'miss'>, string>> = {
   message: `max(c.key % ${KEYS_PER_PARTITION}, i.since), c.key, instance, correlatedMs, 0
     FROM correlations c CROSS JOIN processInstances i ON i.key = c.instance
     WHERE instance IN tree AND c.definition NOT IN hiddenDefinitions`,
-  // A failure without retries is folded, because it has an incident. Of several failures with the same message, only the last is
-  // shown.
+  // A failure without retries is hidden by default, because its incident is shown. Of several failures with the same message,
+  // only the last is shown.
   failure: `f.since, job, instance, failedMs, f.retries <= 0 OR f.message IS (
       SELECT message FROM jobFailures WHERE job = f.job AND since > f.since ORDER BY since LIMIT 1)
     FROM jobs INDEXED BY jobsByInstance CROSS JOIN jobFailures f ON f.job = jobs.key WHERE ${IS_READABLE}`,

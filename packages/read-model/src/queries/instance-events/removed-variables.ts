@@ -1,6 +1,6 @@
 /**
- * Finds the event that has removed a variable. The engine first overwrites such a variable with the value that its scope sees
- * from then on, unless it has that value already (spec 13 §9.7). That write is reported as the removal.
+ * Finds the event that has removed a variable. Before the engine removes a variable, it overwrites it with the value that the
+ * scope will see afterwards, unless the values are equal (spec 13 §9.7). That write is reported as the removal.
  */
 import type { Database } from '../../storage/sqlite.js';
 import { IS_VARIABLE_ENTRY, isOperation } from './event-rows.js';
@@ -11,7 +11,10 @@ export interface VariableChange extends Pick<Write, 'key' | 'scope' | 'since'> {
 }
 
 export interface Removal extends VariableChange {
-  /** The audit entry that is the event. Null if the removal has overwritten the variable, at the position `since`. */
+  /**
+   * The key of the audit entry under which the removal is listed. It is null if the removal also wrote a value, and is then
+   * listed with that write, at the position `since`.
+   */
   readonly entry: number | null;
 }
 

@@ -36,7 +36,10 @@ export interface QueueFlow {
   readonly joined: number;
   /** The number of older jobs that have left the queue since `sinceMs`, for any reason. */
   readonly left: number;
-  /** 1 if a job has waited throughout since `latestSinceMs`. An old job that has just come back from a backoff has not. */
+  /**
+   * 1 if some job has waited without interruption since `latestSinceMs`, and 0 otherwise. A job that has returned from a backoff
+   * since then does not count.
+   */
   readonly hasWaited: number;
 }
 

@@ -62,7 +62,8 @@ function sampleOf(groups: readonly RetriedJobs[]): readonly RetriedJob[] {
 function keepsFailing(sample: readonly RetriedJob[]): boolean {
   if (sample.some(({ failures }) => failures >= MIN_FAILURES)) return true;
   const inStreaks = sample.filter(({ isInStreak }) => isInStreak);
-  // One failure of each job is not counted once its retry is due, because restarting a worker makes all its jobs time out once.
+  // Restarting a worker makes all its jobs time out once, which is no outage. One failure per job is therefore discounted, unless
+  // the job is still in its backoff.
   const counted = sumOf(inStreaks, ({ failures, isBackingOff }) => (isBackingOff ? failures : failures - 1));
   return counted >= MIN_FAILURES && inStreaks.length >= sample.length * MIN_FAILURE_RATE;
 }

@@ -182,8 +182,8 @@ export class RecordedDefinitions {
 }
 
 /**
- * Returns a deployment key just above the keys of its definitions, because the engine looks for a `deployment` binding's target
- * below that key.
+ * Returns a key for a recorded deployment, just above the keys of its definitions. The engine resolves a `deployment` binding
+ * among the definitions with keys below the deployment's key.
  */
 function keyOf({ highestKey }: Deployment): Key {
   return makeKey(1, counterOfKey(highestKey) + 1);

@@ -1,6 +1,7 @@
 /**
- * Gives the engine of a replay the definitions that the instance has used, each just before its first use. The engine
- * therefore finds the same latest version as the source did, and no start event is ever subscribed.
+ * Loads the definitions that the recorded instance has used into the replay's engine, each just before its first use. A lookup of
+ * the latest version then finds the same version as in the recording. The definitions are not deployed, so their start events get
+ * no subscriptions.
  */
 import { referencesOf, type ExecutableProcess, type Reference } from '@grevy/bpmn';
 import {

@@ -49,8 +49,8 @@ export const NARROWED_SEARCHES: readonly string[] = [
 const WHOLE_RESULT = { limit: 10_000 };
 
 /**
- * Runs a search as the caller and as the administrator, and compares the results. The filter is kept, because a filter that
- * behaves differently could reveal unreadable data.
+ * Runs a search as the caller and as the administrator, and compares the results. Both use the caller's filter, because a filter
+ * that matches differently for the caller could reveal data that the caller may not read.
  */
 export async function checkNarrowed(
   product: Product,
