@@ -165,7 +165,8 @@ const JAVA_EXCEPTION: readonly Rule[] = [
 ];
 
 const FEEL_WARNING: readonly Rule[] = [
-  // This rule cannot match a user's string, because the message would have that in double quotes.
+  // This rule rewords a printed time. It cannot accidentally match a user's string, because messages put strings in double
+  // quotes.
   [
     /^(Can't subtract '.*' from )'ZonedTime\(([\d:.]+),([^(),]+),(?:None|Some\(([^()]+)\))\)'$/s,
     (start, time, offset, zone) => `${start}'${time}${zone === '' ? offset : `@${zone}`}'`,

@@ -73,7 +73,8 @@ export class AdjustableClock implements Runtime, ManagedClock {
       },
       CLOCK_CHANGE_TIMEOUT_MS,
     );
-    // This does not wait for a paused partition, which writes the command to its log but applies it only when it resumes.
+    // If a partition is paused, return without waiting for the response. That partition writes the command to its log, but
+    // applies it only when it resumes.
     if (
       partitions.some(
         ({ status }) =>

@@ -48,7 +48,10 @@ export type Cluster = ClusterStreams &
     untilConfigurationIsCurrent(): Promise<void>;
   };
 
-/** The bootstrap steps of cluster-bootstrap.ts. Both methods throw the same errors as the functions in that file. */
+/**
+ * The steps with which a broker takes part in the cluster's first start. They call the functions in cluster-bootstrap.ts, which
+ * document the errors.
+ */
 export interface ClusterBootstrap {
   /** Makes a broker without data wait until the cluster is bootstrapped. */
   untilBootstrapped(): Promise<void>;
@@ -65,13 +68,15 @@ export interface ClusterStreams {
    */
   readonly admitted: Promise<void>;
   /**
-   * Checks that the cluster was created with the settings of this broker. It is for brokers without partitions, because other
-   * brokers are checked when they open their logs. Waits for a majority, unless the cluster has changed.
+   * Checks that the cluster was created with the same settings as this broker has. Only a broker without partitions needs this
+   * call, because opening a log does the same check. It waits for a majority of the brokers, unless the cluster has been
+   * reconfigured since its creation.
    * @throws {ClusterError} SETTINGS, CLOSED
    */
   refuseOtherSettings(): Promise<void>;
   /**
-   * Opens the log of a partition of this broker. Waits for the log's majority, or for all brokers at the cluster's first start.
+   * Opens the log of one of this broker's partitions. It waits until a majority of the log's replicas is available, or at the
+   * cluster's first start until all brokers are.
    * @param statePosition the position up to which this broker has the partition's state. If the broker has state, or passes
    * `existing`, a missing log is not recreated.
    * @throws {ClusterError} SETTINGS, OTHER_STREAM, LOST_LOG, CLOSED
@@ -105,13 +110,13 @@ export interface ClusterStreams {
   /** Opens the snapshot store of a partition. It waits and throws like `log`. */
   snapshots(partitionId: number): Promise<SnapshotStore>;
   /**
-   * Opens the store with the read model that was imported from a single broker, which is kept until the partition's next
-   * snapshot. It waits and throws like `log`.
+   * Opens the store that holds the read model of a single broker that was converted to this cluster. That data is kept until the
+   * partition's next snapshot. The method waits and throws as the method `log` does.
    */
   importedHistory(partitionId: number): Promise<SnapshotStore>;
   /**
-   * Writes the first bootstrap record. A broker that brings the data of a single broker writes no such record before this call.
-   * The method waits and throws like `log`.
+   * Writes the record of the cluster's bootstrap configuration. A broker that is converting a single broker's data into a cluster
+   * postpones that record until this call. The method waits and throws as the method `log` does.
    */
   bootstrap(): Promise<void>;
   /** Returns the size of a partition's log. */
@@ -137,7 +142,10 @@ export interface ClusterContext {
   readonly runtime: Runtime;
   /** Called every 10 s with the reason why the start is waiting. */
   readonly onWaiting?: (reason: string) => void;
-  /** How long a stream, or its last entries, may be unknown to its servers before they count as lost; 30 s by default. */
+  /**
+   * How long the NATS servers may report a stream, or its last entries, as missing before the data counts as lost; 30 s by
+   * default.
+   */
   readonly lostAfterMs?: number;
   /** Aborts all waits for the majority of a stream. */
   readonly stopped?: AbortSignal | undefined;
@@ -264,7 +272,8 @@ export async function clusterOn<Nats extends NatsOfBroker>(
       }
       const stream = await streamOf(partitionId, 'log');
       catchUp.begin();
-      // The object is reused if a replica is opened again, because its subscriptions last as long as the connection.
+      // The partition's `JetStreamEntries` is reused when its log is reopened. A new one would add NATS subscriptions, which last
+      // as long as the connection.
       const entries =
         entriesOf.get(partitionId) ??
         new JetStreamEntries({
@@ -284,7 +293,7 @@ export async function clusterOn<Nats extends NatsOfBroker>(
       });
     },
     async leadStreamHere(partitionId) {
-      // The marker of a damaged replica is a file, which the threads of replicas see as well.
+      // A damaged replica must not lead the stream. The check reads the replica's marker file, so that it works on every thread.
       if (existsSync(markerOf(settings.directory, nameOf(partitionId, 'log'), 'pending'))) return;
       if (areStreamsBesideBrokers(settings)) await entriesOf.get(partitionId)?.leadHere();
     },

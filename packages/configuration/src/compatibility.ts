@@ -63,8 +63,8 @@ export function applyCompatibility(
 }
 
 /**
- * Returns a notice if a web application's profile starts a broker. Camunda can run its web applications apart from the engine,
- * but Grevy serves its pages from every gateway.
+ * Returns a notice if the Spring profiles name only a web application, such as `operate`. Camunda would then start no broker, but
+ * Grevy does, unless the profile `gateway` is added.
  */
 function profileNotices(profiles: ReadonlySet<string>): readonly string[] {
   const application = ['operate', 'tasklist', 'identity', 'admin'].find((each) => profiles.has(each));
@@ -89,8 +89,8 @@ function newerSetting(given: readonly GivenSetting[], profiles: ReadonlySet<stri
 }
 
 /**
- * Whether `server.port` still means the management port, as in an 8.3 set-up with a stray newer setting. That is the case if it
- * cannot be the REST port and no other management port is given.
+ * Whether `server.port` means the management port, as in 8.3, although another setting suggests a newer version. That is assumed
+ * if no management port is given, and `server.port` either has the default management port or the REST port is set separately.
  */
 function isServerPortForManagement(configuration: Configuration): boolean {
   const management = SETTINGS['management.server.port'];
@@ -106,8 +106,8 @@ function deriveAddresses(collected: CollectedSettings, isServerForRest: boolean)
   const { configuration } = collected;
   const address = configuration.given(SETTINGS['server.address']);
   const port = configuration.given(SETTINGS['server.port']);
-  // `server.address` applies to the management port in every version, so that an address that keeps this port private continues
-  // to do so.
+  // `server.address` applies to the management port whatever the compatibility version is. Operators may rely on it to keep that
+  // port private.
   collected.derive(SETTINGS['management.server.address'], address);
   collected.derive(SETTINGS[isServerForRest ? 'grevy.rest.port' : 'management.server.port'], port);
   const hasHostFlag =

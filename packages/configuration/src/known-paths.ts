@@ -37,7 +37,8 @@ export function locate(written: readonly string[]): Located {
     const found = BY_RELAXED_PATH.get(relaxedPath(names.slice(0, length)));
     if (found === undefined) continue;
     const { name, path, setting } = found;
-    // A plain setting must match the whole name. A tree setting accepts any names below it, but needs at least one.
+    // A plain setting matches only if it uses up the whole name. A tree setting, whose children are named freely, matches only if
+    // at least one more name part follows.
     if (isTreeSetting(setting) === (length === names.length)) break;
     const below = written.slice(written.length - (names.length - length));
     return { kind: 'setting', path, setting, below, isUnifiedName: name !== path };

@@ -48,7 +48,9 @@ export class BrokerSocket extends Duplex {
     else this.#socket.write(chunk, done);
   }
 
-  /** The library ends a connection only when it awaits no more responses. */
+  /**
+   * Closes the socket at once. That is safe, because the Kafka library ends a connection only when it awaits no more responses.
+   */
   override _final(done: () => void): void {
     done();
     this.destroy();

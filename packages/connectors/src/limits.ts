@@ -19,13 +19,13 @@ export const EXPRESSION_BUDGET_MS = 2_000;
 /** The default number of jobs that one connector works on at the same time. */
 export const DEFAULT_CONCURRENT_JOBS = 48;
 /**
- * A process or a tenant may start a job only while it runs fewer than this many jobs per free slot. On its own, a process thus
- * gets 32 of 48 slots, and a tenant 40.
+ * Keeps one process or tenant from taking all job slots. It may start another job only while its running jobs are fewer than the
+ * free slots times this factor. With 48 slots, one process can thus use 32, and one tenant 40.
  */
 export const RUNNING_JOBS_PER_FREE_SLOT = { process: 2, tenant: 5 } as const;
 /**
- * The number of activated jobs that may wait for a slot, as a share of the slots. `max` is the limit, and the worker polls again
- * at `polling`.
+ * How many activated jobs may wait for a free slot, as a fraction of the number of slots. At most `max` may wait, and the worker
+ * polls for more once the number has fallen to `polling`.
  */
 export const WAITING_JOBS_SHARE = { max: 1 / 2, polling: 1 / 4 } as const;
 /** A process counts as stalled when one of its jobs has waited this long for a slot. */
@@ -90,13 +90,13 @@ export const UNREADABLE_MODEL_BACKOFF_MS = 10_000;
 /** The page size of searches. */
 export const SEARCH_PAGE_ITEMS = 500;
 /**
- * The most places with secrets in the value of one expression. Mappings that repeat each other could double the number at each
- * step.
+ * The most secret references that are tracked in the value of one expression. Without a limit, a chain of mappings that each use
+ * the previous one twice would double the number at each step.
  */
 export const MAX_SECRET_PLACES = 1_000;
 /**
- * The most alternative texts that are traced for the URL of a task with a stored credential. Texts beyond this limit or beyond
- * `MAX_TRACED_CHARACTERS` count as not written by the model.
+ * The most possible values that are derived from a model for the URL of a task that uses a stored credential. Further values, and
+ * values longer than `MAX_TRACED_CHARACTERS`, are treated as if they came from a variable.
  */
 export const MAX_TRACED_TEXTS = 250;
 export const MAX_TRACED_CHARACTERS = 500;
@@ -104,7 +104,8 @@ export const MAX_TRACED_CHARACTERS = 500;
 /** How often the deployed inbound elements, and the instances that wait at a polling element, are read. */
 export const DEFAULT_DISCOVERY_INTERVAL_MS = 2_000;
 /**
- * The older process versions that still have running instances are looked up only once in this many polls for deployed elements.
+ * Deployed inbound elements are polled regularly. Only one in this many polls also looks for older process versions that still
+ * have running instances.
  */
 export const OLDER_VERSIONS_ROUNDS = 10;
 /** The longest interval between two reports of the listeners' state to the gateway. */
@@ -140,8 +141,8 @@ export const DEFAULT_EMAIL_INTERVAL_MS = 20_000;
 export const MAX_EMAIL_BYTES = 70 * 1024 * 1024;
 export const MAX_EMAIL_ATTACHMENTS = 1_000;
 /**
- * The time during which an e-mail that a crash has left in its folder starts no second instance. An element's `messageTtl`
- * overrides it.
+ * How long an e-mail is remembered after it has started an instance. If a crash leaves the e-mail in its folder, it starts no
+ * second instance during this time. An element's `messageTtl` overrides it.
  */
 export const EMAIL_START_TTL_MS = 7 * 24 * 60 * 60_000;
 /** How long an IMAP server may be silent. */
@@ -182,7 +183,10 @@ export const MAX_TOOL_NAME_CHARACTERS = 64;
 export const MAX_CONVERSATION_VARIABLE_BYTES = 700_000;
 /** The largest total size of the documents in one call of a language model. */
 export const MAX_PROMPT_DOCUMENT_BYTES = 32 * 1024 * 1024;
-/** The most instances of one agent element for which replaced jobs are counted. */
+/**
+ * The most instances of one agent element for which interrupted calls of the language model are remembered. Those calls count
+ * against the agent's limit too.
+ */
 export const MAX_WATCHED_AGENTS = 1_000;
 /** The default timeout of one request to an MCP server. */
 export const DEFAULT_MCP_TIMEOUT_MS = 60_000;

@@ -69,7 +69,8 @@ function outcomeOf(text: string, evaluator: Evaluator, scope: Scope, state: Eval
     if (!(value instanceof FeelError)) return { ok: true, value, warnings };
     return { ok: false, failure: failed(text, value.message), warnings };
   } catch (thrown) {
-    // Deep recursion in a deeply nested expression can overflow the stack, although both depths are within their limits.
+    // A RangeError is a stack overflow. It can happen if deep recursion and deep nesting are combined, even though each is within
+    // its own limit.
     const error = thrown instanceof RangeError ? exhaust(thrown.message) : thrown;
     state.budget.steps -= STEPS.exception;
     state.leaveAllCalls();

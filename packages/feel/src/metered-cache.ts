@@ -9,8 +9,8 @@ export class MeteredCache<Value> {
 
   /**
    * Creates the meter for one shared cache.
-   * @param freeMisses the number of first uses that each budget is not charged for, since an ordinary model's few entries are
-   * nearly always cached
+   * @param freeMisses how many distinct entries each budget may use without being charged. An ordinary model uses only a few
+   * entries, which are nearly always cached.
    */
   constructor(
     private readonly maxEntries: number,

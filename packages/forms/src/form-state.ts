@@ -24,12 +24,13 @@ export interface FormState {
   /** The root scope of the form as it was opened. It is undefined if this state is itself the opened form. */
   readonly opened: Scope | undefined;
   /**
-   * Returns the value that an expression reads for a field. It is also called when a list is read, but that result is ignored.
+   * Returns the value that an expression reads for a field. It is also called for a dynamic list, only to record that the list
+   * was read.
    */
   read(instance: FieldInstance): FeelValue;
   /**
-   * Returns whether expressions cannot see the field, because it is hidden when its conditions are evaluated with
-   * `unfilteredLookup`.
+   * Returns whether a field is left out of the data that expressions read. That is the case if its "hide if" conditions are true
+   * when they are evaluated with the values of all fields, hidden or not.
    */
   isFilteredOut(instance: FieldInstance): boolean;
 }
@@ -58,7 +59,10 @@ export class Scope {
   /** Resolves the names in an expression. Hidden fields are omitted, unless they are read through `this` or `parent` of a row. */
   readonly lookup: Lookup = (name) => this.#lookUp(name, this.root.#this(), true);
 
-  /** Resolves names without omitting hidden fields. form-js uses this data to decide which fields to omit from `lookup`. */
+  /**
+   * Resolves the names in an expression, including those of hidden fields. As in form-js, it is used to evaluate the conditions
+   * that decide which fields are hidden from `lookup`.
+   */
   readonly unfilteredLookup: Lookup = (name) => this.#lookUp(name, this.root.data(false), false);
 
   /**
@@ -71,7 +75,8 @@ export class Scope {
   #this(): Value {
     const { opened = this } = this.state;
     if (this.list !== undefined) return this.data(false);
-    // A variable that is removed entirely because its fields are hidden falls back to the value that the form was opened with.
+    // If a variable is missing because all its fields are hidden, expressions read the value that it had when the form was
+    // opened.
     const get = (name: string): Value => {
       const value = childOf(this.data(true), name);
       return value === undefined ? childOf(opened.data(false), name) : value;
@@ -109,8 +114,8 @@ export class Scope {
     }
     const get = (name: string): Value => this.#view(node.get(name), childOf(variable, name), isFiltered);
     if (isFiltered && node !== this.root.layout.tree && !this.#remains(node, variable)) {
-      // The hidden fields are still recorded as inputs of the expression, because showing any of them would make the object exist
-      // again.
+      // All fields of this object are hidden, so it does not exist. They are read anyway, to record that the expression depends
+      // on them: showing one would make the object exist again.
       for (const name of node.keys()) get(name);
       return undefined;
     }
@@ -127,8 +132,8 @@ export class Scope {
   }
 
   /**
-   * Returns whether any part of the node remains after hidden fields are removed. It reads no values, because a condition would
-   * then seem to depend on the siblings of its operand.
+   * Returns whether any part of the node is left after hidden fields are removed. It does not read field values. Otherwise a
+   * condition on `a.b` would be recorded as depending on `a.c` too.
    */
   #remains(node: Branch | Binding | undefined, variable: Value): boolean {
     if (node === undefined || (node instanceof Map && variable instanceof Masked)) return true;
@@ -162,8 +167,8 @@ export class FieldInstance implements FieldContext {
   /** The variable, or the part of it, that the field is bound to. */
   readonly variable: Value;
   /**
-   * Whether the field's path runs into a value of the wrong kind, such as a string instead of an object. Only a person's entry
-   * may replace that value.
+   * Whether the field's path cannot be followed, for example because `a` is a string in `a.b`. That value is replaced only if a
+   * person enters something into the field.
    */
   readonly isObstructed: boolean;
   readonly isDisabled: boolean;

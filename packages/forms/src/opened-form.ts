@@ -1,6 +1,7 @@
 /**
- * The form as it was opened, and which fields a person can reach from there. The submitted values cannot decide that:
- * a field may be filled in before it becomes read-only, and a forged value must not unlock its own field.
+ * The form in the state in which it was opened. This state decides which fields a person could have edited. The submitted values
+ * cannot decide that, because a field may be filled in before it becomes read-only, and a forged value must not unlock its own
+ * field.
  */
 import type { FeelValue } from '@grevy/feel';
 import { hasComputedOptions } from './field-types.js';
@@ -70,8 +71,8 @@ export class OpenedForm implements FormState {
   }
 
   /**
-   * Returns the value of a visible field that the person has not touched. A choice is dropped when other entries remove it from
-   * the computed options. A value that was never among the options is kept.
+   * Returns the value of a visible field that the person has not touched. If the field's options are computed, and input in other
+   * fields has removed the selected option, the selection is dropped. An initial value that was never among the options is kept.
    */
   untouchedValue(old: FieldInstance, instance: FieldInstance, shown = old.shown): FeelValue {
     if (!hasComputedOptions(old.field) || isEmpty(shown) || shown instanceof Masked || instance.isReadOnly())

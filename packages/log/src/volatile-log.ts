@@ -29,8 +29,8 @@ export class VolatileLog implements PartitionLog {
   readonly partitionId: number;
   readonly maxBytes: number;
   /**
-   * A random number that, together with the batch number, replaces the chain hash. A cursor of another log therefore does not
-   * match.
+   * A random number that identifies this log. Cursors contain it and the batch number instead of a hash, so that a cursor from
+   * another log is never accepted.
    */
   readonly #identity: number;
   readonly #progress = new LogProgress();

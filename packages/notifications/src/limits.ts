@@ -59,7 +59,10 @@ export const CLOSE_GRACE_MS = 2_000;
 /** Characters of a name in a subject or a text. A longer name is cut. */
 export const MAX_NAME_LENGTH = 200;
 
-/** The alerts of one tenant and kind that may fire in a period, and be firing at once. Further conditions share a summary. */
+/**
+ * Limits the alerts of one tenant and kind: `perPeriod` may start within `periodMs`, and `atOnce` may be active together.
+ * Conditions beyond the limits are combined into one summary alert.
+ */
 export const ALERT_QUOTA = { periodMs: 3_600_000, perPeriod: 20, atOnce: 100, perElement: 6 } as const;
 
 /** If an element has more incident causes than this, they share one alert. */

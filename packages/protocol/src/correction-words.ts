@@ -246,8 +246,8 @@ interface KeptValue {
 }
 
 /**
- * Returns one warning for each kept value, most serious first. The results that may or may not have read a changed value are
- * combined in the last warning.
+ * Returns one warning for each old value that a correction leaves in place, most serious first. Results that only might depend on
+ * the old value share a single warning at the end.
  */
 export function formatKeptValues(values: readonly KeptValue[], mayModify = true): readonly string[] {
   const isDoubtful = ({ kind, isUncertain }: KeptValue) => kind === 'RESULT' && isUncertain === true;
@@ -265,7 +265,10 @@ export function formatKeptValues(values: readonly KeptValue[], mayModify = true)
   ];
 }
 
-/** Describes which element keeps an old value. The client appends its own option for a copy that can be refreshed. */
+/**
+ * Formats the warning that an element keeps an old value despite the correction. If the value can be refreshed, the client
+ * appends the name of its option for that.
+ */
 export function formatKeptValue(
   { kind, name, elementId, count, rows, isUncertain }: KeptValue,
   mayModify = true,

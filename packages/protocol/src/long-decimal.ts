@@ -11,7 +11,8 @@ export function isLongDecimal(text: string): boolean {
   if (size === 0 || size === Infinity || text.length > MAX_NUMBER_LENGTH) return false;
   const digits = significantDigits(text);
   if (digits === significantDigits(String(size))) return false;
-  // C prints a double with up to 17 digits, and Java prints a large one with up to 18.
+  // The number may be a double that was printed with more digits than needed. C prints up to 17 digits, and Java up to 18 for
+  // large numbers.
   const mayBeDouble = digits.length <= (size < 1e17 ? 17 : 18);
   return !(mayBeDouble && digits === significantDigits(size.toPrecision(digits.length)));
 }

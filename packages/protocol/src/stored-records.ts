@@ -36,8 +36,7 @@ export class JsonDemand {
   }
 
   /**
-   * Whether decoded records were requested since the last call, while JSON was never requested. The call resets the first
-   * condition.
+   * Whether the exporters want only decoded records: they have requested some since the last call, and have never requested JSON.
    */
   takeRecordsOnly(): boolean {
     const areRecordsRead = this.#areRecordsRead;
@@ -69,7 +68,8 @@ export class StoredRecords {
   constructor(payload: Uint8Array, demand: JsonDemand) {
     this.#payload = payload;
     this.#demand = demand;
-    // If only decoded records are in demand, decoding them right away saves a separate pass over the envelopes.
+    // If the exporters want only decoded records and no JSON, the batch is decoded at once. That saves a separate pass to read
+    // the positions and timestamps.
     if (demand.takeRecordsOnly()) this.#records = readRecords(payload);
     this.#json =
       this.#records === undefined ? readBatch(payload, demand) : withoutJson(this.#records, demand.format);
@@ -87,7 +87,10 @@ export class StoredRecords {
     return this.#demand.format;
   }
 
-  /** Whether the format may omit the record or a part of it. For most records this can be ruled out without decoding them. */
+  /**
+   * Whether the record format might not show this record, or a part of it. The check is cheap, because it does not decode the
+   * record.
+   */
   mayBeLeftOut(index: number): boolean {
     const { doubtful } = this.#json;
     return doubtful !== undefined && doubtful.has(index);
@@ -173,7 +176,7 @@ interface BatchJson {
   readonly records: readonly (JsonRecord | undefined)[];
   /** The JSON of all values. */
   readonly bytes: Uint8Array;
-  /** The indexes of the records that the format may omit; undefined if there are none. */
+  /** The indexes of the records that the record format might not show, in whole or in part. It is undefined if there are none. */
   readonly doubtful: ReadonlySet<number> | undefined;
 }
 

@@ -67,8 +67,8 @@ function* allowancesOf(listed: ListedJobPolicy, nowMs: number): Generator<Allowa
 }
 
 /**
- * Splits the backlog of a restricted job type by reason. The oldest jobs use up the allowances, and the others wait for the
- * tightest allowance that governs them.
+ * Splits the waiting jobs of a type that has policies by the reason for which they wait. The activations that the policies still
+ * allow go to the oldest jobs. Each remaining job counts for the strictest pause, limit or rate that applies to it.
  */
 function restrictedBacklog(
   jobType: string,

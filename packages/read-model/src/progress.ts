@@ -10,7 +10,7 @@ export interface Progress {
   readonly recordTimeMs: number;
   /** Epoch milliseconds since which history is complete; undefined if it always was. */
   readonly completeSinceMs: number | undefined;
-  /** The gaps in the history that retention would still keep, the oldest first. */
+  /** The gaps in the history, oldest first. A gap is left out once retention would have deleted its data anyway. */
   readonly gaps?: readonly HistoryGap[];
 }
 

@@ -12,7 +12,7 @@ import { MAX_CACHED_REQUEST_LENGTH, RESPONSE_CACHE_MS } from './limits.js';
 
 interface Kept {
   readonly response: Promise<EncodedText | undefined>;
-  /** The number of the last event at the time when the response was requested. */
+  /** The sequence number of the latest change notification when this response was requested. */
   readonly event: number;
   /** Aborts the query when all callers that wait for the response have disconnected. */
   readonly wanted: AbortController;

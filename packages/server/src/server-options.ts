@@ -55,7 +55,10 @@ export interface ServerOptions {
   readonly rest?: RestServerSettings | undefined;
   /** The settings of the read model behind `Server.readModel`. If they are undefined, there is no read model. */
   readonly readModel?: ReadModelSettings | undefined;
-  /** Warnings for the list of problems. Each begins with the name of a setting that deletes data later than it suggests. */
+  /**
+   * Warnings about retention settings under which data is deleted later than the configured period. They appear in the list of
+   * problems, and each begins with the name of its setting.
+   */
   readonly retentionWarnings?: readonly string[];
   /** Exports the history to PostgreSQL; undefined for no export. It needs a read model. */
   readonly postgresql?: PostgresqlOptions | undefined;
@@ -68,8 +71,8 @@ export interface ServerOptions {
   /** Returns whether a management endpoint is enabled. By default, all are. */
   readonly isEndpointEnabled?: (id: string) => boolean;
   /**
-   * The environment variables, `process.env` by default. The start fails if one of them requests a protection that the options
-   * lack.
+   * The environment variables, `process.env` by default. The start fails if a variable asks for a security feature that these
+   * options do not enable.
    */
   readonly environment?: Readonly<Record<string, string | undefined>>;
   readonly logger: Logger & BrokerLogger;

@@ -27,8 +27,8 @@ export async function startServer(options: ServerOptions | EmbeddedOptions): Pro
 }
 
 /**
- * Returns whether this thread is likely to start an exporter thread for the read model. Partitions on other threads start their
- * own, and replicas start none.
+ * Returns whether the main thread will probably start an exporter thread for the read model. That is the case only for a single
+ * broker with one partition and a data directory.
  */
 function needsExporterThread(options: ServerOptions | EmbeddedOptions): boolean {
   const { readModel, dataDirectory, partitionCount = 1 } = options;

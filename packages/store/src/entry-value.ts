@@ -46,7 +46,7 @@ export function sealedChecksum(sealed: Buffer): number {
   return sealed.readUInt32LE(0);
 }
 
-/** The bytes of an entity with a plain key. */
+/** Returns the entity's bytes from a stored value whose key is not hashed. */
 export function openValue(sealed: Buffer): Buffer {
   return sealed.subarray(CHECKSUM_BYTES);
 }

@@ -78,8 +78,9 @@ export class WriterThread {
 }
 
 /**
- * The stores share one thread. A commit blocks that thread until the disk has synced, so a checkpoint that would begin behind a
- * large one gets a further thread. An idle thread exits if another one is free for small checkpoints.
+ * The pool of threads that write checkpoints. All stores normally share one thread. If that thread is busy with a large
+ * checkpoint, another is started, because a commit blocks its thread until the disk has synced. An idle thread exits again as
+ * soon as another thread has no large checkpoint.
  */
 class WriterThreads {
   readonly #threads = new Set<WriterThread>();

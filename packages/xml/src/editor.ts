@@ -136,7 +136,10 @@ export class XmlEditor {
     return lines.at(-1) ?? '';
   }
 
-  /** Missing namespaces are declared on the new element, so that the start tags around it stay as they are. */
+  /**
+   * Serializes a new element with its children. Missing namespaces are declared on the new element itself, so that no existing
+   * tag has to change.
+   */
   #withNamespaces(top: NewElement, parent: XmlElement, topIndent: string): string {
     const declarations: Record<string, string> = {};
     const write = (element: NewElement, indent: string): string => {

@@ -79,9 +79,15 @@ const correctedStep = object({
   elementInstanceKey: key,
   /** The inputs of the retried step: its mapped ones, or without input mappings every variable that it sees. Changed inputs come first. */
   inputs: listOf(stepInput),
-  /** The case's own values that the step reads, traced through input mappings, loop items and call activities. */
+  /**
+   * The original variable values that the step's inputs come from. They are found by tracing the inputs back through input
+   * mappings, multi-instance items and call activities.
+   */
   fields: listOf(editableField),
-  /** The copies of the case's values that the step sees. Editing a copy does not correct the original. */
+  /**
+   * The step's copies of the original values, as made by mappings or call activities. Editing a copy does not correct the
+   * original.
+   */
   copies: listOf(editableField),
   /** Whether one of the three lists is cut off, or lacks values that the caller may not read. */
   isIncomplete: flag,

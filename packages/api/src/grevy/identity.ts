@@ -59,7 +59,7 @@ export const securitySettings = object({
   checksPermissions: flag,
   checksTenants: flag,
   storesUsers: flag,
-  /** The claim that replaces the stored members of groups. */
+  /** The name of the token claim that lists a caller's groups. If it is set, stored group memberships are not used. */
   groupsClaim: nullable(text),
   /** The memberships that apply to the caller. */
   ownMemberships: memberships,

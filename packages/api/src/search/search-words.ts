@@ -6,11 +6,17 @@
 /** A phrase in double quotes, or else anything up to the next space or comma. */
 const WORD = /"((?:[^"\\]|\\.)+)"(?![^\s,])|[^\s,]+/g;
 
-/** Accents, and the optional vowel signs of Hebrew and Arabic. The marks of Ä, Ö, Ü and Å stay, for `PATTERNS`. */
+/**
+ * Matches the marks that a search ignores: accents, and the optional vowel signs of Hebrew and Arabic. The marks of Ä, Ö, Ü and Å
+ * are not matched, because `PATTERNS` handles these letters.
+ */
 const IGNORED_MARK =
   /(?!(?<=[aou])\u0308|(?<=a)\u030a)(?=\p{Mn})[\u0300-\u036f\u05b0-\u05c7\u064b-\u065f\u0670]/giu;
 
-/** Capitals whose accent Unicode does not separate, and the typographic quotes that phones type. */
+/**
+ * The plain replacements for capital letters that Unicode normalization does not decompose, and for the typographic quotes that
+ * phones insert.
+ */
 const PLAIN_FORMS: Readonly<Record<string, string>> = {
   ...{ Ø: 'Ö', Ł: 'L', Đ: 'D', Ð: 'D', Ħ: 'H', Æ: 'AE', Œ: 'OE', Þ: 'TH' },
   ...{ '‘': "'", '’': "'", ʼ: "'", '“': '"', '”': '"', '„': '"' },
@@ -18,8 +24,8 @@ const PLAIN_FORMS: Readonly<Record<string, string>> = {
 const HAS_PLAIN_FORM = new RegExp(`[${Object.keys(PLAIN_FORMS).join('')}]`, 'g');
 
 /**
- * The patterns for the letters of a word. A marked letter equals both its plain letter and its transcription, but those two do not
- * equal each other. Otherwise `michael` would find Michal, and `joe` every John.
+ * The pattern for each letter of a search word. A letter such as Ä matches both A and AE, but A and AE do not match each other.
+ * Otherwise `michael` would find Michal, and `joe` would find John.
  */
 const PATTERNS: Readonly<Record<string, string>> = {
   ...{ A: '[AÄÅ]', Ä: '[AÄÅ]E?', AE: '(?:[AÄÅ]E|Ä)', Å: '[AÄÅ]A?', AA: '(?:[AÄÅ]{2}|Å)' },
@@ -30,8 +36,8 @@ const PATTERNS: Readonly<Record<string, string>> = {
 const LETTER_OR_TRANSCRIPTION = /AA|[AOU]E|./gsu;
 
 /**
- * Matches a run of A, Ä and Å other than `AA` or only Ä. Each letter in it counts as a plain `a`, because the run could otherwise
- * be split into Å and AA in exponentially many ways.
+ * Matches a run of two or more of the letters A, Ä and Å, except for exactly `AA` and runs of only Ä. Each letter of such a run
+ * is searched as a plain `a`. Treating Å and AA as equal there would cause exponential backtracking.
  */
 const RUN_OF_A = /(?!(?:AA|Ä+)(?![AÄÅ]))[AÄÅ]{2,}/g;
 
@@ -43,10 +49,13 @@ const PUNCTUATION = '[\\p{P}`]';
 const PUNCTUATION_OR_SPACE = '[\\p{P}`\\s]';
 const TYPED_GAP = new RegExp(`${PUNCTUATION_OR_SPACE}+`, 'u');
 
-/** People also put spaces between the digits of a phone number or an account number, but a comma with a space ends a number. */
+/**
+ * Matches a separator that is ignored between digits, such as the spaces in a phone number. A comma followed by a space is not
+ * ignored, because it ends the number.
+ */
 const BETWEEN_DIGITS = `(?:(?!,\\s)${PUNCTUATION_OR_SPACE})`;
 
-/** The results for single letters, which are the usual case in Latin scripts. */
+/** Caches the normalized form of single letters. In Latin scripts, most non-ASCII runs are a single letter. */
 const plainLetters = new Map<string, string>();
 
 /** Normalizes a text for comparison by removing differences of letter case, and the accents that have no transcription. */
@@ -91,7 +100,7 @@ export class SearchWord {
     this.isPunctuation = pieces.length === 0;
     const searched = this.isPunctuation ? text : pieces.join('');
     const gap = /\p{Nd}/u.test(text) ? BETWEEN_DIGITS : PUNCTUATION;
-    // Where punctuation or a space was typed, the text may have either, or neither.
+    // Where the user has typed punctuation or a space, the text may have any punctuation or spaces, or none.
     const pattern = pieces.map((piece) => patternOfPiece(piece, gap)).join(`${PUNCTUATION_OR_SPACE}*`);
     this.#pattern = new RegExp(this.isPunctuation ? escaped(text) : pattern, 'u');
     this.characters = Array.from(searched.replace(/[ÄÖÜÅ]/g, (letter) => letter.normalize('NFD').charAt(0)));
@@ -119,7 +128,7 @@ export class SearchWord {
       }
       return low;
     };
-    // A match may end within a letter such as ß, which then belongs to the span.
+    // A letter such as ß is compared as two characters. If the match ends between them, the span includes the whole letter.
     const last = offsetOf(match.index + match[0].length - 1);
     return [offsetOf(match.index), offsetOf(lengthUpTo(last + 1))];
   }
@@ -133,7 +142,7 @@ function patternOfPiece(piece: string, gap: string): string {
     .map((letter) => {
       const pattern = PATTERNS[letter];
       if (pattern === undefined) return escaped(letter);
-      // In an ID such as `1A-E2`, the two letters of a transcription may be apart.
+      // A pair such as `AE` may stand for Ä. It may also be two letters with a separator between them, as in the ID `1A-E2`.
       return letter.length === 2 ? `(?:${pattern}|${letter.charAt(0)}${gap}+${letter.charAt(1)})` : pattern;
     })
     .join(`${gap}*`);

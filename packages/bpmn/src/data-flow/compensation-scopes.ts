@@ -44,8 +44,8 @@ function throwersFor(
     const completed = compensatedBy(thrower, around);
     return completed === undefined ? [] : { thrower, completed };
   });
-  // Prefer the throw events that can run after the activity has completed. One that is reachable only by interrupting the
-  // sub-process has nothing to compensate in it.
+  // Prefer the throw events that can run after the activity has completed. A throw event that is reached only by interrupting the
+  // enclosing sub-process would find nothing to compensate there.
   const later = candidates.filter(
     ({ thrower, completed }) =>
       drawnScopeOf(thrower) !== drawnScopeOf(completed) ||
@@ -55,8 +55,9 @@ function throwersFor(
 }
 
 /**
- * Returns the element of `around` that a throw event compensates: the activity or an enclosing sub-process. A throw event in an
- * event sub-process can also compensate elements of the outer scope.
+ * Returns the element that a throw event compensates: the activity itself or one of its enclosing sub-processes. A throw event in
+ * an event sub-process can also compensate elements of the outer scope.
+ * @param around the activity and its enclosing elements, innermost first
  */
 function compensatedBy(thrower: FlowNode, around: readonly ProcessElement[]): FlowNode | undefined {
   const scope = drawnScopeOf(thrower);

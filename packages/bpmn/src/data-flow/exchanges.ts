@@ -28,8 +28,8 @@ export interface Exchange {
 
 interface Throw {
   /**
-   * The element from which the throw reaches the catch event, within that event's process: the thrower itself, or a call activity
-   * that leads to it.
+   * The element at which the error or escalation appears in the catching process. It is the throwing element, or the call
+   * activity whose called process throws.
    */
   readonly from: ProcessElement;
   readonly variables: ObjectShape;
@@ -74,8 +74,8 @@ export class Exchanges {
   }
 
   /**
-   * Returns the call activities whose variables a process starts with. A process that the contract lists has none, because it
-   * starts only with its declared variables.
+   * Returns the call activities that pass their variables to a process. The result is empty if the contract lists the process,
+   * because only the declared variables count then.
    */
   callersOf({ id }: ExecutableProcess): readonly ProcessElement[] {
     return this.contract.processes.has(id) ? [] : (this.#callers.get(id) ?? []);
@@ -128,7 +128,7 @@ export class Exchanges {
     }
     if (job !== by.job || !isConnectorJob(by.xml, job.type.text))
       return { ...use, isUndeclared: true, receives: ANY_VARIABLES };
-    // An AI agent completes its sub-process with variables of its own.
+    // A connector's job returns no variables of its own, except for an AI agent sub-process, which may return any.
     return {
       ...use,
       isUndeclared: false,

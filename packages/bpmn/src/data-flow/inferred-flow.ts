@@ -36,7 +36,7 @@ export class InferredFlow extends DataFlow {
     for (const name of by.connectorResults)
       this.add(by, 'result', name, { infer: () => UNKNOWN, isOptional: true });
     const { local, result } = this.scopesOf(by);
-    // An output mapping reads a field that was not submitted as null.
+    // If an optional form field is not submitted, an output mapping reads it as null, so its shape includes null.
     const isMapped = by.element !== by.process.noneStartEvent && result !== local;
     this.writeForm(
       by,
@@ -45,8 +45,8 @@ export class InferredFlow extends DataFlow {
   }
 
   /**
-   * Infers the shape that an assignment writes. An output mapping such as `total` = `total` only passes on a worker's result, so
-   * it says nothing about the shape.
+   * Infers the shape that an assignment writes. An output mapping from `=total` to `total` merely passes on a worker's result, so
+   * it adds no information about the shape.
    */
   protected override assignedBy(by: ElementData, assignment: Assignment): Shape {
     const { kind, variable, path, source } = assignment;

@@ -16,8 +16,8 @@ export function isOrderTest(node: Node): boolean {
 }
 
 /**
- * Returns the operator that has become a part of a unary test, such as the `and` in `x in [1, 2] and y`. A test that begins with
- * a comparison, such as `? > 1 and ? < 5`, is taken as intended.
+ * Detects an `and` or `or` that was probably meant to follow a unary test, but is parsed as a part of it, as in `x in [1, 2] and
+ * y`. A test that begins with a comparison, such as `? > 1 and ? < 5`, is assumed to be intended.
  */
 export function swallowedOperatorOf([test]: readonly Node[]): 'and' | 'or' | undefined {
   const expression = test?.kind === 'test' ? test.expression : undefined;

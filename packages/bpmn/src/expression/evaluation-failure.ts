@@ -10,7 +10,10 @@ export interface DeploymentEvaluation {
   readonly runtime: FeelRuntime;
   /** The cluster variables. Without a server they are unknown, so expressions that read them are not checked. */
   readonly variables?: Lookup;
-  /** Whether the start timers exist already, as in an import. The cluster variables that they read may have changed since. */
+  /**
+   * Whether the start timers have already been created, as in an import. Timer expressions that read cluster variables are then
+   * not checked, because those variables may have changed since.
+   */
   readonly hasStartTimers?: boolean;
   /** Counts the work of all evaluations. Without a meter, only each single expression has a budget. */
   readonly meter?: ReadMeter | undefined;

@@ -47,8 +47,8 @@ export function readPlanes(graph: ModelGraph): Drawing {
 }
 
 /**
- * Returns the element that a plane shows. It finds the plane's process even if the process was renamed, or moved into or out of a
- * pool.
+ * Returns the process, collaboration or sub-process that a diagram plane shows. The process is found even if its ID has changed,
+ * or if it was moved into or out of a pool.
  */
 function rootOf(
   graph: ModelGraph,

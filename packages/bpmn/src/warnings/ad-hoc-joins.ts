@@ -20,8 +20,8 @@ export function* joinsOfSeparateActivations(
   const attachments = childrenOf(subProcess, 'boundaryEvent').map(
     (event) => [referenceOf(event, 'attachedToRef'), idOf(event) ?? ''] as const,
   );
-  // A link catch event does not count as an origin of its own, because it is usually reached from elsewhere in the same inner
-  // instance.
+  // A link catch event is not treated as a separately activated element, because a token usually reaches it from a link throw
+  // event in the same inner instance.
   const starts = activatableChildrenOf(subProcess, document).map((start) => {
     const id = idOf(start) ?? '';
     return [id, childOf(start, 'linkEventDefinition') === undefined ? id : SEVERAL] as const;

@@ -12,8 +12,8 @@ export interface Skip extends PartitionEnd {
 }
 
 /**
- * Returns the value above which keys and positions continue. It is derived from the clock, plus multiples of `SKIP_MARGIN`, so
- * that two independent restores get different values.
+ * Returns the number above which keys and log positions continue after a restore. It is derived from the clock, so that two
+ * independent restores get different numbers. Multiples of `SKIP_MARGIN` are added until it is safely above `highestKnown`.
  * @param highestKnown the highest key counter or position that the partition is known to have reached
  * @throws RangeError when no keys would be left
  */

@@ -46,8 +46,8 @@ export class InboxReceiver {
       // The sender has missed the acknowledgement, or has a new leader.
       this.#acknowledgeSoon(at);
     } else if (previousSequence > this.#acceptedSequence) {
-      // The buffer outgrows the window only with leftovers from a sender that has lost records. Clearing it is safe, because
-      // needed commands are retransmitted.
+      // A sender never has more than this many commands in flight, so a full buffer contains leftovers from a sender that has
+      // lost records. Clearing it is safe, because commands that are still needed are sent again.
       if (this.#early.size >= DELIVERY_WINDOW_COMMANDS) this.#early.clear();
       this.#early.set(previousSequence, command);
     } else {

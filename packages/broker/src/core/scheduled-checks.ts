@@ -62,7 +62,7 @@ export class ScheduledChecks {
   readonly #batchOperations: BatchOperationScheduler;
   readonly #draining: DrainingCheck;
   readonly jobQueues: JobQueueCheck;
-  /** The earliest date at which a timer or a backoff ends, and the pause before it is checked. */
+  /** The earliest due date of a timer or a job backoff, and the minimum pause that must pass before the next check. */
   #next: { readonly dueDate: number; readonly pause: Period } | undefined;
   #resting: RestingWork;
   #wasOnHold: boolean;
@@ -245,7 +245,7 @@ export class ScheduledChecks {
     else this.#passes.delete(name);
     if (due.commands.length > 0) this.outlet.write(due.commands);
     if (!hasDueDates(name)) return;
-    // Only future due dates are scheduled here, because the pass itself continues with the work that is already due.
+    // Only future due dates are scheduled here. Work that is already due is handled by the next run of the current pass.
     const { jobBackoffs, timers } = this.#state;
     this.dueAt(earlier(jobBackoffs.earliestAfter(nowMs - 1), timers.dueDates.earliestAfter(nowMs)), at);
   }
@@ -257,7 +257,10 @@ export class ScheduledChecks {
   }
 }
 
-/** Milliseconds until something is due and the pause before the next check is over; infinite if nothing will be. */
+/**
+ * Returns the milliseconds until both the due date and the end of the pause have been reached, or Infinity if nothing is
+ * scheduled.
+ */
 function restUntil(dueDate: number | undefined, pause: Period | undefined, at: Moment): number {
   if (dueDate === undefined || pause === undefined) return Infinity;
   return Math.max(dueDate - at.nowMs, pause.restMs(at));

@@ -94,8 +94,8 @@ export class ConfigurationFile implements ConfigurationStore {
   }
 
   /**
-   * Overwrites the configuration regardless of its version, because the known one may belong to another cluster or be derived
-   * from the settings. Must be called before anything subscribes to it.
+   * Overwrites the stored configuration even if that has a higher version. It may belong to another cluster or be derived from
+   * the settings, so the versions are not comparable. Call this before any listener is registered.
    */
   async replace(actual: ClusterConfiguration): Promise<void> {
     await this.#replaceIf(actual, () => true);

@@ -15,7 +15,7 @@ const FILE = 'owner.json';
 interface Owner {
   readonly clusterId: string;
   readonly brokerId: number;
-  /** A version of the configuration that lists the replica. */
+  /** The version of a cluster configuration in which this replica was assigned to this broker. */
   readonly version: number;
 }
 
@@ -53,8 +53,8 @@ export class ReplicaOwnership {
   }
 
   /**
-   * Whether a later configuration of the same cluster no longer lists the replica. The initial configuration, which comes from
-   * the settings, never counts as later.
+   * Whether the replica has been removed from this broker: the configuration belongs to the same cluster, is newer than the one
+   * in `owner.json`, and does not list the replica. The initial configuration from the settings is never newer.
    */
   async isReleased(partitionId: number, configuration: ClusterConfiguration): Promise<boolean> {
     const owner = await this.#ownerOf(partitionId);

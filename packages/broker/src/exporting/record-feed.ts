@@ -12,7 +12,10 @@ import { FeedBatch, type RecordForm } from './feed-batch.js';
 import type { OpenRecordSource, RecordSource } from './record-source.js';
 
 export interface FeedReader {
-  /** The next batch up to the committed position, or undefined when there is none yet. It may begin below the wanted record. */
+  /**
+   * Returns the next committed batch, or undefined if there is none yet. The batch may begin with records before the reader's
+   * position.
+   */
   next(committedPosition: number): Promise<FeedBatch | undefined>;
   close(): Promise<void>;
 }
@@ -21,7 +24,9 @@ export class RecordFeed {
   readonly #openSource: OpenRecordSource;
   readonly #jsonDemands = forEachFormat((format) => new JsonDemand(format));
   readonly #readers = new Set<Reader>();
-  /** A cache of consecutive batches. `#front` is the shared source, and reads the batch after the last cached one. */
+  /**
+   * A cache of consecutive batches, shared by all readers. It is extended from `#front`, which reads the next batch from the log.
+   */
   #kept: FeedBatch[] = [];
   #keptBytes = 0;
   #front: { readonly source: RecordSource; position: number } | undefined;
@@ -69,7 +74,10 @@ export class RecordFeed {
     return this.#advancing;
   }
 
-  /** Makes a reader's own source the shared source if the reader is ahead of the shared source. Returns whether it did so. */
+  /**
+   * If a reader is ahead of the log source that all readers share, its own source replaces the shared one. Returns whether that
+   * happened.
+   */
   async lead(source: RecordSource, batch: FeedBatch): Promise<boolean> {
     await this.#advancing?.catch(() => undefined);
     const old = this.#front;

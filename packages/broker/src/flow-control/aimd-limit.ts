@@ -25,7 +25,8 @@ export class AimdLimit implements ConcurrencyLimit {
   observe(sample: LatencySample): void {
     const { requestTimeoutMs, backoffRatio, minLimit, maxLimit } = this.settings;
     if (sample.latencyMs > requestTimeoutMs && !sample.hasSpareCapacity) {
-      // Exempt commands may push the number in flight above the limit. Their latency is no reason to lower the limit.
+      // Commands that are exempt from back-pressure can push the number in flight above the limit. A slow response is then not
+      // caused by too high a limit, so the limit stays.
       if (sample.inFlight > this.#limit) return;
       this.#limit = clamped(Math.floor(this.#limit * backoffRatio), minLimit, maxLimit);
     } else if (isUsed(this.#limit, sample)) {

@@ -41,13 +41,13 @@ export interface CheckpointScheduleOptions {
   readonly bytesPerCheckpoint?: number | undefined;
   /** Resolves when the log holds the position durably, rejects when it never will. */
   whenConfirmed(position: number): Promise<void>;
-  /** Appends a batch that a leader keeps open, so that no checkpoint lies within a batch. */
+  /** Appends the batch that a leader is still collecting, so that the checkpoint does not fall in the middle of a batch. */
   endBatch?(): void;
   /** Lowest position that an exporter still needs. */
   lowestExportedPosition(): number;
   /**
-   * Called when an invariant is broken, to stop a leader at once. A follower stops at its next batch, for which `appended` throws
-   * the error.
+   * Called when an invariant is broken, so that a leader can stop at once. A follower stops later, when its next call of
+   * `appended` throws the error.
    */
   onViolation?(error: InvariantError): void;
   /** Called when `isBehind` has become false. */
@@ -61,8 +61,8 @@ export class CheckpointSchedule {
   #begunPosition: number;
   #appendedBytes = 0;
   /**
-   * The position of the last compaction point. A checkpoint follows soon after it, because the leader compacts the log only as
-   * far as the checkpoints of all replicas allow.
+   * The position of the last compaction point, before which the leader wants to delete the log. The leader can do so only after
+   * every replica has a checkpoint beyond it, so one is taken soon.
    */
   #compactionPoint = 0;
   /** The lowest memory usage of the state's entities since the last checkpoint began, in bytes. */
@@ -136,7 +136,10 @@ export class CheckpointSchedule {
     return hotBytes - this.#leastHotBytes > Math.max(bytes, budgetBytes);
   }
 
-  /** Entities can be evicted only after a checkpoint. If the last one has failed or freed little, the state must grow first. */
+  /**
+   * Whether the state uses so much memory that a checkpoint is due, after which entities can be evicted. If the last checkpoint
+   * failed or freed little memory, the state must first grow by half its budget.
+   */
   #outgrowsBudget(): boolean {
     const { hotBytes, budgetBytes } = this.options.core.engine.state.tables;
     this.#leastHotBytes = Math.min(this.#leastHotBytes, hotBytes);
@@ -231,8 +234,8 @@ export class CheckpointSchedule {
 
   /**
    * Schedules the next automatic checkpoint.
-   * @param nextDelayMs the delay of the checkpoint after that. It is staggered by default, because all replicas take an
-   * unscheduled checkpoint at about the same time.
+   * @param nextDelayMs the delay from that checkpoint to the following one. By default it differs between replicas, which spreads
+   * their checkpoints out again after all have taken an unscheduled one at the same time.
    */
   #takeAfter(delayMs: number, nextDelayMs = this.#staggered(this.#periodMs)): void {
     this.#timer = this.options.runtime.after(delayMs, () => {
@@ -244,7 +247,8 @@ export class CheckpointSchedule {
 
   #takeInBackground(): void {
     if (this.#isStopped || this.#checkpointing.isRunning) return;
-    // A checkpoint cancels the rewrite of an erasure pass, so it is put off for as long as the memory allows.
+    // While an erasure is rewriting the checkpoint store, a new checkpoint would cancel that work. The checkpoint is therefore
+    // postponed until the state in memory has grown too much.
     if (this.options.checkpoints.isRewriting === true && !this.#hasGrownBy(MAX_GROWTH_DURING_REWRITE_BYTES))
       return;
     void this.takeUnasked();

@@ -1,9 +1,9 @@
 /**
- * Holds back the requests that use the latest definitions until this partition has the deployments of partition 1. Otherwise it
- * would start or evaluate an old version, or accept a start message and start nothing (ADR 120).
- *
- * A partition cannot see that it was cut off, so it probes partition 1 for commands that it lacks. A successful check
- * gives a lease, because partition 1 waits longer than that lease before it confirms a deployment without this partition.
+ * Holds back requests that use the latest definitions until this partition has received all deployments from partition 1.
+ * Otherwise it might start an old version, or accept a start message and start nothing (ADR 120).
+ * A partition cannot notice that it was cut off, so it asks partition 1 whether it has missed commands. A successful check stays
+ * valid for a lease period. That is safe, because partition 1 waits longer than the lease before it confirms a deployment that
+ * this partition has not acknowledged.
  */
 import type { CommandRequest, Runtime, Timer, ValueType } from '@grevy/protocol';
 import { probeTo } from '../core/command-exchange.js';
@@ -36,15 +36,15 @@ export interface CatchUpEvents {
 }
 
 /**
- * A running check for missed deployments. It continues after its timeout, so that requests wait only once for each outage of
- * partition 1.
+ * A running check for missed deployments. After its timeout, requests are no longer held, but the check keeps running. That
+ * prevents a new check, which would hold requests again during the same outage of partition 1.
  */
 interface Check {
   /** The sequence number of the last command that partition 1 had sent when it responded; infinite until it responds. */
   awaitedSequence: number;
   /**
-   * The time left until the check times out. The probes count it down instead of the clock, because a stalled process cannot
-   * receive a response.
+   * The time left until the check times out. It is reduced with each probe, instead of being measured by the clock. Time during
+   * which this process was stalled, and could not receive a response, thus does not count.
    */
   remainingMs: number;
   hasRequestedRetransmission: boolean;
@@ -67,10 +67,13 @@ export class DeploymentCatchUp {
     return this.#held.length >= MAX_WAITING_COMMANDS;
   }
 
-  /** Whether a request has to be held. Requests renew the lease early, so a steady flow of them never waits. */
+  /**
+   * Whether a request has to wait for a check for missed deployments. A request also starts a new check shortly before the last
+   * one expires, so under steady load no request waits.
+   */
   mustWait(valueType: ValueType): boolean {
     if (this.core.partitionId === DEPLOYMENT_PARTITION_ID || !USES_DEFINITIONS.has(valueType)) return false;
-    // A stopped partition or one without disk space rejects the request anyway, so the request need not wait.
+    // If the partition is stopped or has no disk space, it will reject the request anyway, so there is no reason to hold it.
     if (this.#isStopped || !this.core.hasDiskSpace) return false;
     const ageMs = this.runtime.monotonicMs() - this.#checkedAtMs;
     if (this.#check === undefined && ageMs >= CATCH_UP_RENEWAL_MS) {

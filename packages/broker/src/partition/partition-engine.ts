@@ -32,8 +32,9 @@ export function newPartitionEngine({
 }
 
 /**
- * Runs an empty checkpoint, because V8 treats fields that have never changed as constants. Otherwise the first real checkpoint
- * would deoptimize the code of all tables under load, which costs as much as thousands of instances.
+ * Runs an empty checkpoint to warm up V8. V8 optimizes on the assumption that fields which have never changed are constants.
+ * Without this, the first real checkpoint would change such fields and deoptimize the code of all tables, which causes a stall
+ * under load.
  */
 function passEmptyCheckpoint({ tables }: EngineState): void {
   tables.beginCheckpoint();

@@ -52,7 +52,7 @@ export class ReplicaErasure {
 async function markBehindPadding(leader: Partition, paddingBytes: number): Promise<number> {
   const { maxBatchBytes } = leader.engine.environment.limits;
   const length = Math.min(PADDING_BYTES_PER_COMMAND, Math.floor(maxBatchBytes / 2));
-  // The padding is random, so that it also fills a log file whose entries are compressed.
+  // Filler commands are written to fill up the current log file. Their content is random, so that compression cannot shrink it.
   for (let written = 0; written < paddingBytes; written += length)
     await mark(leader, randomBytes(length).toString('base64').slice(0, length));
   return mark(leader, '');

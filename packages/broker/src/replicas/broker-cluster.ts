@@ -10,7 +10,7 @@ import type { PartitionLinks } from '../partition-links.js';
 import type { OpenPartition, PartitionPort } from '../partition/partition-port.js';
 import type { StartWorker } from '../threads/partition-thread.js';
 
-/** This broker, as its cluster uses it. */
+/** The interface through which the cluster code accesses this broker. */
 export interface ClusteredBroker {
   /** The bus to the partitions that this broker leads. */
   readonly bus: Bus & CommandTarget;

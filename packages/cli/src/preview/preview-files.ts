@@ -70,7 +70,8 @@ export class PreviewFiles {
     const models = this.#found.models.filter((path) => stamps.has(path));
     const checked = await checkFiles(models);
     const files: PreviewFile[] = [];
-    // The page reads the state and the contents at any time, so both change together at the end.
+    // The page may ask for the state or the models at any time. The results are therefore collected first, and published together
+    // at the end.
     const shown = new Map<string, ShownModel>();
     for (const path of models) {
       const kind = kindOf(path);

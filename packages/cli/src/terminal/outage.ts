@@ -17,7 +17,8 @@ export function outageSentences(topology: TopologyResponse): readonly string[] {
   const { brokers, clusterSize, downBrokerIds = [] } = topology;
   if (brokers.length === 0)
     return [`The gateway reaches no broker. Either ${NO_BROKER_CAUSES}. ${LOG_ADVICE}`];
-  // Only a gRPC gateway of Grevy 1.7 or later names the brokers that are down. After scaling, their IDs cannot be inferred.
+  // Only the gRPC topology of Grevy 1.7 or later lists the brokers that are down. Otherwise only their number is reported,
+  // because broker IDs may have gaps after scaling.
   const isUnnamed = downBrokerIds.length === 0 && brokers.length < clusterSize;
   return [
     ...(isUnnamed ? [`The gateway reaches only ${brokers.length} of ${clusterSize} brokers.`] : []),
@@ -43,7 +44,7 @@ export async function diagnoseOutage(
   }
 }
 
-/** Returns what `diagnoseOutage` has found. */
+/** Returns the description of the outage that `diagnoseOutage` has found for this error, if any. */
 export function outageBehind(error: GatewayError): string | undefined {
   return outagesOfErrors.get(error);
 }

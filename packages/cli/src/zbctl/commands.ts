@@ -20,10 +20,10 @@ import { updateTimeout } from './update-timeout.js';
 import { version } from './version.js';
 import type { ZbctlCommand } from './zbctl-command.js';
 
-/** Commands of one word. */
+/** The zbctl commands that belong to no group, such as `status`. */
 export const TOP_COMMANDS: readonly ZbctlCommand[] = [deployProcess, status, version];
 
-/** Commands of two words. */
+/** The zbctl commands that consist of a group and a subcommand, such as `create instance`. */
 export const GROUPED_COMMANDS: readonly ZbctlCommand[] = [
   activateJobs,
   broadcastSignal,

@@ -152,8 +152,8 @@ export class RestCaller {
 }
 
 /**
- * Returns the name that hooks and errors use. A cancellation has the same name with or without options. See `CallName` for why
- * the cast is needed.
+ * Returns the call's name for hooks and errors. The internal call `CancelWithOptions` is reported as `CancelProcessInstance`. See
+ * `CallName` for why the cast is needed.
  */
 function publicName(name: RestCallName): CallName {
   return name === 'CancelWithOptions' ? 'CancelProcessInstance' : (name as CallName);

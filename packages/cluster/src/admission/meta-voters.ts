@@ -67,8 +67,8 @@ export class MetaVoters implements Voters {
 }
 
 /**
- * Whether a voter's name is only a placeholder with a broker's Raft ID. That happens if the broker has been down since the
- * reporting server started.
+ * Whether a voter is listed under a placeholder that contains a broker's Raft ID, instead of under its name. A NATS server uses
+ * such a placeholder for a broker that it has not seen since its own start.
  */
 function isUnidentified(name: string, brokers: readonly BrokerConfiguration[]): boolean {
   return brokers.some(({ serverName }) => name.includes(raftIdOf(serverName)));

@@ -59,8 +59,8 @@ export class JetStreamObjects {
     const filter = this.#subjectOf(folder, name);
     const purge = async (request: JsonObject): Promise<void> => {
       await this.#request('PURGE', request);
-      // The purge is repeated, because an erasure pass may be moving the object. Its copy is stored before the second purge, so
-      // the next read finds any copy that remains.
+      // An erasure pass may be storing a copy of this object at the same time. The purge is sent twice, so that such a copy has
+      // been stored before the next read, which then finds it.
       await this.#request('PURGE', request);
     };
     if (expected === undefined) await purge({ filter });

@@ -39,8 +39,8 @@ export function streamDefinition(
 }
 
 /**
- * Whether a partition has been moved or is moving. Its streams must then already exist, and creating an empty stream would hide
- * their loss.
+ * Whether a partition has been moved or is moving. The streams of such a partition already exist. If one is missing, it must not
+ * be created again, because an empty stream would hide the loss.
  */
 function hasEverMoved({ id, placement, replicas }: PartitionConfiguration): boolean {
   const firstTag = newPartition(id, [], 'ACTIVE').placement.tag;

@@ -20,8 +20,8 @@ export class CatchUp {
   ) {}
 
   /**
-   * Whether the server has caught up. This stays true if the server falls behind later, because its cluster monitors that and a
-   * restart would not help.
+   * Whether the NATS server has caught up once. The result stays true if the server later falls behind, because the cluster
+   * monitors that separately, and restarting the broker would not help.
    */
   get isDone(): boolean {
     return this.#isDone;
@@ -34,7 +34,10 @@ export class CatchUp {
     void this.#ask(this.#asking.signal);
   }
 
-  /** Stops polling, because the server runs without streams until the next `begin`. */
+  /**
+   * Stops polling and forgets whether the server had caught up. It is called when the NATS server will run without streams until
+   * the next `begin`.
+   */
   forget(): void {
     this.#asking?.abort();
     this.#asking = undefined;

@@ -89,15 +89,15 @@ export async function startOwnNats(
     throw new ClusterError('SETTINGS', otherSettingsMessage(createdWith, settings));
   }
   const configured = configuredRole(known.current, nodeId);
-  // A server without routes has no voters.
+  // A single broker needs no admission, because its NATS server has no peers and no Raft voters.
   const isAlone = clusterSize === 1;
   const isConfirmed = hasChanged(known.current) ? record.hasData : createdWith !== undefined;
   const isAdmitted =
     isAlone ||
     (isConfirmed && configured !== undefined && configured.name === (dataOwner ?? configured.name));
   const assumed = configured ?? brokerRole(settings);
-  // Until the broker is admitted, the server keeps the name under which its data was written, because the configuration file is
-  // the only record of that name.
+  // Until the broker is admitted, the NATS server keeps the name under which its data was written. That name is recorded only in
+  // the server's configuration file, and would be lost if it were overwritten.
   const role = { ...assumed, name: dataOwner ?? assumed.name };
   const onRestart = (): void => catchUp.again();
   const store = new StreamStore(directory, waiting);

@@ -69,7 +69,7 @@ export class LogCompaction {
    */
   async upTo(position: number): Promise<boolean> {
     const { snapshots, log } = this.#options;
-    // An erasure pass also has to delete the snapshots that an earlier leader has left.
+    // This method serves erasure, so it must also delete old snapshots that an earlier leader may have left behind.
     this.#hasSuperseded = true;
     await this.#next(((await snapshots.newest())?.cursor.position ?? 0) < position);
     return (await log.find('start')).position >= position && !this.#hasSuperseded;
@@ -157,11 +157,12 @@ export class LogCompaction {
   async #write(newest: StoredSnapshot | undefined): Promise<number | undefined> {
     const { log, disk, snapshots, takeCheckpoint, peers, transfers } = this.#options;
     await takeCheckpoint();
-    // The cursor is computed from the current checkpoint. It also suits a copy of a later checkpoint, which never needs more of
-    // the log.
+    // A later checkpoint may be the one that is copied below. This cursor is still valid for it, because a later checkpoint never
+    // needs older records.
     const cursor = await log.find(neededPosition(disk.checkpoints));
     if (cursor.position <= (newest?.cursor.position ?? 0)) return undefined;
-    // A replica that downloads a snapshot needs the log after it, so a newer snapshot would free nothing.
+    // No snapshot is taken while a replica downloads an older one. That replica needs the log from the older snapshot on, so the
+    // log could not be compacted anyway.
     if (this.#stopped.signal.aborted || peers.areDownloading) return undefined;
     const bytes = disk.checkpoints.usedBytes ?? disk.checkpoints.sizeBytes;
     await this.#requireSpace(bytes, bytes);

@@ -189,8 +189,8 @@ export class ReplicaExporting {
   operate(kind: ExportingOperation['kind']): Promise<void> {
     return this.#inTurn(async () => {
       const { directory } = this.#options;
-      // The pause file is written here, because both exporter groups are closed while a follower's read model is being replaced.
-      // They read the file when they open.
+      // The pause is saved to its file here, instead of by the exporters, because they may all be closed while a follower's read
+      // model is being replaced. They read the file when they open again.
       if (directory !== undefined) await writePauseFile(directory, PHASE_AFTER[kind]);
       this.#phase = PHASE_AFTER[kind];
       for (const director of [this.#own, this.#led]) await director?.operate(kind);
@@ -270,8 +270,8 @@ export class ReplicaExporting {
     invariant((isForEachReplica ? this.#own : this.#led) === undefined, 'Exporters must not be open twice');
     const { log, settings, directory, logger, runtime } = this.#options;
     const { partitionId } = log;
-    // A new exporter's lag is counted from the start of the compacted log. That start is read only once, because later
-    // compactions remove only records that the exporter has exported.
+    // A new exporter's lag is measured from the oldest record that the log still has. That position is read only once, because
+    // later compactions remove only records that the exporter has exported.
     const extent = { firstPosition: (await log.find('start')).position + 1, fill: 0 };
     const director = await ExporterDirector.open({
       partitionId,
@@ -280,8 +280,8 @@ export class ReplicaExporting {
         openSource: followedRecords(log, passedPosition),
         positions,
         partitionDirectory: directory,
-        // Uncaught errors are confined for users' exporters, where they would crash one leader after the other. The replica's own
-        // exporters are built in and do not need that.
+        // An uncaught error in a user's exporter must not end the process, because it would then crash each new leader in turn.
+        // The replica's own exporters are built in, and need no such protection.
         confinesErrors: !isForEachReplica,
       },
       exporters: this.#specs(isForEachReplica),

@@ -2,8 +2,8 @@
 import type { PartitionHeartbeat, Pauses } from './node-heartbeat.js';
 
 /**
- * Whether the replica could take over from the leader. A transfer must not start or end a pause that an operator has set on one
- * replica only.
+ * Whether the replica could take over from the leader. It must be healthy and caught up. It must also have the same pauses as the
+ * leader, so that the transfer neither starts nor ends a pause.
  */
 export function couldLead(replica: PartitionHeartbeat, pausesOfLeader: Pauses): boolean {
   return (

@@ -15,7 +15,9 @@ export class KeepAlive {
   /** The computation that is blocking the thread; undefined once the event loop has run again. */
   #computation: { readonly startedMs: number; lastSignMs: number } | undefined;
 
-  /** @param sendSignsOfLife must not depend on the event loop */
+  /**
+   * @param sendSignsOfLife sends the heartbeats. It must work synchronously, because the event loop is blocked when it is called.
+   */
   constructor(
     private readonly platform: Runtime,
     private readonly sendSignsOfLife: () => void,

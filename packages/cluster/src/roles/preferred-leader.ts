@@ -1,6 +1,7 @@
 /**
- * Decides when a leader steps down for the preferred replica after a change of the cluster. Priorities change one step at a time,
- * so the leader waits for the partition's last step, and clients see at most one pause.
+ * Decides when a leader steps down in favour of the preferred replica after the cluster was reconfigured. A reconfiguration
+ * changes the replicas' priorities in several steps. The leader waits for the last one, so that clients see at most one
+ * leadership transfer.
  */
 import type { PartitionHeartbeat } from './node-heartbeat.js';
 import type { ReplicaSet } from './replica-set.js';
@@ -27,8 +28,8 @@ export class PreferredLeader {
   }
 
   /**
-   * The leader calls this with a follower's heartbeat.
-   * @returns whether to transfer the leadership to that follower, which is true once for each change
+   * Decides from a follower's heartbeat whether the leader should transfer its leadership to that follower. It returns true at
+   * most once after each change of the cluster's configuration.
    */
   takeTransferTo(nodeId: number, { isCaughtUp, isUnhealthy }: PartitionHeartbeat): boolean {
     if (!this.#isTransferDue || nodeId !== this.#preferred || this.replicas.isChanging) return false;

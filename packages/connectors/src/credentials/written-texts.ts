@@ -1,9 +1,8 @@
 /**
- * The texts that a model itself writes into an input, whatever its variables are (ADR 157). A job has only the value of a
- * mapping, so the mapping is traced through the mappings and scripts that define the names in it:
- *
- *   ="https://erp.example/orders/" + id     https://erp.example/orders/?
- *   =if isTest then "http://test" else url  http://test, and ?
+ * Determines which texts a model itself can write into a connector's input, whatever values its variables have (ADR 157). The
+ * input mapping is traced back through earlier mappings and scripts, and `?` stands for text that comes from a variable. For
+ * example, `="https://erp.example/orders/" + id` gives `https://erp.example/orders/?`, and `=if isTest then "http://test" else
+ * url` gives both `http://test` and `?`.
  */
 import { type Node, readExpression } from '@grevy/feel/syntax';
 import type { InputMapping } from '../gateway/deployed-model.js';
@@ -11,7 +10,7 @@ import { MAX_TRACED_CHARACTERS, MAX_TRACED_TEXTS } from '../limits.js';
 
 type Path = readonly string[];
 
-/** Gives the texts at a path that begins with the name of a variable. */
+/** A function that returns the texts that a variable, or a field of it, may contain. The path begins with the variable's name. */
 type Scope = (path: Path) => readonly string[];
 
 /**

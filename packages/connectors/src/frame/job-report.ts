@@ -77,8 +77,8 @@ export class JobReporter {
       // Check that a custom connector's result is JSON. Unlike `jsonText`, this call rejects a promise or a Map.
       if (!isBuiltIn) EXACT_JSON.stringify(parts);
       response = parts.response === undefined ? undefined : this.#masked(parts.response);
-      // A `Completion` is not marked as untrusted here. The agent marks its language model's answers itself, because its memory
-      // also has trusted documents from the BPMN model.
+      // The result of a built-in connector is marked as untrusted, except for an agent's `Completion`. That also contains trusted
+      // documents from the BPMN model, so the agent itself marks only the language model's answers.
       if (response !== undefined && isBuiltIn && !(outcome instanceof Completion))
         response = markUntrusted(response);
       output = response === undefined ? undefined : outputOf(this.headers, response, this.runtime);
@@ -220,7 +220,7 @@ function decisionOf(result: JsonValue, mask: UsedSecrets['mask']): JobReport | u
   }
   const decision = readDecision(result, 'errorExpression');
   if (decision.errorType === 'ignoreError') return { kind: 'completed', variables: decision.variables };
-  // The message is masked, because it may quote a response, in which only credentials and no other secrets have been masked.
+  // The message may quote the response. Only credentials were masked in the response, so the other secrets are masked here.
   const message = mask.text(decision.errorMessage).slice(0, MAX_ERROR_MESSAGE_CHARACTERS);
   if (decision.errorType === 'bpmnError') {
     const { errorCode } = decision;

@@ -9,7 +9,7 @@ import { TYPE_KEY } from '../gateway/untrusted-documents.js';
 import { jsonText } from '../json.js';
 import { isAcceptance, type Verdict } from './event-reader.js';
 
-/** The id and the store of every draft. */
+/** The placeholder for the document ID and the store ID of a document that is not stored yet. */
 const DRAFT_ID = 'grevy-draft';
 
 /** The reference that the document would get, as far as an activation condition can test it. */

@@ -21,13 +21,16 @@ export const INVALID_ELEMENT = 'INVALID_ELEMENT';
 export interface EventOptions {
   /** Extra variables for the activation condition, the correlation key and the message id. The event's own fields win. */
   readonly variables?: JsonObject;
-  /** The data from which the result is computed, if the result must not contain all of the event. */
+  /**
+   * The event without the data that must not be stored, such as credentials. If it is set, the result variables are computed from
+   * it.
+   */
   readonly storedEvent?: JsonValue;
   /** The message's time to live if the element has no `messageTtl`. */
   readonly defaultTimeToLiveMs?: number;
   /**
-   * Set for a source that may repeat the event. The event is then always published, with this message id unless the element has
-   * its own.
+   * Set if the source may deliver the same event twice. The event is then always published as a message, so that its ID detects
+   * the duplicate. `messageId` is used unless the element defines its own.
    */
   readonly repetition?: { readonly messageId: string; readonly timeToLiveOfStartMs: number };
   /** Set if the event has draft documents. It stores the documents, and returns the event with their real references. */

@@ -1,4 +1,4 @@
-/** The commands that the scheduler treats differently (ADR 266). */
+/** Classifies commands for the scheduler, which decides in which order waiting commands are processed (ADR 266). */
 import type { AnyRecord } from '@grevy/protocol';
 
 /**

@@ -29,7 +29,10 @@ export class StartGraph {
   }
 }
 
-/** Removes the edges of definitions that nothing starts, until only the cycles and their successors are left. */
+/**
+ * Returns the definitions that are part of a cycle of starts, or that such a cycle starts. It finds them by repeatedly removing
+ * the edges of definitions that no other edge starts.
+ */
 function fedByCycle(edges: readonly StartEdge[]): ReadonlySet<Key> {
   const started = new Set(edges.map(({ to }) => to));
   const left = edges.filter(({ from }) => started.has(from));

@@ -1,14 +1,17 @@
-/** Says which parts of a copy come from which parts of other variables (spec 13 §9.7). */
+/**
+ * Describes how the parts of a mapped variable depend on parts of other variables (spec 13 §9.7). A "copy" is such a mapped
+ * variable, and a "link" is one dependency.
+ */
 import { type Expression, leavesOf, type MappedTarget, mappedTargetsOf } from '@grevy/bpmn';
 import { memoize } from '@grevy/protocol';
 import { isWithin, type PathStep, type VariablePath } from '@grevy/protocol/variable-path';
 
 export interface Link {
-  /** The path of the linked part inside the copy. */
+  /** The path within the mapped variable at which the source's value ends up. */
   readonly at: readonly PathStep[];
-  /** A variable that the copy sees, or a part of it. An earlier copy of the same element counts as a variable. */
+  /** The variable, or the part of one, that the mapping reads. It may be the target of an earlier mapping of the same element. */
   readonly source: VariablePath;
-  /** Whether the value is passed unchanged. */
+  /** Whether the expression passes the source's value on unchanged, instead of computing something from it. */
   readonly passes: boolean;
   /** Whether the name occurs in a filter, where it may be a field of the item rather than a variable. */
   readonly isInFilter: boolean;
@@ -39,7 +42,7 @@ export const linksOfTarget = memoize((target: MappedTarget): readonly Link[] => 
         add({ at, source: [name, ...fields], passes: leaf.passes === read, isInFilter, isCounted });
         continue;
       }
-      // This read refers to an earlier field of the same context, so it inherits the links of that field.
+      // The expression reads an earlier entry of the same context, so it depends on the same source variables as that entry.
       for (const earlier of [...links.values()])
         if (overlap(earlier.at, fields)) add({ ...earlier, at, passes: false });
     }
@@ -63,7 +66,8 @@ export function overlap(one: readonly PathStep[], other: readonly PathStep[]): b
  */
 export function partThrough({ at, source, passes, isCounted }: Link, part: Part): Part | undefined {
   const { path } = part;
-  // In FEEL, a field of a list is the list of that field in all items.
+  // In FEEL, `list.field` is the list of that field of every item. The list indexes in the path are therefore collected, because
+  // they apply to the result too.
   const positions: PathStep[] = [];
   let next = 0;
   for (const field of source.slice(1)) {
@@ -80,8 +84,8 @@ export function partThrough({ at, source, passes, isCounted }: Link, part: Part)
 }
 
 /**
- * Maps a path in a link's copy back to the source path that it is computed from, or to undefined if the link does not write that
- * path.
+ * Given a path in a mapped variable, returns the path of the source variable from which that value is computed. Returns undefined
+ * if this link does not write the given path.
  */
 export function sourceThrough(link: Link, path: readonly PathStep[]): VariablePath | undefined {
   if (!overlap(link.at, path)) return undefined;

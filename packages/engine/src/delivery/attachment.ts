@@ -21,7 +21,10 @@ const attachment = object((field) => ({
   sent: field.listOf(outboxEntry),
   /** Sent commands that need not be kept any longer. */
   truncated: field.listOf(truncation),
-  /** The position of the oldest postponed command that the batch beginning with this record overtakes (ADR 266). */
+  /**
+   * It is set on the first record of a batch that is processed ahead of postponed commands, and is the position of the oldest of
+   * those commands (ADR 266).
+   */
   overtakenPosition: field.long(0, STORED_ONLY_SINCE_1_1),
 }));
 export type Attachment = Infer<typeof attachment>;

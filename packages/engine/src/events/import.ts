@@ -44,8 +44,8 @@ function keepReceipt({ imports }: EngineState, key: Key, hash: string): void {
 }
 
 /**
- * Raises the highest version number of an id to that of a deleted version. The handler has checked that it is higher than any
- * other.
+ * Sets the highest version number of a process, form or resource to that of an imported deleted version. The command handler has
+ * already checked that this number is the highest.
  */
 function raiseVersion(
   state: EngineState,
@@ -54,7 +54,8 @@ function raiseVersion(
   const name = tenantScoped(tenantId, id);
   if (resourceType === 'PROCESS') {
     const versions = state.processVersions.get(name) ?? processVersions.create({});
-    // The checksum is cleared, as when the latest version is deleted, so that no deployed file counts as a duplicate.
+    // The checksum of the latest version is cleared, as a deletion would do. The next deployment of this process is then never
+    // taken for a duplicate.
     state.processVersions.put(name, { ...versions, highestVersion: version, latestChecksum: NO_BYTES });
     return;
   }

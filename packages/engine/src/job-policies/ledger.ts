@@ -1,8 +1,7 @@
 /**
- * How the coordinator shares out the permits of a policy (spec 38 §4).
- *
- * A granted permit counts against both limits until a report says what became of it. So a late report can only make the
- * coordinator grant too little.
+ * The ledger with which the coordinating partition distributes a job policy's permits among the partitions (spec 38 §4). A
+ * granted permit counts against both the concurrency limit and the rate limit until its partition reports whether it was used. A
+ * late report can therefore only cause too few grants, never too many.
  */
 import type { JobPolicyValue, PermitBalance, PermitLedger } from '@grevy/protocol';
 import { RATE_BUCKETS } from '../limits.js';
@@ -37,8 +36,8 @@ export function withReport(
 }
 
 /**
- * Removes one activation from the rate count. It is subtracted from the first report after the activation, which has counted it.
- * Nothing is refunded once its rate period is over.
+ * Takes one job activation off the count of a rate limit. Activations are counted by the report that announced them, so the first
+ * report at or after `activationMs` is decremented. Nothing changes if the activation is older than the rate period.
  */
 export function withRefund(
   ledger: PermitLedger,

@@ -22,7 +22,7 @@ export function dropIfBanned(processing: Processing, command: AnyRecord): boolea
   const processInstanceKey = bannableInstanceOf(command);
   if (processInstanceKey === undefined || !state.isBanned(processInstanceKey)) return false;
   if (!processing.hasRequest) return !passesBan(state, command);
-  // A handler with permission checks rejects the request itself, after it has checked the sender's tenants and permissions.
+  // If the command's handler checks permissions, it also checks the ban, and does so after the tenant and permission checks.
   if (handlerOf(command)?.comparesPermissions === true) return false;
   processing.rejectWith(bannedRejection(processInstanceKey));
   return true;
@@ -51,8 +51,8 @@ function passesBan(state: EngineState, { valueType, intent, value }: AnyRecord):
 }
 
 /**
- * Returns the instance whose ban applies to a command. A start timer has none, although it names the instance that it started
- * last.
+ * Returns the process instance that a command belongs to, for the purpose of banning. The trigger of a start timer belongs to no
+ * instance, although its record names the instance that the timer started last.
  */
 export function bannableInstanceOf(command: AnyRecord): Key | undefined {
   const isOfStartTimer = command.valueType === 'TIMER' && command.value.elementInstanceKey === NO_KEY;

@@ -53,7 +53,7 @@ export interface AwaitedResult {
   /** The value type of the client's command. */
   readonly valueType: ValueType;
   readonly fetchVariables: readonly string[];
-  /** The response, if it is known already and only waits for later batches. */
+  /** The response, if it is already known but must not be sent until later batches have been processed. */
   readonly response?: ResponseRecord | undefined;
   /** The earlier requests that this request has repeated, oldest first. Their clients may still be waiting. */
   readonly earlierWaits?: readonly Wait[] | undefined;
@@ -247,7 +247,10 @@ export class Processing {
     if (this.hasRequest) this.respondRejected(rejectionType, reason);
   }
 
-  /** Appends the rejection of a command other than the current one, for a guard inside incident resolution (spec 10 §6). */
+  /**
+   * Appends the rejection of a command other than the current one. Resolving an incident uses this when a precondition of the
+   * retried command fails (spec 10 §6).
+   */
   rejectAs<V extends ValueType>(
     valueType: V,
     intent: IntentOf<V>,

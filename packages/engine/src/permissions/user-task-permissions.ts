@@ -15,8 +15,8 @@ import { type NeededPermission, onProcess } from './guarded.js';
 export type UserTaskChange = 'UPDATE' | 'CLAIM' | 'COMPLETE';
 
 /**
- * Returns the permission that a change of a task needs: `UPDATE_USER_TASK` on the process, or none if a narrower permission
- * covers it.
+ * Returns the permissions that the sender still needs to change a task. The list is empty if a task-specific permission already
+ * allows the change, and otherwise has `UPDATE_USER_TASK` on the process.
  */
 export function toChangeUserTask(
   change: UserTaskChange,

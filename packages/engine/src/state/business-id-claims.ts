@@ -63,8 +63,8 @@ export class BusinessIdClaims {
   }
 
   /**
-   * Returns the pending claims that lock a correlation key. A claim locks its message's key until the reply arrives, as the
-   * instance will.
+   * Returns the pending claims that lock a correlation key. While a start message waits for the reply to its claim, its
+   * correlation key is locked, just as it will be by the started instance.
    */
   locking(correlationKey: string): readonly BusinessIdClaimValue[] {
     if (this.own.size === 0 || correlationKey === '') return [];

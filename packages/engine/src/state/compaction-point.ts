@@ -1,4 +1,7 @@
-/** The newest compaction point of the log. New records must not refer to a record before it (ADR 278). */
+/**
+ * Stores the newest compaction point, a position before which the log may be deleted. New records must therefore not refer to
+ * earlier records (ADR 278).
+ */
 import { VALUE_TYPES, type ValueOf } from '@grevy/protocol';
 import { entityCodec } from './entity-codec.js';
 import type { StringTable } from './table/string-table.js';

@@ -7,6 +7,6 @@ import { object, STORED_ONLY_SINCE_1_1 } from '@grevy/protocol/schema';
 
 export const deletedResource = object((field) => ({
   resourceKey: field.key(),
-  /** The row is needed until the distribution with this key and all earlier ones have finished. */
+  /** The key of a command distribution. This row is kept until that distribution and all earlier ones have finished. */
   distributionKey: field.key(NO_KEY, STORED_ONLY_SINCE_1_1),
 }));

@@ -395,7 +395,7 @@ export class EngineState {
 
   processByVersion(bpmnProcessId: string, version: number, tenantId: string): ProcessDefinition | undefined {
     const keys = this.processVersions.get(tenantScoped(tenantId, bpmnProcessId))?.keys ?? [];
-    // The keys ascend by version, and deleted versions leave gaps.
+    // The keys are sorted by version. A binary search is needed, because deleted versions leave gaps in the numbers.
     for (let low = 0, high = keys.length; low < high;) {
       const middle = (low + high) >>> 1;
       const definition = this.processDefinitions.getOrThrow(keys[middle] ?? NO_KEY);

@@ -17,12 +17,13 @@ interface Passed {
 type GroupOf = (message: MessageValue) => string | undefined;
 
 /**
- * Divides each group of messages, such as an address, into subgroups by the processes that have received them, oldest message
- * first.
+ * An index of buffered messages. It groups them by a key such as their name and correlation key, and subdivides each group by the
+ * set of processes that have received the message. Each subgroup is sorted oldest first.
  */
 export class MessagesByAddress extends GroupHeadsIndex<BufferedMessage> {
   /**
-   * Caches the expired prefix of each subgroup, because many expired messages may await removal, and should be scanned only once.
+   * For each subgroup, the key below which all messages are known to have expired. Many expired messages may await removal, and
+   * this cache avoids scanning them again.
    */
   readonly #passed = new Map<string, Passed>();
 
@@ -66,13 +67,16 @@ export class MessagesByAddress extends GroupHeadsIndex<BufferedMessage> {
     return aliveKey;
   }
 
-  /** Returns the keys of the messages in the subgroup of `message`, which the same processes have received. */
+  /** Returns the keys of the messages that have the same address as `message`, and have been received by the same processes. */
   keysBeside(message: BufferedMessage): readonly number[] {
     const place = placeOf(this.#groupOf, message, 0);
     return place === undefined ? [] : [...this.keysOf(place.group, place.subgroup, 0)];
   }
 
-  /** Indexes a message, and drops its subgroup's cached expired prefix if the message falls inside that prefix. */
+  /**
+   * Adds a message to the index. If the message lies in the range that is cached as expired for its subgroup, that cache entry is
+   * dropped.
+   */
   override added(key: number, message: BufferedMessage): void {
     super.added(key, message);
     const added = this.#passed.size === 0 ? undefined : placeOf(this.#groupOf, message, key);

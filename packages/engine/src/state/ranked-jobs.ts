@@ -1,7 +1,8 @@
 /**
- * The index of the jobs that have a priority or a lease, or are in a job queue (spec 36 §3, spec 38 §3). A queue has a subgroup for
- * each element, so a poll skips all jobs that a policy holds back there in one step. It also indexes its activated jobs.
- * Jobs with counted timeouts have such subgroups too, so that a poll can skip the last attempts (spec 38 §2).
+ * The index of the jobs that have a priority or a lease, or are in a job queue (spec 36 §3, spec 38 §3). A queue's jobs are
+ * grouped by element, so that a poll can skip all jobs that a policy blocks at one element in a single step. Jobs that have timed
+ * out are grouped in the same way, so that a poll can skip those on their last attempt (spec 38 §2). A queue's activated jobs are
+ * indexed too.
  */
 import { activatableGroup, type Job } from './job.js';
 import { GroupHeadsIndex, type GroupPlace } from './table/group-heads-index.js';

@@ -27,7 +27,7 @@ export function sharedModel(definition: ValueOf<'PROCESS'>): ExecutableProcess {
   const name = `${bpmnProcessId} ${semanticsLevel} ${runsUserTasksAsJobs} ${checksum.join()}`;
   const known = models.get(name);
   const used = known?.process.deref();
-  // The bytes are compared too, because a user could deploy two resources with the same checksum.
+  // The bytes are compared too, because a user could craft two different resources that have the same checksum.
   if (known !== undefined && used !== undefined && areEqual(known.resource, resource)) return used;
   const process = read(definition);
   models.set(name, { resource, process: new WeakRef(process) });

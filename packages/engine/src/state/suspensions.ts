@@ -52,7 +52,10 @@ export class Suspensions {
     return this.table.size > 0 && this.table.has(processInstanceKey);
   }
 
-  /** Whether the instance is suspended although no client has asked for that. It then must not miss a message or signal. */
+  /**
+   * Whether the instance is suspended only internally, while a migration or modification is applied in parts. No client has asked
+   * for that suspension, so the instance must not miss a message or signal.
+   */
   isOnlyForRepair(processInstanceKey: Key): boolean {
     return this.repairs.size > 0 && this.repairs.get(processInstanceKey)?.wasSuspended === false;
   }

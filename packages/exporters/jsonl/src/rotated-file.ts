@@ -96,8 +96,8 @@ async function numbersBeside(path: string): Promise<readonly number[]> {
 }
 
 /**
- * Returns up to `count` of the numbers whose files contain records. Other files do not belong to the exporter, and are never
- * deleted.
+ * Returns the suffix numbers of the newest `count` rotated files. A numbered file that contains no records is skipped, because it
+ * does not belong to the exporter and must never be deleted.
  */
 async function newestRotations(
   path: string,

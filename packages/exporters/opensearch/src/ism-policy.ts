@@ -130,7 +130,10 @@ export class IsmPolicy implements RetentionPolicy {
   }
 }
 
-/** Returns the parts of a policy that can be compared, because the server adds defaults and timestamps to the rest. */
+/**
+ * Returns the parts of a policy that are compared to detect a change. Whole policies cannot be compared, because the server adds
+ * defaults and timestamps.
+ */
 function summaryOf({ description, states, ism_template: templates }: Policy): object {
   const ages = states?.flatMap(({ transitions = [] }) =>
     transitions.map(({ conditions }) => conditions?.min_index_age),
@@ -143,8 +146,8 @@ function patternsOf(templates: Policy['ism_template']): string[] {
 }
 
 /**
- * Returns the policy's ISM templates for exporters with other prefixes. They may share the policy, and their new indices must
- * still get it.
+ * Returns the stored policy's ISM templates, without this exporter's index patterns. Exporters with other index prefixes may
+ * share the policy, so their templates must survive when this exporter updates it.
  */
 function templatesOfOthers(
   { configuration }: ServerPreparation,

@@ -37,8 +37,8 @@ function applySteps(base: FeelValue, steps: readonly Step[], scope: Scope, from:
 }
 
 /**
- * Compiles a chain that begins with a variable, such as `a.b.c`. If the variable is missing, the paths that directly follow it
- * add no further warnings.
+ * Compiles a chain that begins with a variable, such as `a.b.c`. If `a` is missing, only that is reported, without further
+ * warnings for `b` and `c`.
  */
 function compileQualifiedName(name: string, nodes: readonly ChainStep[], steps: readonly Step[]): Evaluator {
   const firstFilter = nodes.findIndex((step) => step.kind === 'filter');
@@ -53,8 +53,8 @@ function compileQualifiedName(name: string, nodes: readonly ChainStep[], steps: 
   return (scope) => {
     const mark = heldBytes();
     const variable = readVariable(name, scope);
-    // Reading `partial` copies a list. That memory can be released, because the result of a filter or path does not refer to the
-    // copy.
+    // Reading the loop variable `partial` copies a list, which is charged to the memory budget. The charge is released, because
+    // the result of a filter or path does not keep the copy.
     release(mark);
     return variable === undefined
       ? applySteps(null, steps, scope, pathLength)
@@ -86,7 +86,8 @@ function compileSelection(filter: Node, compile: Compile): Selection {
   const evaluate = compile(filter);
   const perItem: Selection = (list, scope) => filterItems(list, scope, evaluate);
   if (readsItemsOnly(filter)) return perItem;
-  // The filter may be an index, so it is first evaluated once without an item. The warnings of that evaluation are kept.
+  // The expression in brackets may be an index, as in `list[n]`, so it is first evaluated once without an item. Warnings from
+  // that evaluation are reported too.
   return (list, scope) => {
     scope.state.spend(1);
     const index = evaluate(scope);

@@ -30,7 +30,10 @@ type RepeatSet = Extract<Instruction, { op: 'repeat set' }>;
 type LoopTest = Extract<Instruction, { op: 'loop test' }>;
 
 const FAIL = -1;
-/** The last number of an ordinary choice on the stack. Any other value is the retry state of a `repeat set` instruction. */
+/**
+ * Marks a backtracking entry as an ordinary choice. It is stored in the entry's fourth slot, where a `repeat set` instruction
+ * stores its retry state.
+ */
 const PLAIN = -1;
 const CHOICE_SIZE = 4;
 
@@ -54,7 +57,8 @@ export class Matcher {
     private readonly text: string,
   ) {
     this.#registers = new Int32Array(program.registerCount);
-    // A search is charged only when it has ended, so the extra steps for a long text must fit into the budget.
+    // A long text gets a higher step limit, but only as far as the remaining budget allows. The budget is charged only after the
+    // search, so it could not stop the search itself.
     const affordable = (currentBudget()?.steps ?? 0) / STEPS.regexStep;
     this.#maxSteps = Math.max(
       MAX_STEPS,
@@ -76,7 +80,7 @@ export class Matcher {
   find(from: number): Groups | undefined {
     const { text, program } = this;
     for (let start = from; start <= text.length; start++) {
-      // A search does not begin within a surrogate pair that it comes across.
+      // A match must not begin between the two halves of a surrogate pair, unless the caller starts the search there.
       if (
         start > from &&
         isLowSurrogate(text.charCodeAt(start)) &&

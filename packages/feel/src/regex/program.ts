@@ -41,11 +41,14 @@ export type Instruction =
   | { readonly op: 'mark'; readonly register: number }
   /** Discards the choices that were opened since the `mark` instruction. */
   | { readonly op: 'cut'; readonly register: number }
-  /** Works like `cut`, and also returns to the position of the mark. */
+  /** Discards choices like `cut`, and also moves back to the text position that `mark` has saved. */
   | { readonly op: 'cut and return'; readonly register: number }
   /** Works like `cut`, and then fails. */
   | { readonly op: 'cut and fail'; readonly register: number }
-  /** Tries each position from `min` to `max` units before the mark, the nearest first. */
+  /**
+   * Starts a lookbehind. It tries each start position from `min` to `max` code units before the position that `mark` has saved,
+   * the nearest first.
+   */
   | { readonly op: 'step back'; readonly register: number; readonly min: number; readonly max: number }
   /** Fails unless at the position of the mark. */
   | { readonly op: 'at mark'; readonly register: number }

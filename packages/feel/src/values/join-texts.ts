@@ -22,7 +22,7 @@ export function joinTexts<Item>(
     chargeString(text.length + separator.length);
     texts.push(text);
   }
-  // The memory is released here, because the caller that keeps the result is charged for it.
+  // The memory that was charged for the parts is released. The caller is charged for the joined text if it keeps it.
   release(mark);
   return texts.join(separator);
 }

@@ -89,8 +89,8 @@ export function usernameInClaims(claims: object): string | undefined {
 }
 
 /**
- * Whether the token has the scope `openid`, which suggests a person. Some providers grant it to clients too, so it may decide the
- * name in a record, but never rights.
+ * Whether the token has the scope `openid`, which suggests that it belongs to a person. Some providers grant this scope to
+ * clients too. The result may therefore choose the name that is recorded for the caller, but must never affect permissions.
  */
 function hasScopeOfSignIn(claims: object): boolean {
   const scopes = ['scope', 'scp'].flatMap((name) => textsInClaim(claims, name));

@@ -110,7 +110,8 @@ export function editsOf(
   services: CommandServices,
 ): readonly VariableEdit[] {
   const { settings } = services;
-  // Brokers before 1.7 cannot only compare, so until all are upgraded, such an edit writes the expected value back.
+  // Brokers before 1.7 do not support edits that compare without writing. Until all are upgraded, such an edit writes the
+  // expected value back.
   const mayCompare = hasLevel(services, FEATURE_LEVELS.GREVY_1_7);
   return edits.map(({ path, value, expected, scopeKey, comparesOnly }) => {
     const text = canonical(value, path);

@@ -56,7 +56,8 @@ function send(
   return commands
     .sendTo(CLOCK_PARTITION, { valueType: 'CLOCK', intent, key: NO_KEY, value }, caller)
     .catch((error: unknown) => {
-      // Only the broker knows whether its clock is controlled.
+      // The broker rejects the command with INVALID_STATE if its clock is not controlled. The gateway cannot check that setting
+      // itself.
       const isUncontrolled = error instanceof RejectionError && error.rejectionType === 'INVALID_STATE';
       throw isUncontrolled ? permissionDenied(error.reason) : error;
     });

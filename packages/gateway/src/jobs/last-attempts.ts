@@ -15,7 +15,7 @@ export type HoldAlone = (jobKey: Key) => void;
 export class LastAttempts {
   /** The last attempt that each worker holds, keyed by `workerIdOf`. */
   readonly #held = new Map<string, HeldJob>();
-  /** The workers for which a round is running that may bring a last attempt. */
+  /** The workers that have a running activation round which is allowed to fetch a last attempt. */
   readonly #asking = new Set<string>();
   #isClosed = false;
 
@@ -35,7 +35,8 @@ export class LastAttempts {
   }
 
   /**
-   * Runs an activation round, and allows only one round per worker to fetch a last attempt.
+   * Runs a round of job activation. A worker may hold only one last attempt (a job whose next timeout raises an incident), so
+   * only one of its rounds at a time may fetch one.
    * @param round is called with undefined if it must skip last attempts
    */
   async during<Result>(

@@ -46,7 +46,9 @@ export class StreamFeeds {
     this.#countPoll(request, 1);
   }
 
-  /** Runs a round of a worker's own poll. */
+  /**
+   * Runs an activation round for a worker's poll. If the same jobs are also streamed, the round runs through the streams' feed.
+   */
   runBesideStreams(poll: Poll): Promise<RoundResult> {
     return this.feedOf(poll.request)?.runOwnPoll(poll) ?? this.dependencies.runRound(poll);
   }

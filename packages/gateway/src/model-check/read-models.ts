@@ -42,7 +42,7 @@ export function readModels(files: readonly LocalFile[], runtime: FeelRuntime): r
     const { resource, rejection } = results[index] ?? results.at(-1) ?? {};
     if (resource !== undefined) return { ...file, resource, problems: [], isOverBudget: false };
     const isOverBudget = rejection instanceof ResourceOverBudget;
-    // A file that only shares an id with another one can be read alone.
+    // The file is read again on its own. That succeeds if it was rejected only because another file has the same ID.
     const alone = isOverBudget ? undefined : read([file])[0]?.resource;
     return { ...file, resource: alone, problems: rejection?.problems ?? [], isOverBudget };
   });

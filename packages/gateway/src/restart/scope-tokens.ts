@@ -47,7 +47,9 @@ export class SourceRuns {
       for (const target of targetsOf(element).filter((each) => !isJoin(each))) {
         const runs = this.of(key, target.id);
         if (!isChoice) sent.set(target, (sent.get(target) ?? 0) + completed);
-        // For a gateway, the history counts the taken flows only per instance and not per scope, so compare the totals.
+        // After an exclusive or inclusive gateway, a token is in transit if the target's incoming flows were taken more often
+        // than the target was activated. Totals are compared, because the history counts taken flows per instance and not per
+        // scope.
         const hasMissed = isChoice
           ? lastCompletion > (runs?.lastActivation ?? 0) &&
             this.#taken(target.incoming) > this.#activations(target.id)
@@ -82,7 +84,8 @@ export class SourceRuns {
   #tokensOn({ id, target }: SequenceFlow, fired: ElementRuns | undefined): number | undefined {
     const { taken = 0, since = 0 } = this.#flows.get(id) ?? {};
     if (fired === undefined) return taken;
-    // A client may have activated the join without tokens.
+    // Each activation of a parallel join consumes one token from this flow. If there were more activations than tokens, a client
+    // has activated the join directly, and the number of waiting tokens is unknown.
     if (target.elementType === 'PARALLEL_GATEWAY')
       return taken < fired.activated ? undefined : taken - fired.activated;
     if (since > fired.lastActivation) return taken;

@@ -26,8 +26,8 @@ interface MaskedReport {
 }
 
 /**
- * A mask that removes all text, for a job that has ended and whose secrets are unknown. The partition rejects such a report, but
- * logs it first.
+ * A mask that removes all text from a worker's report. It is used if the job has already ended, so that its secrets are unknown.
+ * The partition will reject the report, but only after writing it to the log.
  */
 const WITHOUT_TEXT: Mask = {
   message: () => '',
@@ -83,7 +83,8 @@ export class ReportMasks {
     const secrets = await Promise.all(
       value.secretNames.map((name) => this.store.recentValues(name, value.tenantId)),
     );
-    // An unreadable secret does not block an operator, who never received the values and must be able to end such a job.
+    // If a secret cannot be read, the report cannot be masked, and is rejected. An operator's report is accepted anyway, because
+    // an operator never received the secret, and must be able to end the job.
     const mayHaveValues = value.wasJobActivated && ignoresLease !== true;
     if (mayHaveValues && secrets.some((values) => values.length === 0)) throw secretOfJobUnreadable();
     return new ReportMask(secrets.flat());

@@ -195,7 +195,7 @@ export class CompletenessCheck {
       const element = this.#resources.element(value);
       if (element === undefined) continue;
       (state === 'ELEMENT_ACTIVATING' ? entered : active).push(element);
-      // A scope subscribes when its start event completes.
+      // A scope whose start event is still active has not opened its subscriptions yet, so it counts as about to be entered.
       if (element.elementType === 'START_EVENT') entered.push(element.flowScope);
       findings.push(...this.#unseen(needsOf(element, state)));
     }
@@ -258,7 +258,8 @@ export class CompletenessCheck {
   }
 
   #unseen(needs: Iterable<Need>): Finding[] {
-    // Global listeners need a source that is complete from its beginning, because a listener may be older than the instance.
+    // A global listener may have been created long before the instance. It can therefore be ruled out only if the source has all
+    // records since the installation began.
     const isShown = (type: ValueType): boolean =>
       type === 'GLOBAL_LISTENER' ? this.#evidence.showsAll(type) : this.#evidence.shows(type);
     return [...needs]

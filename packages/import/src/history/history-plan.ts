@@ -126,8 +126,8 @@ export class HistoryPlan {
 }
 
 /**
- * Returns the keys of the definitions that an entry uses. For a process it also returns a fallback entry, because an instance
- * needs a definition row even without a file.
+ * Returns the keys of the definitions that a history entry refers to. A process definition's key comes with a function that
+ * builds a substitute entry, because the instance needs a definition row even if the BPMN file is missing.
  */
 function definitionsOf({
   type,

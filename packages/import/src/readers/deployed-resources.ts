@@ -88,7 +88,7 @@ export class DeployedResources {
   addDecisionRequirements(value: ValueOf<'DECISION_REQUIREMENTS'>, createdMs = 0): void {
     this.#add(value.decisionRequirementsKey, {
       type: 'DECISION_REQUIREMENTS',
-      // `keepsZeroSeconds` is set as a new deployment of this file would set it.
+      // `keepsZeroSeconds` (whether stored times end in `:00`) gets the value that a new deployment of this file would give it.
       value: {
         value: { ...value, keepsZeroSeconds: computesTimes(value.resource) },
         createdMs,
@@ -234,8 +234,8 @@ export class DeployedResources {
 }
 
 /**
- * Returns the version to remember for an entry. Decisions have no such version, because they reuse the number of a deleted
- * version.
+ * Returns the ID and version number of a deployed resource, so that later deployments do not reuse the number. Returns undefined
+ * for decisions, whose version numbers are reused after a deletion.
  */
 function versionOf({ type, value: { value } }: DeployedEntry): DeletedVersion | undefined {
   if (type === 'DECISION_REQUIREMENTS' || !('version' in value)) return undefined;

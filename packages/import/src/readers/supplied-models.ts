@@ -112,7 +112,7 @@ export class SuppliedModels {
   }
 
   /**
-   * Names the forms of open tasks, combining the form key from the task with the form id from its model.
+   * Registers the forms that open tasks use. Each form's key comes from the task, and its ID from the task's model.
    * @returns the form keys
    */
   #nameFormsOfTasks(instances: RunningInstances): readonly Key[] {

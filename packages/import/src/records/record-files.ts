@@ -24,7 +24,8 @@ const LOCAL_VALUE_TYPES = new Set([
 ]);
 
 /**
- * The id of a list in the temporary sort file. A zdb log gets a negative id, because its partition is known only from its keys.
+ * Identifies a list of records in the temporary sort file. The log that zdb has printed gets a negative ID, because its partition
+ * is known only after its keys have been read.
  */
 type List = number;
 

@@ -21,7 +21,7 @@ export interface StreamAccessOptions {
   readonly lostAfterMs?: number;
 }
 
-/** The outcome of an append that was the only one in flight. */
+/** The outcome of `settle`, which finds out whether an append has reached the stream. */
 export type SettledEntry =
   /** The entry is stored. `isNew` means that this very request stored it, so no later entry can exist yet. */
   | { readonly kind: 'stored'; readonly isNew: boolean }

@@ -93,7 +93,7 @@ export function Diagram({
     [drawing === 'impossible'],
   );
 
-  // The diagram may be drawn before the counts that determine the focus have arrived.
+  // The focus is set again whenever it changes, because it depends on instance counts that may arrive after the diagram is drawn.
   useEffect(() => canvas.current?.focusOn(focus), [drawing, focus]);
 
   const shown = JSON.stringify([marks, badges]);

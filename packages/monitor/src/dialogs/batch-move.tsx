@@ -93,7 +93,10 @@ export function MoveInstances({ scope, selection }: { scope: ProcessScope; selec
   );
 }
 
-/** Narrows a filter to the instances with a token at the element. It never replaces a condition on elements. */
+/**
+ * Narrows a filter to the instances with a token at the element. An existing condition on elements is never overwritten. If the
+ * filter leaves no place for a second one, it is returned unchanged.
+ */
 function atElement(filter: Selection['filter'], elementId: string | undefined): object {
   const condition = { elementId, elementInstanceState: 'ACTIVE' };
   const isAboutElements = (part: object) => Object.keys(part).some((field) => /element/i.test(field));

@@ -26,8 +26,8 @@ export function withNamesOfPeople(component: Component, people: People): Compone
   const named = (written: string, path = ''): string => {
     const position = [...people.keys()].indexOf(path.trim()) + 1;
     const person = `${PEOPLE_VARIABLE}[${position}]`;
-    // The template compares the username again when it is rendered, because the value may differ after an edit or in a row of a
-    // list.
+    // The generated template shows the person's name only if the variable still holds that person's username. The value can
+    // differ after an edit, or in a row of a list.
     return position === 0 ? written : `{{if ${path} = ${person}.username then ${person}.name else ${path}}}`;
   };
   const templates = Object.entries(component).flatMap(([property, text]) =>

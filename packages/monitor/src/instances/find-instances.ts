@@ -103,8 +103,8 @@ export function isSearchForCases(line: string, within: Filter): boolean {
 }
 
 /**
- * Whether the search text has `contains:`, and so has only substring matches. Its REST filter omits those words, so it must not
- * be used to select instances.
+ * Whether the search text has a `contains:` term, so that it has only substring matches and no exact ones. The REST filter for
+ * such a text lacks that term, so it must not be used to select instances.
  */
 export function isOnlyWider(line: string): boolean {
   return termsOf(line, INSTANCE_TERMS).some(({ name }) => name === CONTAINS);

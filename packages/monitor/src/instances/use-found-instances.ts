@@ -31,7 +31,10 @@ export interface FoundInstances {
   readonly rows: readonly ListedInstance[] | undefined;
   /** The keys of all substring matches that are not also exact matches, including those on later pages. */
   readonly widerKeys: readonly string[];
-  /** Whether matching instances are left out because another instance of their case is listed. */
+  /**
+   * Whether some matching instances are not shown, because the list shows only one instance of each case (a root instance and
+   * those that it has called).
+   */
   readonly hasOmitted: boolean;
   readonly rejection: string | undefined;
 }

@@ -1,11 +1,14 @@
-/** Messages and subscriptions with their near misses, kept up to date. */
+/**
+ * A hook that loads messages and subscriptions, including the messages that almost matched a subscription, and keeps them up to
+ * date.
+ */
 import type { MessageOverview } from '@grevy/api';
 import { post } from '../server/request.js';
 import { anyChange, type QueryState, useQuery } from '../server/use-query.js';
 
 /**
- * Loads messages and subscriptions, and reloads them after any change, because an uncorrelated message causes no notification for
- * the instance that it missed.
+ * Loads messages and subscriptions, and reloads them after a change to any instance. Watching one instance is not enough, because
+ * a message that fails to correlate does not change the instance that it was meant for.
  */
 export function useMessages(request: object): QueryState<MessageOverview> {
   return useQuery(

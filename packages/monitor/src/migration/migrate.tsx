@@ -63,7 +63,7 @@ export function Migrate({ scope, processInstanceKey, selection, count = 0 }: Mig
     ? { processInstanceKey }
     : { ...selection?.filter, processDefinitionKey: sourceKey };
   const tokens = useTokens(sourceKey, filter);
-  // The engine maps equal ids by itself, so only what deviates from that needs an instruction.
+  // The engine maps elements with the same ID automatically, so instructions are sent only for the user's other choices.
   const instructions = [...mapping].filter(
     ([id, targetId]) => targetId !== (proposals.get(id)?.reason === 'Same ID' ? id : ''),
   );

@@ -34,8 +34,8 @@ export function pagesOf(user: SignedInUser | null): readonly Page[] {
 }
 
 /**
- * Loads the server's health, which includes the user. It names the welcome page, which everybody may open, so it also works on a
- * page that the user may not open.
+ * Loads the server's health, which includes the signed-in user. The request is sent on behalf of the welcome page, which
+ * everybody may open, so it succeeds even if the user may not open the current page.
  */
 async function askHealth(signal: AbortSignal): Promise<ServerHealth> {
   const response = await fetch(`${BASE_PATH}/v2/grevy/health`, {

@@ -17,8 +17,8 @@ export function mayClaim(user: User, task: UserTask): boolean {
 }
 
 /**
- * Returns the permissions for completing a task. The page claims an unassigned task first, so a permission for assignees counts
- * too.
+ * Returns the permissions that would let the user complete a task. The page claims an unassigned task before completing it, so a
+ * user who may claim the task is treated as its assignee.
  */
 export function needsToComplete(user: User, task: UserTask): Needs {
   const assignee = task.assignee ?? (mayClaim(user, task) ? (user?.name ?? null) : null);

@@ -10,7 +10,8 @@ export type SendOutcome =
    */
   | { readonly kind: 'rejected' | 'deferred'; readonly reason: string }
   /**
-   * `failed` may concern either this message or the channel. The message is deferred, and repeated failures block the exporter.
+   * `failed` means that the cause is unclear: it may be this message or the whole channel. The message is retried later, and
+   * repeated failures block the exporter.
    */
   | { readonly kind: 'failed'; readonly reason: string };
 

@@ -11,7 +11,7 @@ export function taskNotice(event: TaskEvent, details: TaskDetails, settings: Mes
   const names = [taskName(details), oneLine(caseName ?? '')].filter((name) => name !== '');
   const facts = processAndDueDate(details, settings);
   return {
-    // A new installation repeats keys, so the ID also has the task's creation time.
+    // The ID includes the task's creation time, because a new installation issues the same keys again.
     id: `${idOfEvent(event)}-${Date.parse(task.creationDate).toString(36)}`,
     type: `grevy.task.${event.kind}`,
     atMs: event.kind === 'overdue' ? event.dueMs : event.atMs,

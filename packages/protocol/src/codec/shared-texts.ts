@@ -14,7 +14,10 @@ export interface ByteRange {
 
 interface WrittenText extends ByteRange {
   readonly text: string;
-  /** How many more searches for a part of the text may fail or start over. */
+  /**
+   * How many more unsuccessful or restarted substring searches are allowed in this text. The limit bounds the time that encoding
+   * takes.
+   */
   searchesLeft: number;
   /**
    * The offset after the part that was found last, in characters. `cursorBytes` is the same offset in bytes. The next search

@@ -100,7 +100,7 @@ export function entryDifferences(imported: readonly ImportEntry[], stored: reado
     else if (paths.length > 0) differences.push(`${name} differs in ${[...new Set(paths)].join(', ')}`);
   }
   for (const [name, { type }] of unmatched) {
-    // The import evaluates an input collection that the source has not stored.
+    // An extra input collection is no difference, because the import computes one if the source had not stored it.
     if (type !== 'INPUT_COLLECTION') differences.push(`${name} is unexpected`);
   }
   return differences;

@@ -24,7 +24,7 @@ export class JobVariableWriter {
     this.#findScope = findScope;
   }
 
-  /** The number of characters that references have saved so far. */
+  /** The number of characters that were saved so far by storing references instead of repeating variable values. */
   get omittedLength(): number {
     return this.#omittedLength;
   }
@@ -59,7 +59,8 @@ export class JobVariableWriter {
         copied = end;
         this.#omittedLength += end - start;
       } else if (recordType === 'EVENT') {
-        // Only events define values for later references. A command must not, because its rejection would repeat the definition.
+        // Only an event marks a value as the target of later references. A command does not, because a rejection copies the
+        // command, and would then mark the value a second time.
         stored += `${variables.slice(copied, start)}${DEFINITION}${scopeText(scopeKey, job)}:`;
         copied = start;
         this.#recent.set(scopeKey, name, variables.slice(start, end) as JsonText, position);

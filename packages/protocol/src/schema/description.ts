@@ -142,8 +142,8 @@ export interface ObjectSchema<F extends FieldMap> {
   readonly describe: Describe<F>;
   readonly fields: readonly NamedField[];
   /**
-   * The constant fields that exist only in JSON, as JSON text by name. A real field of the same name takes precedence in the
-   * formats that show it.
+   * Fields with a fixed value that appear in the JSON but are not stored, as JSON text by name. If the record format shows a
+   * stored field of the same name, that field is written instead.
    */
   readonly jsonConstants: Readonly<Record<string, string>>;
   /** A value with every field: the given ones, and defaults for the rest. */

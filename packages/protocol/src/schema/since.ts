@@ -86,7 +86,8 @@ export function isShownIn(format: RecordFormat, { recordFormat }: Since): boolea
 const LAST_FEATURE_LEVELS: Readonly<Record<RecordFormat, number>> = {
   '8.3': FEATURE_LEVELS.INITIAL,
   '8.9': FEATURE_LEVELS.HARDENING,
-  // The newest format has no upper level, because the read model uses it and needs even the fields that are only stored.
+  // The newest format has no limit. The read model uses this format, and needs every field, including those that exporters are
+  // never shown.
   '8.10': Number.POSITIVE_INFINITY,
 };
 

@@ -21,8 +21,8 @@ export const conditionalSubscription = object((field) => ({
   variableEvents: field.identifiers(),
   tenantId: field.identifier(DEFAULT_TENANT_ID),
   /**
-   * In commands, the trigger count that the process instance will have when this command is processed, unless other triggers are
-   * queued before it.
+   * In commands, how many conditional triggers the process instance is expected to have counted when this command is processed.
+   * The actual count differs if other triggers are processed first.
    */
   expectedTriggerCount: field.long(0, STORED_ONLY_SINCE_8_9),
   /** The subscriptions to trigger. It is only set in TRIGGER_BATCH. */

@@ -23,7 +23,10 @@ export const IMPORT_PARTITION_ID = 1;
 export const HOLDS = ['NONE', 'IMPORT', 'RELEASING', 'EXPORT'] as const;
 export type HoldKind = (typeof HOLDS)[number];
 
-/** Returns the schema of an object that wraps one entry. The wrapper is needed because the items of a list cannot be variants. */
+/**
+ * Returns the schema of an object whose only field, `content`, holds an entry of one of the given types. The schema language has
+ * no lists of variants, so lists contain these wrappers.
+ */
 export function itemOf<V extends Variants>(entries: V) {
   return object((field) => ({ content: field.variant(entries) }));
 }
@@ -78,8 +81,8 @@ export const importValue = object((field) => ({
   cardinality: field.int(0),
   collection: field.variant(COLLECTIONS),
   /**
-   * While a release is prepared, one page of message subscriptions. `lastKey` is the page's last key, and `prepareKey` identifies
-   * the PREPARE command to acknowledge.
+   * One page of message subscriptions, sent to their partitions before the import's hold ends. `lastKey` is the page's last key,
+   * and `prepareKey` identifies the PREPARE command to acknowledge.
    */
   subscriptions: field.listOf(messageSubscription),
   lastKey: field.key(NO_KEY),

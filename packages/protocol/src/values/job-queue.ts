@@ -14,7 +14,8 @@ const queriedPoll = object((field) => ({
   processIds: field.identifiers(),
   withLease: field.boolean(false),
   /**
-   * Whether no permits are requested for jobs on their last attempt. The result of the query still takes such jobs into account.
+   * Whether the poll skips jobs on their last attempt, so that no job policy permits are requested for them. Such jobs still
+   * count when the query decides whether to send the poll.
    */
   skipsLastAttempts: field.boolean(false),
 }));
@@ -28,8 +29,8 @@ export const jobQueue = object((field) => ({
   /** Whether this is the first DISPATCH that a new leader writes for the queue. */
   isFirstOfLeader: field.boolean(false),
   /**
-   * In FILLED, the jobs that were created before the policy and join the queue. In QUERY, the jobs to check, of which QUERIED
-   * returns those that are activated.
+   * In FILLED, the jobs that already existed when the policy was set, and are added to the queue. In QUERY, the jobs to check. In
+   * QUERIED, those of them that are activated.
    */
   jobKeys: field.keys(),
   /**
@@ -40,8 +41,8 @@ export const jobQueue = object((field) => ({
   lastJobKey: field.key(NO_KEY),
   isFilled: field.boolean(false),
   /**
-   * In QUERY, the waiting polls of a gateway. QUERIED lists in `pollsToSend` the indexes of the polls for which an activation is
-   * worth sending.
+   * In QUERY, the long polls that wait at a gateway. The response QUERIED lists in `pollsToSend` the indexes of the polls that
+   * may get jobs.
    */
   polls: field.listOf(queriedPoll, STORED_ONLY_SINCE_1_3),
   pollsToSend: field.ints(STORED_ONLY_SINCE_1_3),

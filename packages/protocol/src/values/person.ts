@@ -46,8 +46,8 @@ export const personIntents = {
 } as const;
 
 /**
- * Synchronizes a gateway's copy of the people. The query states the version of the copy, and the result has the newer entries and
- * the version that they lead to.
+ * The value of PEOPLE_QUERY, with which a gateway updates its cached list of people. The query says which version the gateway
+ * has. The response has the entries that have changed since, and the new version.
  */
 export const peopleQuery = object((field) => ({
   /**

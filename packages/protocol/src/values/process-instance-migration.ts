@@ -134,13 +134,16 @@ export const TOKEN_CONFLICTS = [
 export const tokenConflict = object((field) => ({
   kind: field.enumeration(TOKEN_CONFLICTS),
   /**
-   * Depending on the kind: the stuck join, the element of one unjoined token, the repeated or skipped step, or the process that
-   * is too large to check.
+   * The element that the conflict concerns. Depending on `kind`, it is a join that can never fire, the position of one of two
+   * tokens that will never be joined, a step that would be repeated or skipped, or a process that is too large to check.
    */
   elementId: field.identifier(''),
-  /** For a stuck join, the end of the branch that gets no token. For unjoined tokens, the element of the other token. */
+  /**
+   * For a join that can never fire, the last element of the branch that will get no token. For two tokens that will never be
+   * joined, the element at which the second token is.
+   */
   otherElementId: field.identifier(''),
-  /** The first steps that both of the unjoined tokens would run. */
+  /** If two tokens will never be joined, the first steps that both of them would reach, and that would therefore run twice. */
   repeatedIds: field.identifiers(),
   /**
    * `activateIds` and `terminateIds` describe a modification that resolves all conflicts of the instance. Both are empty if none
@@ -170,8 +173,8 @@ export const keptDeclaration = object((field) => ({
 export type KeptDeclaration = Infer<typeof keptDeclaration>;
 
 /**
- * A process from which an instance was migrated to a process with another ID. The instance may already have received buffered
- * messages there.
+ * An earlier process of an instance that was migrated to a different process ID. It is remembered because the instance may have
+ * received buffered messages under that ID.
  */
 export const formerProcess = object((field) => ({
   processId: field.identifier(''),
@@ -208,8 +211,8 @@ export const processInstanceMigration = object((field) => ({
   updatedTaskIds: field.identifiers(STORED_ONLY_SINCE_1_5),
   reportsKeptProperties: field.boolean(false, STORED_ONLY_SINCE_1_5),
   /**
-   * The properties that keep their old declaration, in MIGRATED and CHECKED. The list includes `changedEvents` and `changedJobs`,
-   * which exist for older gateways.
+   * The properties for which the instance keeps what the old definition declared. It is set in MIGRATED and CHECKED. The list
+   * also covers the entries of `changedEvents` and `changedJobs`, which remain for older gateways.
    */
   keptProperties: field.listOf(keptProperty, STORED_ONLY_SINCE_1_5),
   /** The declarations that an element instance keeps from earlier definitions. It is set in DECLARATIONS_KEPT. */

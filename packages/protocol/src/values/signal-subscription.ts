@@ -5,7 +5,10 @@ import { event } from '../schema/intents.js';
 import { object } from '../schema/object.js';
 import { SINCE_8_9, type Since } from '../schema/since.js';
 
-/** The marker for the tenant field. Format 8.3 already shows that field, but older brokers can store only the default tenant. */
+/**
+ * The version information of the field `tenantId`. Record format 8.3 already shows this field, but storing a tenant other than
+ * the default needs the feature level of 8.9.
+ */
 const SHOWN_SINCE_8_3: Since = { ...SINCE_8_9, recordFormat: '8.3' };
 
 export const signalSubscription = object((field) => ({

@@ -8,7 +8,9 @@ import { secretPlace } from './secret-place.js';
 
 export const variable = object((field) => ({
   name: field.identifier(),
-  /** Canonical JSON text of the value; `NO_JSON` in MIGRATED, and one item in ITEM_UPDATED. */
+  /**
+   * The value as canonical JSON text. In MIGRATED it is `NO_JSON`, and in ITEM_UPDATED it is only the changed item of the list.
+   */
   value: field.jsonText(),
   /** Element instance key of the owning scope. */
   scopeKey: field.key(),
@@ -40,8 +42,8 @@ export const variableIntents = {
   LIST_UPDATED: event(100, STORED_ONLY_SINCE_8_9),
   ITEM_UPDATED: event(101, STORED_ONLY_SINCE_8_9),
   /**
-   * An edit has removed the variable. Exporters do not get this event, but only a preceding UPDATED with null or with the value
-   * of an outer variable.
+   * An edit has removed the variable. Exporters do not get this event. They get only the UPDATED event before it, whose value is
+   * that of the outer variable of the same name, or null.
    */
   DELETED: event(102, STORED_ONLY_SINCE_1_6),
 } as const;

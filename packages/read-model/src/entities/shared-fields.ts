@@ -43,8 +43,8 @@ export const TENANT_OF_ELEMENT = ofElement(ofDefinition('definition', TENANT_ID)
 export const PROCESS_OF_ELEMENT = ofElement(ofDefinition('definition', PROCESS_ID));
 
 /**
- * Returns a field for the key of an element instance or a process instance. Its condition also names the process instance, which
- * is indexed.
+ * Returns a search field for a scope key, which is the key of an element instance or a process instance. An equality test also
+ * restricts the column `instance`, so that SQLite can use its index.
  */
 export function scopeKey(expression: string): Field {
   return {
@@ -57,7 +57,8 @@ export function scopeKey(expression: string): Field {
 }
 
 /**
- * The field for the root of the call tree. A root instance stores null as its root, and the indexes cover only the plain columns.
+ * The search field for the key of the root process instance. A root instance has null in the column `root`, so its own key is
+ * used.
  */
 export const ROOT = rootKey('coalesce(root, key)');
 export const ROOT_OF_INSTANCE = rootKey(ofInstance(ROOT.source));
@@ -121,7 +122,10 @@ export const CAUSE_ID = text({ column: 'cause', table: 'causes', key: 'id', of: 
  */
 export const ACTIVE_CAUSE_ID = text({ column: '+cause', table: 'causes', key: 'id', of: 'causeId' });
 
-/** Returns the field for the column `state`, in a table whose first state is the active one and is covered by partial indexes. */
+/**
+ * Returns the search field for the column `state`. The first name must be the active state, for which the table has partial
+ * indexes.
+ */
 export function stateAmong(names: readonly string[]): Field {
   return { ...enumeration('state', names), subsetOf: (state) => (state === ACTIVE ? 'active' : undefined) };
 }

@@ -1,6 +1,6 @@
 /**
- * Decides which values are not copies, although they contain a masked value. The writer of a masked variable chooses its value,
- * so equality alone would let that writer hide any field (ADR 149).
+ * Finds texts that equal a masked value but cannot have been copied from it, and therefore stay visible. If every equal text were
+ * hidden, whoever sets a masked variable could hide any other field by choosing the same value (ADR 149).
  */
 import type { WrittenValue } from '../entities/variables/written-values.js';
 import { isStructure, scalarsIn } from './json-tokens.js';
@@ -36,7 +36,8 @@ export function independentTextsIn(
         return texts();
       case 'client':
         return texts().filter(isOrdinary);
-      // A worker gets the masked values, so even a PIN or a plain word in its result may be a copy.
+      // A worker receives the real values of masked variables. Even an ordinary-looking text in its result, such as a PIN, may
+      // therefore be a copy of one.
       case 'worker':
         return texts().filter((text) => isOrdinary(text) && !wholeValues.isIn(text));
       case 'process':

@@ -21,9 +21,9 @@ import type { MaskedNames } from './masked-names.js';
 import type { Masking } from './masking.js';
 import { searchableText } from './searchable-text.js';
 
-/** Describes the rows that have the texts which a condition searches. */
+/** Describes where the texts that a search condition matches are stored, so that matches in masked text can be excluded. */
 interface SearchedTexts {
-  /** The key field by which the changed condition excludes rows. */
+  /** The key field by which results are excluded if they match only in masked text. */
   readonly keyField: string;
   readonly within: NonNullable<EntityMasking['textsWithin']>;
   /**
@@ -57,14 +57,16 @@ export async function maskedFilter(
     case 'variable': {
       const { name, comparison } = filter;
       if (masking.names.has(name)) throw maskedVariable(name);
-      // The filter on an ended task uses former values, which the search for variables below would not find.
+      // For an ended user task, the filter matches the values that the variables had back then. The check below sees only current
+      // values, so the filter is given the masked names too.
       const checked =
         kind === 'user-tasks' ? { ...filter, maskedNames: masking.names.pattern.source } : filter;
       const within = {
         kind: 'variables',
         filter: condition('name', { operator: '$eq', value: name }),
       } as const;
-      // The conditions on related rows are left out, because their meaning depends on the conditions beside them.
+      // Only the conditions on the entity's own fields are used. A condition on related rows cannot be used alone, because its
+      // meaning depends on the other conditions.
       const filters = required.filter(
         (each) => each.kind === 'field' && ENTITIES[kind].related?.[each.field] === undefined,
       );
@@ -152,8 +154,9 @@ export function checkQuery(kind: EntityKind, { filter, sort }: Query, masked: Ma
 }
 
 /**
- * Returns the keys of the rows that match only by hidden text. It reads only one page: a pattern that matches more rows is too
- * vague to reveal anything, and an exact text that many rows have, such as a message name, is not checked at all.
+ * Returns the keys of the rows that match a condition only in masked text. Only one page of matches is checked, because a pattern
+ * that matches more rows is too vague to reveal anything. An exact text that many rows have, such as a message name, is not
+ * checked at all.
  */
 async function keysMatchedByHiddenText(
   kind: EntityKind,
@@ -180,14 +183,16 @@ async function keysMatchedByHiddenText(
     comparison.operator === '$like' && typeof text === 'string'
       ? searchableText(text, comparison.value)
       : text;
-  // The rest of a truncated value is searched too, and may repeat a masked one.
+  // A truncated value is checked even if masking has not changed it, because the match may be in the cut-off part, which may
+  // contain a masked value.
   const stillMatches = (row: Row, index: number): boolean =>
     (items[index]?.isTruncated !== true && String(textsOf(row)) === String(textsOf(items[index]))) ||
     textsOf(row).some((text) => matches({ text: searched(text) }));
   const keyOf = (row: Row) => ENTITIES[kind].masking.keyOf?.(row) ?? String(row[keyField]);
   const keys = new Set(shown.map(keyOf));
   for (const row of shown.filter(stillMatches)) keys.delete(keyOf(row));
-  // Exclude the instance if its own variable matches only by hidden text, even if a local variable matches visibly.
+  // A process instance's own variable takes precedence over local ones. So the instance is excluded if that variable matches only
+  // in masked text, even if a local variable matches in visible text.
   const isHiddenOwn = (row: Row, index: number) =>
     row.scopeKey === row[keyField] && !stillMatches(row, index);
   if (prefersOwnVariable) for (const row of shown.filter(isHiddenOwn)) keys.add(keyOf(row));

@@ -3,8 +3,8 @@ import { MAX_WILDCARDS_IN_MASKED_TEXT } from '../limits.js';
 import { HIDDEN, HIDDEN_TEXT } from './masked-names.js';
 
 /**
- * Replaces each placeholder with a character that no text contains, repeated more often than the pattern has `?` wildcards. A
- * match therefore cannot depend on a hidden part.
+ * Prepares a masked text for matching against a search pattern, so that no match can depend on a hidden part. Each placeholder is
+ * replaced by a run of a character that no text contains. The run is too long for the pattern's `?` wildcards to cover.
  */
 export function searchableText(shown: string, pattern: string): string {
   if (!shown.includes(HIDDEN_TEXT)) return shown;

@@ -80,7 +80,7 @@ export class Projection {
     return this.tables.unwritten;
   }
 
-  /** The progress of the records that were written. */
+  /** How far the projection has come, counting only the records whose changes are already written to the database. */
   get progress(): Progress {
     return {
       partitionId: this.partitionId,
@@ -156,7 +156,7 @@ export class Projection {
    */
   purge(purge: Purge): void {
     if (purge.changeId <= this.#purgeId) return;
-    // The purge also removes the history that a gap has lost, so the gap no longer matters.
+    // Any gap in the history is forgotten, because the purge would have removed the missing rows anyway.
     this.#completeSinceMs = null;
     inTransaction(this.database, () => {
       removePurgedRows(this.database, purge);
@@ -183,7 +183,8 @@ export class Projection {
     if (record.valueType === 'IMPORT' && record.intent === 'ABORTED') this.#removeImport();
     if (record.valueType === 'LOWEST_KEY' && record.intent === 'SKIPPED')
       this.#feed.noteSkip(this.tables, record);
-    // Pending rows are written first, because the projection reads from the file whether an instance's flows have been imported.
+    // Pending rows are written before an import record is projected, because the projection queries the file to see whether the
+    // instance's flows are already imported.
     const isHistory = record.valueType === 'HISTORY' && record.recordType === 'EVENT';
     if (isHistory || completesStoredParts(record)) this.#store(MAX_CACHED_ROWS);
     const isDeletion = record.valueType === 'HISTORY_DELETION';

@@ -33,7 +33,8 @@ function innermostWait(called: string, waitStatesOf: WaitStatesOf): CalledWait |
 }
 
 /**
- * Returns the called instance whose incident or wait state is shown in this wait state. Its masked values have to be hidden too.
+ * If a wait state shows the incident or wait state of a called instance, returns the key of that instance. The caller needs it to
+ * hide that instance's masked values too.
  */
 export function shownInstanceOf(waitState: WaitState | null): string | undefined {
   const reason = waitState?.reason;

@@ -68,8 +68,8 @@ export function commandLog(
          ORDER BY sentMs DESC, partition DESC, position DESC LIMIT ?`,
       )
       .all(...parameters, ...tenantId, limit);
-  // Each tenant is read separately, because an index has its commands in this order. For a single instance, the unary plus makes
-  // SQLite prefer the instance's index, which has fewer rows.
+  // Each tenant is queried separately, because the tenant index then returns the commands already sorted by time. If the query is
+  // for one instance, the unary plus disables that index, so that SQLite uses the more selective index on instances.
   const ofTenant = processInstanceKey === undefined ? 'tenantId = ?' : '+tenantId = ?';
   const found =
     access.tenants.kind === 'all'
@@ -89,7 +89,8 @@ export function commandLog(
  * permissions for all existing processes are not enough.
  */
 export function readableCommands(database: Database, access: Access): Condition {
-  // The process is looked up for each row, because a rejected command may name an instance that does not exist.
+  // A rejected command may name an instance that does not exist. The process ID is therefore looked up for each row, and is null
+  // for such a command.
   const resourceId = valueOf(ofInstance(PROCESS_ID), 'commands');
   return permissionCondition(database, { name: READ_INSTANCES, resourceId }, access);
 }

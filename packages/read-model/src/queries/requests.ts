@@ -137,7 +137,10 @@ function newestFirst(one: RequestPlace, other: RequestPlace): number {
   return other.startedMs - one.startedMs || keyOf(other.processInstanceKey) - keyOf(one.processInstanceKey);
 }
 
-/** A step in a called instance may repeat a masked variable of that instance, so steps are masked by their own instance. */
+/**
+ * Masks the requests and their steps. Each step is masked by the rules for its own instance, because a step in a called instance
+ * may show a masked variable of that instance.
+ */
 async function maskRequests(
   found: readonly FoundRequest[],
   _query: RequestsQuery,

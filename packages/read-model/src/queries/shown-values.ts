@@ -18,7 +18,10 @@ export interface ChangedValue {
 export interface ShownValuesQuery {
   readonly processInstanceKey: string;
   readonly variables: readonly ChangedValue[];
-  /** The values that the caller has sent, each inside the objects of its path. */
+  /**
+   * The values that the caller has sent. A value for a path such as `a.b` is given as the variable `a` with the JSON `{"b":
+   * value}`.
+   */
   readonly given: readonly { readonly name: string; readonly value: string }[];
 }
 
@@ -35,8 +38,8 @@ export const SHOWN_VALUES: QueryDefinition<ShownValuesQuery, readonly ChangedVal
       ...variables.flatMap(({ name, before }) => (before === null ? [] : names.valuesIn(name, before))),
     ];
     const sent = given.flatMap(({ name, value }) => names.valuesIn(name, value));
-    // The values that the caller has sent under unmasked names stay visible. If they were hidden for equalling a masked value, a
-    // preview would confirm guesses.
+    // Values that the caller has sent under unmasked names are never hidden. Otherwise a caller could guess a masked value, and
+    // see the guess confirmed when the preview hides it.
     const own = given.flatMap(({ name, value }) =>
       names.has(name) ? [] : scalarsIn(names.hideFieldsIn(value)),
     );

@@ -105,7 +105,10 @@ const PARALLEL_GATEWAY = BPMN_ELEMENT_TYPES.indexOf('PARALLEL_GATEWAY');
 const INCLUSIVE_GATEWAY = BPMN_ELEMENT_TYPES.indexOf('INCLUSIVE_GATEWAY');
 const BODY = BPMN_ELEMENT_TYPES.indexOf('MULTI_INSTANCE_BODY');
 
-/** Selects the process instance itself as the waiting element, as it is for the events of its event sub-processes. */
+/**
+ * Selects the place columns for a wait state that belongs to the process instance itself, such as the start event of a top-level
+ * event sub-process.
+ */
 const OF_PROCESS = `
   SELECT i.key AS elementInstance, p.processId AS elementId, d.name, ${BPMN_ELEMENT_TYPES.indexOf('PROCESS')} AS type,
     i.startedMs`;
@@ -195,7 +198,8 @@ const OF_JOB = `j.key AS job, n.name AS jobType, j.kind, j.listenerEventType, ph
   EXISTS (SELECT 1 FROM leasedJobs WHERE job = j.key) AS isLeased,
   EXISTS (SELECT 1 FROM jobPolicies p WHERE p.jobType = n.name) AS hasTypePolicies`;
 /**
- * The condition for the jobs that an instance waits for. The job of a user task is reported separately only during its backoff.
+ * The SQL condition for the jobs that an instance waits for. The job of a job-based user task is excluded, because the task is
+ * reported instead, unless the job is in its retry backoff.
  */
 const OPEN_JOB = `j.instance = ?1 AND phase < ${JobPhase.BLOCKED}
   AND (phase = ${JobPhase.BACKING_OFF} OR NOT EXISTS (SELECT 1 FROM userTasks t WHERE t.key = j.key))`;

@@ -58,7 +58,10 @@ export class VariableWrites {
     for (const value of this.#values) if (value.job !== null) append(this.#ofJobs, value.job, value);
   }
 
-  /** The reason why the stored values are not enough for a test. Undefined if they are enough. */
+  /**
+   * The reason why the stored variable values are too incomplete to generate a test from the instance, or undefined if they are
+   * complete.
+   */
   get gap(): string | undefined {
     if (this.#values.some(({ by }) => by === null)) {
       return 'An older version has written a part of its history, without where values came from.';
@@ -67,7 +70,10 @@ export class VariableWrites {
     return cut && `The variable ‘${cut.name}’ had a large value before, of which only the beginning is kept.`;
   }
 
-  /** Returns the variables with which the instance was created. */
+  /**
+   * Returns the variables with which the instance was created.
+   * @param since the log position at which the instance started
+   */
   atStart(since: number): JsonDocument {
     return this.#take((value) => value.since < since);
   }
@@ -76,7 +82,10 @@ export class VariableWrites {
     return documentOf(this.#ofJobs.get(job) ?? []);
   }
 
-  /** Returns the variables of the message or signal at a position. It must be called for later events of the same name first. */
+  /**
+   * Takes the variables that a message or signal with this name has written from position `at` on. If several events have the
+   * same name, call it for the latest one first.
+   */
   ofEvent(kind: 'MESSAGE' | 'SIGNAL', name: string, at: number): JsonDocument {
     return this.#take(({ by, since }) => by?.kind === kind && by.name === name && since >= at);
   }

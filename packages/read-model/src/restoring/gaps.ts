@@ -16,7 +16,10 @@ import { restore, type Past } from './restore.js';
 export interface Gaps {
   /** Whether records are missing up to the oldest one that the log of a partition still has. */
   lacks(partitionId: number, firstPosition: number): Promise<boolean>;
-  /** Publishes the progress as if the gap were recorded, so that it can be compared with other replicas. The file is unchanged. */
+  /**
+   * Publishes the partition's progress as if the records before `firstPosition` were already recorded as a gap, so that it can be
+   * compared with other replicas. Nothing is written to the file.
+   */
   announce(partitionId: number, firstPosition: number): Promise<void>;
   /**
    * Fills the gap. It must be called before the partition's exporter opens. If the disk is full, it throws and can be repeated.
@@ -24,7 +27,7 @@ export interface Gaps {
   restore(partitionId: number, past: Past): Promise<void>;
   /** Projects records as the exporter would. The exporter must not be open, and the records must continue where the file ends. */
   catchUp(partitionId: number, records: Past['records']): Promise<void>;
-  /** Records that an operator has accepted the loss of the partition's current gaps. */
+  /** Records that an operator has accepted that the history in the partition's current gaps is lost. */
   acceptLoss(partitionId: number): Promise<Progress>;
 }
 

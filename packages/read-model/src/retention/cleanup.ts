@@ -33,7 +33,7 @@ export class Cleanup {
    * projection's count of written rows after the round's last step.
    */
   #round: { readonly nowMs: number; readonly writtenRows: number } | undefined;
-  /** The time that will remain until the next round when the next step runs. It is 0 if that step begins a round. */
+  /** The time from the next step until the next cleanup round. It is 0 if the next step begins a round. */
   #untilRoundMs = 0;
   readonly #load: FileLoad;
   readonly #pace = new RemovalPace();
@@ -55,13 +55,14 @@ export class Cleanup {
     this.#load = new FileLoad(this.periodMs);
   }
 
-  /** Must be called for every record. */
+  /** Notes the time of the first record of a new file. It must be called for every record. */
   observe({ timestamp }: AnyRecord): void {
     this.openedMs ||= timestamp;
   }
 
   /**
-   * Runs one step. It may remove more rows than were written since the previous step, so the cleanup keeps up with any load.
+   * Runs one step of the cleanup. A step is allowed to remove more rows than were written since the previous step, so the cleanup
+   * keeps up with any load.
    * @param write writes the projection's pending changes
    * @returns the milliseconds until the next step
    */
@@ -96,7 +97,8 @@ export class Cleanup {
 
   #betweenRounds(wallClockMs: number): number {
     const untilRoundMs = this.#untilRoundMs;
-    // Reset the wait first: if the release throws, the next step comes a full period later, and should then begin a round.
+    // The remaining wait is set to 0 temporarily. If releasing the pages throws, the next step is scheduled a full period later,
+    // and must then begin a round without waiting further.
     this.#untilRoundMs = 0;
     const hasFreePages = this.#releaseFreePages(wallClockMs);
     this.#untilRoundMs = untilRoundMs;
@@ -104,8 +106,8 @@ export class Cleanup {
   }
 
   /**
-   * Returns the pause until the next step between rounds. If a full disk stops the load, the pages that were kept for the load
-   * are released without waiting for the next round.
+   * Returns the pause until the next step while no cleanup round is running. If the file has many free pages, the pause is at
+   * most `checkMs`. The pages can then be released early if writes stop, for example because the disk is full.
    */
   #pauseBetweenRounds(checkMs = this.#load.windowMs): number {
     const keepsPages = hasManyFreePages(this.projection.tables.database);
@@ -124,8 +126,9 @@ export class Cleanup {
   }
 
   /**
-   * Returns the time up to which the document sweep has had time to see released references. Without this limit, they could
-   * expire before their documents are deleted after a long stop or a clock jump.
+   * Returns the time up to which released document references may be removed. It is the time of the newest cleanup round that
+   * ended at least a grace period ago. The document sweep needs that period to delete the documents, also after a long stop or a
+   * clock jump.
    */
   #sweptMs(wallClockMs: number): number {
     const graceMs =

@@ -13,7 +13,10 @@ import { ALWAYS, join } from './sql-conditions.js';
 export interface Plan {
   /** Every result is one of these rows, so a condition only has to be right for them. */
   readonly candidates: Candidates;
-  /** Whether related rows are looked up first however many they are, unless there are fewer candidates. */
+  /**
+   * Whether the search should start from the index of the related rows, even if many of them match. Otherwise it does so only for
+   * a small number of matches. In both cases, it checks the candidates one by one if that is cheaper.
+   */
   readonly isLookingUp: boolean;
 }
 

@@ -80,7 +80,10 @@ function compareValue(expression: string, field: Field, name: string, comparison
   }
 }
 
-/** Adds the condition that all of the values imply, if they imply the same one. */
+/**
+ * Adds the field's `implied` condition, which lets SQLite use a partial index. It is added only if it is the same for all the
+ * values.
+ */
 function withImplied(
   condition: Condition,
   { implied, subsetOf }: Field,
@@ -163,7 +166,8 @@ function entryCondition(map: string, name: string, comparison: Comparison): Cond
     toSql: (each) => (typeof each === 'number' ? each : String(each)),
   };
   const { sql, parameters } = compareValue('entry.value', entry, name, comparison);
-  // The types must match, because SQLite sorts every text after every number, and reads a number as text for a pattern.
+  // The entry must have the same type as the operand. Otherwise SQLite would treat every text as greater than every number, and
+  // match a number against a text pattern.
   const ofSameType =
     operator === '$exists' || operator === '$in'
       ? '1'

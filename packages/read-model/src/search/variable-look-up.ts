@@ -25,8 +25,9 @@ export function indexedVariables({ isNumericRange }: Condition): string {
 }
 
 /**
- * Returns the condition with the keys of the variables that may meet it, or undefined if checking each candidate is cheaper.
- * @param instance the column of the candidates that has the key of their process instance
+ * Narrows a condition on variables to the keys that the index of values finds for it. Returns undefined if it is cheaper to check
+ * each candidate row.
+ * @param instance the column in which the candidate rows have their process instance key
  * @throws {LongSearch} if a plan with `isLookingUp` would exceed its limit of rows
  */
 export function lookedUpVariables(
@@ -41,7 +42,8 @@ export function lookedUpVariables(
   const { fewCount } = candidates;
   if (fewCount !== undefined) {
     if (variable.isBroad === true) return undefined;
-    // The index has the instance of each variable, so only the rows of the candidates are read.
+    // The index contains each variable's process instance, so the variables of other instances are skipped without reading their
+    // rows.
     const { sql, parameters } = candidates.select(instance);
     const ofCandidates = (column: string) =>
       withIndexedKeys(variable, join([{ sql: `${column} IN (${sql})`, parameters }, variable], 'AND'));

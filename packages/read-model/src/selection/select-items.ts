@@ -100,8 +100,8 @@ export async function countItems(
 }
 
 /**
- * Returns the filter's conditions on the cause. They select the incidents of that cause, and not the other incidents of the same
- * instances.
+ * Extracts the conditions on `incidentCauseId` from a filter on instances, and converts them to conditions on incidents. An
+ * instance's incidents with other causes are then not selected.
  */
 function causeConditions(filter: Filter): readonly Filter[] {
   if (filter.kind === 'all') return filter.filters.flatMap(causeConditions);

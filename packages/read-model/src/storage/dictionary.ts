@@ -60,7 +60,8 @@ export class Dictionary<Key extends readonly SqlValue[]> {
     const row = this.#select.get(...key);
     if (row === undefined || row.marked === null) return row?.id;
     this.#unmark.run(row.marked);
-    // The row is read again, because another thread may have removed it just before it was unmarked.
+    // The row was marked for removal, and another thread may have removed it just before the mark was cleared. It is therefore
+    // read again.
     return this.#select.get(...key)?.id;
   }
 

@@ -60,8 +60,8 @@ export function acceptGaps(database: Database, partitionId: number): void {
 }
 
 /**
- * Adds the gaps that an older release has recorded only by their end. Such a gap is assumed to reach from the beginning to the
- * first instance that started after its end.
+ * Converts the history gaps of older releases, which stored only the time at which a gap ended. Such a gap is assumed to start at
+ * position 0, and to end just before the first instance that started after that time.
  */
 export function adoptGapsOfOlderReleases(database: Database): void {
   const unknown = database.prepare<{ id: number; completeSinceMs: number; untilPosition: number }>(

@@ -8,8 +8,8 @@ import { pragma } from './pragma.js';
 import type { Database } from './sqlite.js';
 
 /**
- * A limit that lets the integrity check report all findings. Its default of 100 could be used up by harmless entries that another
- * SQLite version has rounded differently.
+ * A limit so high that SQLite's integrity check reports all findings. The default limit of 100 could be filled by harmless
+ * findings about index entries that another SQLite version has rounded differently, which would hide real damage.
  */
 const ALL_FINDINGS = 2 ** 30;
 

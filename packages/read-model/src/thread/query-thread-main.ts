@@ -25,7 +25,10 @@ const port = parentPort;
 
 const { timeSliceMs, scanSliceMs, runningId } = workerData as ThreadData;
 const waiting = new FairQueue<ThreadQuery>();
-/** The waiting and the running queries by their ids. A canceled query is removed here at once, and from the queue in its turn. */
+/**
+ * The waiting and running queries, by ID. A canceled query is removed from this map at once. It stays in the queue, and is
+ * skipped when its turn comes.
+ */
 const wanted = new Map<number, ThreadQuery>();
 /** The number of waiting queries by `groupId`, without the canceled ones. */
 const waitingParts = new Map<number, number>();
@@ -88,8 +91,8 @@ function acceptArrived(): void {
 }
 
 /**
- * Returns the keys by which a request is queued fairly. The kinds of one caller's queries take turns too, because all programs
- * count as one caller without authentication.
+ * Returns the keys for fair queuing: first the caller, then the kind of query. The second key matters without authentication,
+ * when all clients count as one caller.
  */
 function turnOf(request: ThreadRequest): readonly string[] {
   if (request.kind === 'long') return turnOf(request.request);

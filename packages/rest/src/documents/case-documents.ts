@@ -112,14 +112,15 @@ export class CaseDocuments {
 }
 
 /**
- * Returns whether the reference owns the document. Anybody can write an ID into a variable, so the hash and a tenant of the
- * uploader must match too.
+ * Returns whether a reference really refers to this document. The ID alone is not enough, because anybody can write an ID into a
+ * variable. The content hash must match too, and the reference must come from one of the uploader's tenants.
  */
 function belongsTo(
   entry: DocumentEntry,
   { holder, document, proof, tenantId, releasedMs, isErased }: DocumentReference,
 ): boolean {
-  // A document that was uploaded after the referring instance or message was removed is a different one that reuses the ID.
+  // If the document was uploaded after the referring instance or message was removed, it merely reuses the ID, and is not the
+  // document that was referred to.
   if (releasedMs !== null && partsOfName(entry.uploadName).timeMs > releasedMs) return false;
   // A document with its own expiry date outlives its case, unless the case is erased.
   if (releasedMs !== null && isErased === 0 && entry.metadata.expiresAt !== null) return false;

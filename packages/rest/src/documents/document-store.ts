@@ -130,8 +130,9 @@ export function documentNotFound(documentId: string): Problem {
 }
 
 /**
- * Returns the existing entry if the upload repeats it.
- * @throws Problem (409) unless the ID marks a repeatable upload and the content is the same
+ * Handles an upload whose document ID is taken. Returns the existing entry if the upload is only a retry, which requires an ID
+ * with `REPEATABLE_ID_PREFIX` and the same content.
+ * @throws Problem (409) otherwise
  */
 function repeatedBy(
   { documentId, content }: DocumentUpload,

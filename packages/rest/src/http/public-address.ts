@@ -34,7 +34,8 @@ export function publicAddressOf(
   const requested = requestedAddressOf(request, contextPath, proxies);
   if (serverAddress === undefined) return requested;
   const { origin, pathname } = new URL(serverAddress);
-  // A page that was opened without the proxy, for example through a forwarded port, needs cookies for its own address.
+  // If the page was opened directly instead of through the configured address, for example through a forwarded port, its own
+  // address is used. Its cookies would not work otherwise.
   if (request.headers.origin === requested.origin && origin !== requested.origin) return requested;
   return addressOf(origin, pathname.replace(/\/+$/, '') || requested.basePath);
 }

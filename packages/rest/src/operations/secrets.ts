@@ -10,8 +10,8 @@ export const SECRET_OPERATIONS = [
     method: 'POST',
     path: '/secrets/resolve',
     summary: 'Read the values of secrets',
-    // This counts as a write, because it creates audit entries, and because neither a read-only server nor a page of another
-    // origin may reveal a secret.
+    // This is marked as a write, because it creates audit entries. The mark also blocks the call on a read-only server and for
+    // cross-origin pages, neither of which may reveal a secret.
     writes: true,
     permission: resolveSecrets.permission,
     body: jsonBody(secretResolveRequest),

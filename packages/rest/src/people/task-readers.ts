@@ -1,4 +1,6 @@
-/** Who may read a task, and who could open it in the task list after it was handed over to them (spec 32 §4). */
+/**
+ * Determines who may read a user task, and whether a user or group could open a task if it were reassigned to them (spec 32 §4).
+ */
 import type { UserTask } from '@grevy/api';
 import type { Holder, PeopleDirectory, PersonType } from '@grevy/gateway';
 import { ANY_RESOURCE, partsOfPermission, type Permission, type UserTaskProperty } from '@grevy/protocol';
@@ -32,7 +34,8 @@ export class TaskReaders {
   #canOpenAll(type: PersonType, id: string, tasks: readonly UserTask[]): boolean {
     if (type === 'USER') return tasks.every((task) => this.#canOpen(id, { ...task, assignee: id }));
     const members = [...this.membersOf(id)];
-    // After the reassignment each task names only the group, so checking one task of each process is enough.
+    // After the reassignment, the group would be the only candidate of each task. Permissions would then differ only by tenant
+    // and process, so one task for each of those is checked.
     const samples = new Map(tasks.map((task) => [`${task.tenantId} ${task.processDefinitionId}`, task]));
     return [...samples.values()]
       .map((task) => ({ ...task, assignee: null, candidateUsers: [], candidateGroups: [id] }))

@@ -20,7 +20,7 @@ const NEWEST_FIRST = [{ field: 'startDate', order: 'DESC' }] as const;
 interface Words {
   readonly caseName: string;
   readonly contains: string;
-  /** Lowers the number of instances in which `contains` is searched. */
+  /** An optional lower limit on the number of instances whose values are searched for the `contains:` text. */
   readonly maxSearchedInstances?: number | undefined;
 }
 
@@ -91,7 +91,10 @@ function valueSearchOf(
   return { searchedInstances, matches };
 }
 
-/** The newest instances that match the filter and have the words. Undefined if there are no words. */
+/**
+ * Returns the newest instances that match the filter and the search terms `case:` and `contains:`. Returns undefined if neither
+ * term is given.
+ */
 export async function findByWords(filter: Filter, words: Words, call: Call): Promise<Cases | undefined> {
   const [caseName, contains, limit] = [words.caseName.trim(), words.contains.trim(), MAX_FOUND_CASES];
   const byName = caseName === '' ? undefined : await askCases({ filter, text: caseName, limit }, call);

@@ -80,7 +80,7 @@ const DEFAULT_LIFE_S = 300;
 /** The statuses with which issuers refuse a token. Auth0 uses 403. */
 const REFUSALS = [400, 401, 403];
 
-/** Errors that say nothing about the refresh token. */
+/** The OAuth error codes for temporary failures. They do not mean that the refresh token is invalid. */
 const TEMPORARY_ERRORS = ['temporarily_unavailable', 'server_error', 'slow_down', 'too_many_requests'];
 
 const library = () => import('openid-client');
@@ -230,8 +230,8 @@ export class Issuer {
   }
 
   /**
-   * Requests tokens with one authentication method. The library accepts only one issuer name, so if the ID token has another
-   * valid name, the same response is validated again.
+   * Requests tokens with one client authentication method. The library validates the ID token against a single issuer name. If
+   * the token has another of the accepted names, the same response is validated again with that name.
    */
   async #grantWith(
     authentication: ClientAuthentication,
@@ -266,7 +266,8 @@ export class Issuer {
 
   /**
    * Returns the OpenID client's configuration for this issuer.
-   * @param claimedName the value to expect in `iss`, provided that it is one of the issuer's names
+   * @param claimedName the issuer name that the client should expect in `iss`. It is ignored unless it is one of the accepted
+   * names.
    */
   async #configuration(claimedName?: string, authentication?: ClientAuthentication): Promise<Configuration> {
     const client = await library();
@@ -290,8 +291,8 @@ export class Issuer {
   }
 
   /**
-   * Returns the issuer's accepted names. Without a discovery document or a configured name it returns undefined, and only the
-   * signing keys vouch for the tokens.
+   * Returns the accepted values of the claim `iss`. Returns undefined if there is neither a discovery document nor a configured
+   * name. In that case, any issuer name is accepted if the token's signature is valid.
    */
   async #names(): Promise<readonly string[] | undefined> {
     const configured = issuerNamesOf(this.settings.name);

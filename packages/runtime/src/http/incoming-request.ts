@@ -134,8 +134,9 @@ export class IncomingRequest {
   }
 
   /**
-   * Captures a body that arrives in one chunk with its headers, as most do. Holding it back would stop and restart the socket,
-   * and a stream would need several turns to deliver it. Releasing the body restores `push`, which also removes this hook.
+   * A fast path for a body that arrives in one chunk with its headers, as most do. It intercepts that chunk by replacing
+   * `request.push` once. This avoids pausing and resuming the socket, and the extra event loop turns of a stream. Releasing the
+   * body also removes the interception.
    */
   #catchWholeBody(announcedBytes: number): void {
     const { request } = this;

@@ -49,7 +49,7 @@ export async function fetchStreamed(
   try {
     return responseOf(response, WITHOUT_BODY.has(response.status) ? null : body);
   } catch (error) {
-    // This happens for a status above 599, for which the `Response` constructor throws.
+    // The `Response` constructor throws for a status above 599.
     response.close();
     return fail(error);
   }

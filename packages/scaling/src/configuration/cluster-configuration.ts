@@ -31,7 +31,7 @@ export interface Restore {
    */
   readonly isCopy: boolean;
   /**
-   * Set if the installation derives its route passwords from the restore's ID, which it keeps doing after a restored copy is
+   * Set if the passwords between the NATS servers are derived from the restore's ID. That remains so after a restored copy is
    * released. Restores made by 1.5.0 lack this field (ADR 76).
    */
   readonly isIsolated?: true;

@@ -1,4 +1,7 @@
-/** Gathers the settings below `camunda.security.initialization` and `grevy.security.readyRoles` into entries, whatever their spelling (spec 32 §3.2). */
+/**
+ * Groups the settings below `camunda.security.initialization` and `grevy.security.readyRoles` into entries such as users, groups
+ * and roles. It accepts every spelling of a setting's name (spec 32 §3.2).
+ */
 import { relaxed, SETTINGS, type Configuration } from '@grevy/configuration';
 import type { OwnerType } from '@grevy/protocol';
 
@@ -94,7 +97,8 @@ export function readyRoleEntries(configuration: Configuration): InitializationEn
 
 /**
  * Groups the given settings into the entries of the known lists, and collects the unknown names.
- * @param prefix names the list if the setting itself is a single list, and is otherwise empty
+ * @param prefix is put in front of each setting's name. It supplies the list's name, such as `ready-roles.`, if the names lack
+ * it.
  */
 function entriesOf(
   given: ReturnType<Configuration['givenLeaves']>,
@@ -110,8 +114,8 @@ function entriesOf(
     const place = placeOf(prefix + name);
     const entries = place && lists.get(place.list);
     if (place === undefined || entries === undefined) {
-      // For ready roles even an empty unknown setting is reported, because a misspelled `processes` would grant the role for all
-      // processes.
+      // An unknown setting with an empty value is normally ignored. For ready roles it is reported, because a misspelled
+      // `processes` would grant the role for all processes.
       if (raw !== '' || prefix !== '') unknownNames.push(name);
       continue;
     }

@@ -77,8 +77,8 @@ function alertOptions(
 }
 
 /**
- * Parses `address` or `tenantId=address`. The address must have no equals sign, so that a mistyped tenant cannot create a
- * recipient for all tenants.
+ * Parses `address` or `tenantId=address`. An equals sign within the address is rejected. Otherwise an entry with an invalid
+ * tenant ID would be read as a plain address, which gets the alerts of all tenants.
  */
 function alertRecipient(entry: string): AlertRecipient {
   const [, tenantId, address = ''] = /^(?:([\w.-]+|<default>)\s*=\s*)?([^=]*)$/.exec(entry) ?? [];
@@ -176,7 +176,7 @@ function configuredAddresses(
   setting: `grevy.notifications.email.${'user' | 'group'}Addresses`,
 ): ConfiguredAddresses {
   return configuration.value(SETTINGS[setting]).map((entry) => {
-    // The ID of a group from a directory service may contain equals signs.
+    // The entry is split at its last `=`, because the ID of a group from a directory service may contain equals signs.
     const [, name, address = ''] = /^(.*\S)\s*=\s*(.*)$/.exec(entry) ?? [];
     if (name !== undefined && isEmailAddress(address)) return { name, address };
     throw problem(setting, `expected entries such as sales=sales@example.com, but found '${entry}'`);

@@ -27,13 +27,13 @@ export class CaseDocumentSweep {
   #releasedSinceMs = 1;
   #hasSeenDocuments = false;
   /**
-   * For each document reference that the next sweep will read again, the time of its next examination. Under a controlled clock,
-   * references may be dated days ahead, and each sweep rereads them until the system clock has caught up.
+   * The time at which each document reference is next due for a check, for the references that the next sweep will read again. A
+   * reference stays here until its date is in the past, which can take days if a controlled clock was moved ahead.
    */
   #dueTimes = new Map<string, number>();
   /**
-   * For each partition, the checksum of the document references that are reread. While it is unchanged, the frequent sweeps under
-   * a controlled clock reread them only once per sweep period.
+   * For each partition, a checksum of the document references that the next sweep will read again. Under a controlled clock,
+   * sweeps are frequent. As long as the checksums are unchanged, all but one sweep in each sweep period are skipped.
    */
   #checksums = new Map<number, number>();
   #nextReadMs = 0;
@@ -115,8 +115,8 @@ export class CaseDocumentSweep {
     const dueTimes = new Map(references.map((each) => [each, this.#dueTimes.get(idOf(each)) ?? nowMs]));
     const due = [...dueTimes].filter(([, dueMs]) => dueMs <= nowMs).map(([reference]) => reference);
     const holders = await this.#delete(documents, due);
-    // A reference whose documents were found is examined again later, because a lagging replica may still have listed an instance
-    // or message that kept them from being deleted.
+    // If documents were found for a reference, it is checked again later. They may have been spared only because a lagging
+    // replica still listed another instance or message that uses them.
     for (const each of due)
       dueTimes.set(each, holders.has(each.holder) ? nowMs + DOCUMENT_SWEEP_PERIOD_MS : Infinity);
     return dueTimes;

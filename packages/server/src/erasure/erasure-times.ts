@@ -11,7 +11,7 @@ export interface ClockReading {
 }
 
 const NEVER: ClockReading = { systemMs: 0, engineMs: 0 };
-/** The key of the time that applies to stores which have had no pass yet. */
+/** The map key for the time of the server's first start. That time applies to the stores that have had no erasure pass yet. */
 const FIRST_START = 'firstStart';
 
 export class ErasureTimes {
@@ -25,7 +25,8 @@ export class ErasureTimes {
     } catch (error) {
       // If the file is unreadable, no times are known, so every store is due for a pass.
       const times = new ErasureTimes(file, new Map());
-      // A full disk must not prevent the start.
+      // If there is no file yet, save the time of this first start. A failure is ignored, because a full disk must not prevent
+      // the start.
       if (systemErrorCode(error) === 'ENOENT') await times.set(FIRST_START, now).catch(() => undefined);
       return times;
     }
@@ -53,8 +54,8 @@ export class ErasureTimes {
 }
 
 /**
- * Returns the largest distance between two readings on either clock, in either direction, so that a pinned or rewound clock
- * postpones no pass.
+ * Returns the time between two readings, by the system clock or the engine's clock, whichever has moved further. A move backwards
+ * counts too. Pinning or rewinding a clock therefore cannot postpone an erasure pass.
  */
 export function elapsedMs(from: ClockReading, to: ClockReading): number {
   return Math.max(Math.abs(to.systemMs - from.systemMs), Math.abs(to.engineMs - from.engineMs));

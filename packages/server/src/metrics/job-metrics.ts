@@ -1,6 +1,6 @@
 /**
- * The number and the age of waiting jobs, for autoscalers. A job limit spans all partitions, so one broker reports the whole
- * cluster.
+ * Metrics with the number and the age of waiting jobs, for autoscalers. One broker reports them for the whole cluster, because
+ * the limits of job policies apply across all partitions.
  */
 import type { JobBacklog } from '@grevy/api';
 import { FULL_ACCESS } from '@grevy/protocol';

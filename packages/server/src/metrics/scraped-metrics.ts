@@ -31,7 +31,8 @@ export function registerScrapedMetrics<Source>(
       const found = (source === undefined ? undefined : read(source)) ?? [];
       const samples: readonly Sample[] = typeof found === 'object' ? found : [[{}, found]];
       metric.reset();
-      // A reset leaves a sample of 0 in a metric without labels, so that sample is removed.
+      // `reset` leaves a sample with the value 0 in a metric without labels. It is removed, so that a metric without a value is
+      // omitted.
       if (labelNames.length === 0) metric.remove({});
       for (const [labels, value] of samples) metric.inc(labels, Number(value));
     };

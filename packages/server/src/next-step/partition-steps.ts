@@ -79,8 +79,8 @@ export class PartitionSteps {
           keys = new Set([request.processInstanceKey, ...Object.keys(result.fingerprints)]);
           for (const key of known) if (!keys.has(key)) this.#changes.unsubscribe(key, wake);
           for (const key of keys) this.#changes.subscribe(key, wake, result.fingerprints[key]);
-          // Sleep only if no new instance was subscribed, because a called instance may have changed between the read and its
-          // subscription.
+          // If the read has revealed a new called instance, read again at once instead of sleeping. That instance may have
+          // changed before it was subscribed to.
           if ([...keys].every((key) => known.has(key)))
             await sleep(runtime, Math.ceil(timeLeftMs()), woken.signal);
         } catch (error) {
@@ -94,8 +94,9 @@ export class PartitionSteps {
   }
 
   /**
-   * Waits for the read model to catch up.
-   * @returns a log position that includes all records confirmed before the wait with this number began
+   * Waits until the read model has the records that were committed when a client's wait began, and returns the log position that
+   * it waited for.
+   * @param number the sequence number of the client's wait
    */
   async #catchUp(number: number): Promise<number> {
     if (this.#confirmed.waits >= number) return this.#confirmed.position;
@@ -103,7 +104,8 @@ export class PartitionSteps {
     const leaders = (await this.askLeader()).filter(({ partitionId }) => partitionId === this.partitionId);
     if (leaders.length === 0) throw this.#unavailable('has no leader at present');
     const position = Math.max(...leaders.map((leader) => leader.position));
-    // The query checks the position itself, because another replica may answer it.
+    // The result of the wait is ignored. The query that follows may be answered by another replica, and checks the position
+    // itself.
     await this.readModel.reached(this.partitionId, position, STEP_CATCH_UP_MS);
     if (waits > this.#confirmed.waits) this.#confirmed = { position, waits };
     return position;

@@ -100,7 +100,10 @@ async function lagOf({ readModel, bus, state }: ProblemSources): Promise<string 
   return reached.every(Boolean) ? undefined : 'The read model has not caught up in time.';
 }
 
-/** Removes the doubtful findings for lists and metrics, and marks their kind as unchecked. */
+/**
+ * Removes the findings that are uncertain, so that lists and metrics do not show them. If there were any, the kind of problem is
+ * marked as unchecked.
+ */
 export function withoutDoubts({ kind, findings, unchecked }: CheckedKind): CheckedKind {
   return {
     kind,

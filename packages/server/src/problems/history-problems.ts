@@ -10,7 +10,7 @@ import type { ServerReadModel } from '../read-model/server-read-model.js';
 const GRACE_MINUTES = 3;
 
 interface Lag {
-  /** The end of the log at the last check, and at the one before. */
+  /** `position` is the end of the log at the last check. `duePosition` is its end at the check before that. */
   readonly position: number;
   readonly duePosition: number;
   /** The number of consecutive checks at which the history has lacked a record that was over a minute old. */

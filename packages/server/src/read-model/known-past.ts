@@ -12,7 +12,7 @@ import { GAP_STATE_BUDGET_BYTES } from '../limits.js';
 
 type Checkpoint = Pick<KnownPast, 'partitionId' | 'checkpoints'>;
 
-/** Provides the engine's state, which loads its entities on demand from the checkpoint that is newest at the time of the call. */
+/** Calls `work` with the engine's state from the newest checkpoint. Entities are loaded from that checkpoint on demand. */
 export async function withEngineState<Result>(
   { partitionId, checkpoints }: Checkpoint,
   work: (state: EngineState) => Result | Promise<Result>,
@@ -35,8 +35,8 @@ export function deletionsIn(checkpoint: Checkpoint): Promise<HistoryDeletionValu
 }
 
 /**
- * Brings a read model without an open exporter at least up to a position.
- * @returns the deletions of history up to there, as far as the checkpoint and the log have them
+ * Projects a partition's records into a read model, at least up to a position. The read model's exporter must not be open.
+ * @returns the history deletions that were found in the checkpoint and in those records
  */
 export async function catchUp(
   readModel: Gaps,
@@ -56,7 +56,7 @@ export async function catchUp(
   return deletions;
 }
 
-/** Provides the known past of a partition whose log is on this disk. The partition must not be open. */
+/** Calls `work` with the checkpoints and the log that a partition has on this disk. The partition must not be open. */
 export async function withLocalPast<Result>(
   partitionId: number,
   directories: PartitionDirectories,

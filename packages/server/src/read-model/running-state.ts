@@ -73,7 +73,8 @@ function tableReader({ tables }: EngineState) {
   const evictIfFull = (): void => {
     if (tables.hotBytes < limitBytes) return;
     for (const _count of tables.evict());
-    // The limit is raised above what remains in memory, because the indexes of an older release's checkpoint cannot be evicted.
+    // Some memory may not be evictable, such as the indexes loaded from an older release's checkpoint. The limit is set above
+    // what remains, so that eviction does not run again for every entity.
     limitBytes = tables.hotBytes + tables.budgetBytes / 2;
   };
   return <Stored, Entry>(

@@ -70,7 +70,8 @@ function* candidates(
   if (!hasStructure && typeof drawn === 'number') yield Math.round(drawn);
   yield drawn;
   yield* [field['examples']].flat();
-  // Also try values near the bound, because the generator misses a single bound that lies outside its default range.
+  // Also try values near the schema's minimum or maximum. If a schema has only one of the two, and it lies outside the
+  // generator's default range, the generator violates it.
   const bound =
     field['minimum'] ?? field['exclusiveMinimum'] ?? field['maximum'] ?? field['exclusiveMaximum'];
   const step = Number(field['multipleOf'] ?? 1);

@@ -38,8 +38,8 @@ export function overridingFlowOf(flow: SequenceFlow, budget: Budget): SequenceFl
 }
 
 /**
- * Collects the conditions that decide whether a flow is taken. Inexact and irrelevant conditions are left out, which is safe
- * because it can only make the flow seem possible.
+ * Collects the conditions that decide whether a flow is taken. Conditions that cannot be analysed exactly, or that cannot affect
+ * this flow, are left out. That may hide a dead flow, but never reports a live flow as dead.
  */
 function contestOf(flow: SequenceFlow, budget: Budget): Contest {
   const { source, isDefault } = flow;

@@ -73,7 +73,8 @@ function treeOf(leaves: readonly TreeNode[]): TreeNode {
       Math.max(end, right.bounds[axis]?.[1] ?? end),
     ]),
     lowestNumber: Math.min(left.lowestNumber, right.lowestNumber),
-    // Later rules are visited first, because in a list of thresholds the previous rule covers the most.
+    // The children are ordered so that the search visits later rules first. In a list of thresholds, the rule just before the
+    // checked one covers most of its inputs.
     children: left.lowestNumber < right.lowestNumber ? [left, right] : [right, left],
   };
 }

@@ -1,6 +1,6 @@
 /**
- * Finds misspelt output values in a decision table. The check of comparisons misses them if another rule still gives the correct
- * value.
+ * Finds misspelt output values in a decision table. The check for comparisons that are never true would miss them if another rule
+ * has the correct spelling.
  */
 import { ContractFlow } from '../contract-flow.js';
 import type { DataFlow } from '../data-flow.js';

@@ -40,8 +40,8 @@ export function similarNames(name: string, ...known: readonly Names[]): readonly
 }
 
 /**
- * Whether only one of two names has separators, as with `author_name` and `authorName`. Such a pair usually translates between
- * two systems.
+ * Whether only one of two names has separators, as with `author_name` and `authorName`. Such a pair is usually no typo, but comes
+ * from two systems with different naming conventions.
  */
 export function differInStyle(one: string, other: string): boolean {
   return /[\s_-]/.test(one) !== /[\s_-]/.test(other);
@@ -70,8 +70,8 @@ function keysOf(name: string): readonly string[] {
 }
 
 /**
- * Whether two names differ by a typo: one added, missing, replaced or swapped letter. In a short name or at the edge of a word,
- * such a change often gives another word instead.
+ * Whether two names differ by a typo: one added, missing, replaced or swapped letter. The rules are stricter for short names and
+ * for the first and last letter of a word, where such a change often gives a different real word.
  */
 function differByTypo(one: string, other: string): boolean {
   const [written = '', shortWritten = ''] = [one, other].map(lettersOf).sort((a, b) => b.length - a.length);

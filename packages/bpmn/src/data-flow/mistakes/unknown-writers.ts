@@ -18,8 +18,8 @@ export function behindUnknownWriters(elements: readonly ElementData[]): Readonly
 }
 
 /**
- * Whether a read is in an expression that follows unknown writes, such as the output mapping of a job. It may read a worker's
- * result, which can have the same name as another variable.
+ * Whether a variable is read by an expression that runs after its element has written unknown variables, as a job's output
+ * mapping does. The name may then refer to the worker's result, and not to an outer variable of the same name.
  */
 export function isMappingOfUnknownResult({ by, text }: Pick<PlacedRead, 'by' | 'text'>): boolean {
   const isAfterwards =

@@ -30,8 +30,8 @@ function isStricter(need: Need, old: Need): boolean {
 }
 
 /**
- * Whether an instance will lack a variable that it needs. An open task keeps its form, and a called instance keeps its version,
- * so both still write what they wrote before the release.
+ * Whether a running instance will lack a variable that it needs after the release. It takes into account that open tasks keep
+ * their old form and called instances their old version, so these still write their old variables.
  */
 function lacks(need: Need, after: Outlook, before: Outlook): boolean {
   const { flow } = before.version;
@@ -78,7 +78,8 @@ function* droppedByModel(need: Need, old: Need, { release, before }: Comparison)
       form && process === before.process
         ? `form '${String(form.properties['id'])}'`
         : `process '${process.id}'`;
-    // If the new version of the process still has this read, it is meant to see the variable's earlier value.
+    // If the new version of the process reads this variable too, although the writer is gone, the author intends the element to
+    // read an earlier value.
     const isIntended = release.needs.has(need.key);
     if (isIntended && need.isOptional && release.needs.get(need.key)?.writes.length !== 0) continue;
     yield {
@@ -110,8 +111,8 @@ function* newlyNeeded(need: Need, comparison: Comparison): Generator<Hazard> {
     missingVariable: name,
     hits: (after, before) => lacks(need, after, before) && !isUnknown(after),
   };
-  // A process of the release may read the results of its own workers, so no further hazard is reported if one of them comes
-  // first.
+  // If a job of the same released process runs before this read, its worker may supply the variable. No further warning is
+  // reported in that case.
   const { flow } = comparison.after;
   const hasOwnWriter =
     release.files.has(by.file) &&
@@ -130,8 +131,8 @@ function* newlyNeeded(need: Need, comparison: Comparison): Generator<Hazard> {
 }
 
 /**
- * Whether a read has replaced the read of another variable. A test such as `isExpress = true` tolerates null, but gives the wrong
- * result if it has replaced `express = true`.
+ * Whether the release has replaced one of the element's variable reads, as when `express = true` becomes `isExpress = true`. Such
+ * a test does not fail on a missing variable, but it gives the wrong result for running instances.
  */
 function replacesRead({ by }: Need, { before, after }: Comparison): boolean {
   return before.needs.some(
@@ -143,9 +144,9 @@ function replacesRead({ by }: Need, { before, after }: Comparison): boolean {
 }
 
 /**
- * Finds a variable that the running version reads, but that a worker or a sender does not supply any more. The earlier contract
- * is unknown, so the evidence is either a result under a name that this version does not read, or a read that the new version has
- * removed.
+ * Finds a variable that the running version reads, but that a worker or a message sender no longer supplies. The previous
+ * contract is unknown, so this is inferred from one of two signs: the program now supplies a variable that the running version
+ * does not read, or the new version no longer reads this variable.
  */
 function* droppedByProgram(need: Need, { release, before, after }: Comparison): Generator<Hazard> {
   const { name, by, writes, origins, isOptional } = need;
@@ -157,7 +158,8 @@ function* droppedByProgram(need: Need, { release, before, after }: Comparison): 
   const replacements = [...release.needs.values()].filter(
     (each) => each.by.process.id === by.process.id && !each.input && !readNames.has(each.name),
   );
-  // The name may be an old misspelling, or one that a form or a called process has dropped in an earlier release.
+  // The variable may be missing for another reason than a changed worker: its name may be misspelt, or a form or a called process
+  // may have dropped it in an earlier release.
   const hasOtherCause =
     similarNames(name, after.flow.writes).some(({ isTypo }) => isTypo) ||
     replacements.some(

@@ -33,8 +33,8 @@ export function* lostPartners({ release, after }: Comparison, wasServed: WasServ
     if (!isInternal && wasServed(exchange))
       for (const lost of unserved(by, section, name, release)) yield { ...lost, hits };
     for (const [code, payload] of (job && contract.jobs.get(name)?.throws) ?? []) {
-      // The error is reported only if the release catches it. Otherwise, a calling process may catch it, or the incident is
-      // intended.
+      // An error that the running version does not catch is reported only if the new version catches it. Otherwise a calling
+      // process may catch it, or the incident may be intended.
       const isCaughtInRelease = release.models.elements.some(
         ({ process, element, texts }) =>
           process.id === after.process.id &&

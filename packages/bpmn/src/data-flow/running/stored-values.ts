@@ -32,7 +32,8 @@ export function pathsOf(needs: readonly Need[]): readonly Path[] {
 export function storedMisfits(need: Need, outlook: Outlook): readonly StoredMisfit[] {
   const values = outlook.state.values?.filter(({ path }) => path[0] === need.name) ?? [];
   if (need.input === undefined || values.length === 0 || !outlook.reaches(need)) return [];
-  // A gateway that tests the value may keep a null, or an object without the field, away from the worker.
+  // Paths that a gateway's condition tests for null are not reported as null or missing, because the gateway may route such
+  // instances past the worker.
   const tested = guardsIn([...need.origins.values()].flat()).flatMap(({ nonNull }) => nonNull);
   const misfitsAt = (path: Path, shape: Shape, isOptional = false): readonly StoredMisfit[] => {
     const name = path.join('.');

@@ -53,7 +53,10 @@ export function searchMessages(rest: RestClient, request: object): Promise<Messa
   return rest.send<MessageOverview>('POST', '/grevy/messages/search', request);
 }
 
-/** Formats each near miss once, although both its message and its subscription may list it. Returns '' if there are none. */
+/**
+ * Formats the near misses, which are messages that almost matched a subscription. Duplicates are removed, because both the
+ * message and the subscription may list the same miss. Returns '' if there are none.
+ */
 export function formatNearMisses(misses: readonly NearMiss[]): string {
   const entries = misses.map((miss) => {
     const { message, subscription } = miss;

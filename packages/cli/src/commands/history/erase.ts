@@ -72,8 +72,8 @@ function maxCasesOf({ maxCases }: EraseOptions): number | undefined {
 }
 
 /**
- * Splits an erasure into requests. If skipped cases have waiting messages, the erasure stays one request, because the server
- * keeps those messages only if the request names all skipped cases.
+ * Splits an erasure into several requests. It is not split if some cases are skipped and have waiting messages. The server spares
+ * those messages only if the request also names all skipped cases.
  */
 function partsOf(preview: ErasurePreview): readonly object[] {
   const { processInstanceKeys: keys, skipped, kept } = preview;

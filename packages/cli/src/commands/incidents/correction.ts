@@ -19,7 +19,7 @@ import { storedTypesAt } from '../variables/stored-types.js';
 export interface CorrectionOptions extends EditOptions {
   /** The variables as JSON text, as `@FILE`, or as `-` for standard input. */
   readonly variables?: string;
-  /** The ID or the key of a process or an element. */
+  /** The ID or the key of the process or element whose variables are changed. */
   readonly variableScope?: string;
   readonly refresh?: readonly string[];
   readonly refreshCopies?: boolean;
@@ -62,8 +62,8 @@ export class Correction {
   ) {}
 
   /**
-   * Creates the correction that the options describe. Without such options, it changes nothing and only finds the outdated copies
-   * of variables that the steps will receive.
+   * Creates the correction that the command-line options describe. If the options request no change, the correction only checks
+   * whether the retried elements would get outdated copies of variables.
    */
   static async of(options: CorrectionOptions, rest: RestClient): Promise<Correction> {
     const { variableScope: scope, variables } = options;
@@ -98,7 +98,10 @@ export class Correction {
     this.#edits = await this.editArguments.typed((path) => storedTypesAt(path, keys, this.rest));
   }
 
-  /** The first incident of a group sends the correction or its dry run, and the others share its outcome. */
+  /**
+   * Applies the correction, or its dry run, for one incident. Incidents of the same call hierarchy form a group. The request is
+   * sent for the first incident of a group, and the others await its result.
+   */
   async applyTo({ incidentKey }: Incident, selected: readonly Incident[]): Promise<void> {
     this.#groups ??= groupsOf(selected);
     const group = this.#groups.get(incidentKey) ?? { incidentKeys: [incidentKey] };
@@ -134,7 +137,8 @@ export class Correction {
       this.#results.push(await send(isDryRun ? members : [...members, '"reportResult":true']));
     } catch (error) {
       if (!(error instanceof RestFailure)) throw error;
-      // Without a correction, this request only collects warnings, so its failure must not stop the retry.
+      // If the user has requested no correction, this request was sent only to get warnings. Its failure must then not prevent
+      // the incident from being resolved.
       if (!corrects) return;
       if (!isFromOlderServer(error, path)) throw withFlags(error);
       if (newFlagsIn(this.options).length > 0) throw upgradeAdvice(this.options, error);
@@ -162,8 +166,8 @@ export class Correction {
           : `"localVariables":[{"scopeKey":"${scopeKey}","variables":${variables}}]`,
       );
     if (scope !== undefined && scopeKey === undefined) members.push(`"scopeId":${JSON.stringify(scope)}`);
-    // A gateway of version 1.3 would store the placeholder of a masked value. Sending `refresh` makes it reject the request
-    // instead.
+    // A gateway of version 1.3 would store the placeholder of a masked value as if it were the real value. So `refresh` is sent
+    // even if it is empty, because such a gateway rejects a request with that field.
     if (refresh.length > 0 || mayHaveHiddenPart(variables ?? ''))
       members.push(`"refresh":${JSON.stringify(refresh)}`);
     if (refreshCopies === true) members.push('"refreshCopies":true');

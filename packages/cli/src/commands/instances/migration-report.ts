@@ -60,7 +60,7 @@ export interface DryRun extends Findings, Pick<MigrationDryRun, 'checked' | 'mig
   readonly fingerprints: ReadonlyMap<string, string>;
 }
 
-/** Describes the instances for suggested commands. The original search terms may no longer select them after the migration. */
+/** The parts of the user's command line that the report repeats when it suggests a next command. */
 export interface Selection {
   /** The search terms, quoted for a shell. */
   readonly words: string;

@@ -56,7 +56,8 @@ export async function changeSuspension(
       isCertain: false,
       apply: ({ processInstanceKey }) =>
         send(processInstanceKey).catch(async (error: unknown) => {
-          // The search may also have found the parent instance, whose change has already been applied to this called instance.
+          // The error is ignored if the instance is already in the wanted state. That happens if the search also found its
+          // parent, which was suspended or resumed together with its called instances.
           if (!includeCalledInstances || (await stateOf(processInstanceKey, rest)) !== CHANGES[name].to)
             throw error;
         }),

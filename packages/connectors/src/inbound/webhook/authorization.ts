@@ -51,7 +51,8 @@ function apiKeyGuardOf(properties: ElementProperties): Guard {
     credential: key,
     parsesBody,
     async check(request) {
-      // Without a locator, the key is where the templates look by default: in `Authorization: Bearer KEY`.
+      // If the element has no expression that locates the key, the key is read from `Authorization: Bearer KEY`, which is the
+      // default of the connector templates.
       const given = properties.has(LOCATOR)
         ? properties.evaluateOrNull(LOCATOR, { request: await requestValueOf(request, parsesBody) })
         : (request.headers['authorization']?.split(' ')[1] ?? null);

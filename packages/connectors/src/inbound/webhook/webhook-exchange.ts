@@ -121,8 +121,9 @@ async function correlate(
   );
   let storedEvent: JsonObject = {};
   if (first !== undefined) {
-    // The stored event omits the credentials of all versions, so that none leaks into another version's variables. A version's
-    // condition may still need them.
+    // Several process versions may share this webhook. The event that goes into variables is stripped of the credentials of all
+    // of them, so that none leaks into another version. Each version's condition is evaluated on a separate event, from which
+    // only that version's credentials are removed.
     const allGuards = admitted.flatMap(({ guards }) => guards);
     const readWith = async (documents: readonly JsonObject[]): Promise<readonly Verdict[]> => {
       storedEvent = await eventOf(request, allGuards, documents, first.context);

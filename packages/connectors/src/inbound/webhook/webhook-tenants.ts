@@ -49,8 +49,8 @@ export class WebhookTenants {
   }
 
   /**
-   * Drops the cached owner of a path that no listener has any more. A later claim queries the engine again, which may have been
-   * purged meanwhile.
+   * Drops the cached owner of a path that no listener uses any more. The engine is asked again when the path is next used,
+   * because it may have been purged in the meantime.
    */
   forget(path: string): void {
     if (this.#owners.get(path)?.retryAtMs === undefined) this.#owners.delete(path);

@@ -13,9 +13,11 @@ import type { EngineState } from '../../state/engine-state.js';
 const INNER_INSTANCE = 'AD_HOC_SUB_PROCESS_INNER_INSTANCE';
 
 /**
- * Assigns the visible subscriptions to the throw event, and starts their handlers. When the batch is full, a follow-up command
- * continues the work; one more subscription is assigned first, so that the event keeps waiting.
- * @param beforeKey set by the follow-up command to skip activities that completed after the throw, which have higher keys
+ * Starts the compensation handlers of the activities that a throw event compensates. If the batch fills up, a follow-up command
+ * starts the rest. In that case, one unstarted handler is already assigned to the event, so that the event does not complete too
+ * early.
+ * @param beforeKey is set by the follow-up command. Subscriptions with a higher key are skipped, because their activities
+ * completed after the throw.
  */
 export function startHandlers(thrower: ElementContext, beforeKey: Key = NO_KEY): void {
   const { processing } = thrower;

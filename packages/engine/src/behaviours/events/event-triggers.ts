@@ -64,8 +64,9 @@ export function waitsForEvent(state: EngineState, instance: ElementInstance, tar
 }
 
 /**
- * Whether a non-interrupting boundary event would outlive its terminating flow scope. The scope lists its children only once, so
- * an element that is activated later would keep it from ever terminating. Zeebe allows that activation.
+ * Whether a non-interrupting boundary event must not be activated, because its flow scope is terminating. The scope collects the
+ * children to terminate only once. An event activated after that would be missed, and the scope would never end. Zeebe allows
+ * that activation.
  */
 function wouldOutliveScope(
   processing: Processing,
@@ -98,8 +99,8 @@ export function catchEventById(scope: ElementContext, eventId: string): CatchEve
 }
 
 /**
- * Triggers a catch event on the scope instance that subscribed to it. The caller has checked CAN_TRIGGER_ELEMENT and
- * has written the records that belong to the kind of event.
+ * Triggers a catch event on the element instance that has subscribed to it. The caller must already have checked
+ * `canTriggerElement`, and have written the records of the timer, message or other cause.
  */
 export function triggerCatchEvent(
   scope: ElementContext,

@@ -59,7 +59,8 @@ export function assignmentRejection(
 }
 
 /**
- * Writes ASSIGNED. A repeated assignment reuses the key of the first one, or has no key if the instance was created with the id.
+ * Writes ASSIGNED. If the instance already has the business id, the event reuses the key of the earlier assignment. It has no key
+ * if the id was given at the instance's creation.
  */
 export function assignBusinessId(
   processing: Processing,

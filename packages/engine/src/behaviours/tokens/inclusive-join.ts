@@ -43,7 +43,10 @@ export function fireInclusiveJoins(processing: Processing, scopeKey: Key): void 
   }
 }
 
-/** Whether the join still waits for a token that can reach it, but only through incoming flows that hold no token yet. */
+/**
+ * Whether an inclusive join must keep waiting. That is the case if some token can still reach the join, and none of the incoming
+ * flows that it could arrive on has a token yet.
+ */
 function awaitsToken(
   state: EngineState,
   scope: ElementInstance,

@@ -60,7 +60,10 @@ function messageToStart({ state, now }: Processing, claim: BusinessIdClaimValue)
   return claim.message?.value ?? (claim.deadline > now ? buffered?.value : undefined);
 }
 
-/** Lets the next buffered message use the correlation key, which the claim had locked without starting an instance. */
+/**
+ * Releases the correlation key that a claim had locked without starting an instance, so that the next buffered message with that
+ * key can start one.
+ */
 function passCorrelationKeyOn(processing: Processing, value: BusinessIdClaimValue): void {
   const correlationKey = value.message?.value.correlationKey ?? '';
   if (correlationKey === '') return;

@@ -72,8 +72,8 @@ function resolveTask(processing: Processing, key: Key): void {
 }
 
 /**
- * Resolves the group names of a task whose change waits for listeners. USER_TASK UPDATED would drop that change, so TASK_RESOLVED
- * is written instead, and the change's final event shows the IDs.
+ * Replaces group names with IDs in a task that has a change waiting for listeners. USER_TASK UPDATED would discard that change,
+ * so TASK_RESOLVED is written instead. The IDs then appear in the event that ends the change.
  */
 function resolveChangingTask(processing: Processing, key: Key, { value, change }: UserTask): void {
   const texts = new Set([...value.candidateGroupsList, ...change.value.candidateGroupsList]);

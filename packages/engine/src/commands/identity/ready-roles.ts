@@ -115,8 +115,8 @@ export function allAssignments(identities: Identities): readonly RoleAssignment[
 }
 
 /**
- * Whether the first ready role is being granted, at feature level ENGINE_OF_8_10. Such an installation needs no upgrade of its
- * roles, and a later upgrade would restore permissions that were removed in the meantime.
+ * Whether the installation is granting its first ready role, and already has the feature level ENGINE_OF_8_10. Its roles are then
+ * marked as upgraded at once. Otherwise a later upgrade would restore permissions that were removed in the meantime.
  */
 function isFirstRoleOf8_10({ identities, featureLevel }: EngineState): boolean {
   if (identities.summary.areReadyRolesUpgraded || !featureLevel.has('ENGINE_OF_8_10')) return false;
@@ -160,15 +160,14 @@ function planToRevoke({ identities }: EngineState, request: Request): RolePlan |
   const named = ofRole.filter(({ scope }) =>
     scopes.some(({ kind, id }) => kind === scope.kind && id === scope.id),
   );
-  // Reject revoking single scopes from an owner who has the role for all processes, because the owner would still have it for
-  // them.
+  // If the owner has the role for all processes, revoking it for a single process would have no effect, so that is rejected.
   if (!isWhole && named.length < scopes.length && ofRole.some(({ scope }) => scope.kind === 'all')) {
     return new Rejection(
       'INVALID_STATE',
       `Expected to revoke the ready role '${role}' for ${formatScopes(scopes)}, but the ${formatIdentity(ownerType, ownerId)} has it for all processes. Revoke it without naming any, and grant it for those that remain`,
     );
   }
-  // A role's decision and message scopes belong to its processes, and are revoked with the last process.
+  // When the role is revoked for its last process, its grants for decisions and messages are revoked too.
   const isForProcess = ({ scope }: RoleAssignment): boolean => ['all', 'process'].includes(scope.kind);
   const losesLastProcess =
     named.some(isForProcess) && !ofRole.some((each) => isForProcess(each) && !named.includes(each));

@@ -1,9 +1,10 @@
 /**
- * IMPORT RELEASE ends the hold on all partitions (spec 37 §4). No step can fail, so a release that has begun ends everywhere:
- *  1. The first partition takes no more entries, and opens the subscriptions of its instances on the partitions of their
- *     messages, page by page. Nothing is correlated by that. The same pages take the claims on business ids to their owners.
- *  2. PREPARE: the others do the same, and acknowledge after their last page.
- *  3. FINISH: each ends its hold. Whatever it sends now reaches a partition that has all of its state.
+ * IMPORT RELEASE ends the hold, during which partitions only accept imported state (spec 37 §4). No step can fail, so a release
+ * that has begun ends on all partitions:
+ * 1. Partition 1 stops accepting entries. It sends its instances' message subscriptions and business id claims to the partitions
+ * that own them, page by page. No message is correlated yet.
+ * 2. PREPARE: the other partitions do the same, and acknowledge after their last page.
+ * 3. FINISH: each partition ends its hold. By now, every partition that it may send a command to has its complete state.
  */
 import {
   EMPTY_DOCUMENT,
@@ -163,8 +164,8 @@ function firstKeys(sequences: readonly Iterable<number>[]): readonly Key[] {
 }
 
 /**
- * Builds the subscription for the message partition. The last message's variables are only repeated in later records, so they are
- * left out if they do not fit into a page.
+ * Builds the copy of a subscription that is sent to the message's partition. If it would exceed `pageBytes`, the variables of its
+ * last correlated message are left out. They are not needed for correlation, and only appear in later records.
  */
 function messageSideOf(value: ValueOf<'PROCESS_MESSAGE_SUBSCRIPTION'>, pageBytes: number): Subscription {
   const subscription = subscriptionValue.create(value);

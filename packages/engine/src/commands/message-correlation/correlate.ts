@@ -67,8 +67,8 @@ export const correlateMessageWithResult = guarded<'MESSAGE_CORRELATION', Deliver
 });
 
 /**
- * Returns the processes that the sender may reach. They are stored with a queued message, whose receivers may change before
- * delivery.
+ * Returns the processes to which the sender is permitted to correlate a message. The list is stored with a queued message,
+ * because the message may have other receivers by the time it is delivered.
  */
 function limitsOfSender(processing: Processing, checked: Receivers): MessageQueueValue['limits'] {
   return requiredPermissions(checked).flatMap(([permission, subscriptions]) => {

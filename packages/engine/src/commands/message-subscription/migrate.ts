@@ -23,7 +23,7 @@ export const migrateMessageSubscription: CommandHandler<'MESSAGE_SUBSCRIPTION'> 
       if (hasReceiptsToMigrate(processing.state, subscription.value, bpmnProcessId))
         processing.event('MESSAGE_SUBSCRIPTION', 'RECEIPTS_MIGRATED', subscription.key, migrated);
       processing.event('MESSAGE_SUBSCRIPTION', 'MIGRATED', subscription.key, migrated);
-      // A connector may have buffered a message that only the target's element accepts.
+      // If the element's connector settings have changed, a buffered message that did not match before may match now.
       if (fingerprint !== subscription.value.fingerprint && !subscription.correlating)
         correlateNextMessage(processing, { ...subscription, value: migrated });
     }

@@ -30,7 +30,8 @@ export const activateBatch: CommandHandler<'PROCESS_INSTANCE_BATCH'> = {
       BATCH_RESERVE_BYTES;
     const firstOfRest = value.index - MAX_CHILDREN_PER_BATCH_COMMAND;
     for (let remaining = value.index; remaining > 0; remaining -= 1) {
-      // An empty batch always takes one instance, regardless of the reserve, because the next batch would have no more capacity.
+      // An empty batch always accepts at least one inner instance. Deferring it would not help, because the next batch has no
+      // more capacity.
       const isFull = batch.records.length > 0 && !batch.hasCapacityFor(bytesPerCommand);
       if (remaining === firstOfRest || isFull) {
         const rest = { ...value, index: remaining };

@@ -12,7 +12,8 @@ class DryRunSucceeded extends Error {
 type Handler = CommandHandler<'PROCESS_INSTANCE_CREATION'>;
 
 /**
- * Creates the handler of CHECK.
+ * Creates the handler of the command CHECK, the dry run of a restart. It runs the creation of the instance, and then rolls it
+ * back.
  * @param creationHandler builds a CREATE handler that calls `onCreated` when the instance has been created
  */
 export function checkingHandler(creationHandler: (onCreated: () => void) => Handler): Handler {

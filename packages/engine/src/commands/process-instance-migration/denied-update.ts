@@ -11,8 +11,9 @@ import { OMITTED } from './declared-properties.js';
 import { ATTRIBUTES } from './task-update-plan.js';
 
 /**
- * Records the attributes of a denied migration update as kept declarations. Their texts are omitted, because the migration has
- * dropped the old declarations, and an attribute may differ only because its inputs changed.
+ * When a listener denies a migration's update of a task, records which attributes the task has kept. Their old expressions are
+ * not recorded, because the migration has already dropped them. Also, an attribute may differ only because its inputs have
+ * changed.
  */
 export function noteDeniedUpdate(context: ElementContext, { value, change }: UserTask): void {
   if (change.value.action !== MIGRATION_ACTION) return;

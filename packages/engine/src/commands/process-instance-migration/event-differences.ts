@@ -46,8 +46,8 @@ export function eventDifferences(
         : undefined,
   });
   if (differences.some(({ property }) => property !== 'CORRELATION_KEY')) return differences;
-  // A new correlation key alone requires a restart of the element. It can have only one subscription per message name, and the
-  // old subscription lasts until the message partition confirms its closing.
+  // If only the correlation key differs, resubscribing is impossible, and the element must be restarted. An element can have only
+  // one subscription per message name, and the old one exists until the message partition confirms that it is closed.
   return differences.map((each) => ({
     ...each,
     remedy: restartOf(context),

@@ -74,7 +74,10 @@ export function targetDefinitionOf(
   return moved ?? (hasRun ? undefined : target);
 }
 
-/** Returns the differences of a running listener and its predecessors. element-differences.ts compares the element's own job. */
+/**
+ * Compares the running listener, and the listeners before it, with those of the target definition. The element's own job is
+ * compared in element-differences.ts.
+ */
 export function listenerDifferences(
   migration: Migration,
   mapped: MappedInstance,
@@ -86,8 +89,8 @@ export function listenerDifferences(
   if (job === undefined || running === undefined) return [];
   const { event, sources, targets, position } = running;
   const [source, target] = [sources[position], targetDefinitionOf(job, mapped, context)];
-  // The migrated element continues after the running listener. So earlier listeners are compared too: a change among them would
-  // skip or repeat a listener.
+  // After the migration, the element continues with the listener at the next index. The listeners before the running one are
+  // therefore compared too: if one was added or removed, a listener would be repeated or skipped.
   const count = Math.max(0, target !== undefined && target === targets[position] ? position : position + 1);
   const declared = (
     process: ExecutableProcess,

@@ -57,7 +57,8 @@ function distinct<Entry>(entries: readonly Entry[]): readonly Entry[] {
 }
 
 /**
- * Prepares a kept property for the report. Confidential texts are withheld, and long texts are cut to where they begin to differ.
+ * Prepares a property that keeps its old value for the migration's report. Values that look like credentials are withheld. Long
+ * values are shortened to the part where the old and the new one begin to differ.
  */
 function reported({
   elementId,

@@ -1,6 +1,6 @@
 /**
- * Compares two declarations regardless of how their expressions are formatted (spec 30 §8.6). It works on the texts that
- * declared-properties.ts writes, because element instances have stored declarations in that form since 1.5.
+ * Compares two values of a model property, ignoring how their expressions are formatted (spec 30 §8.6). It compares the texts
+ * that declared-properties.ts produces, because element instances have stored them in that form since 1.5.
  */
 import { isSameExpression, readExpression } from '@grevy/feel/syntax';
 import type { Declaration } from './declared-properties.js';

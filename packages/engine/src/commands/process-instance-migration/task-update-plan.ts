@@ -20,7 +20,10 @@ import type { InputPlan } from './input-plan.js';
 import type { Violation } from './migration.js';
 import type { UserTaskPlan } from './user-task-plan.js';
 
-/** The property and the expression behind each attribute of a task. */
+/**
+ * For each attribute of a user task, its name in a migration report and the field of the task's definition that has its
+ * expression.
+ */
 export const ATTRIBUTES = {
   assignee: { property: 'ASSIGNEE', expression: 'assignee' },
   candidateGroupsList: { property: 'CANDIDATE_GROUPS', expression: 'candidateGroups' },
@@ -53,8 +56,8 @@ function keepingAssignee(task: UserTaskValue, target: UserTaskProperties): UserT
 }
 
 /**
- * Whether the new inputs change an attribute's value. It is evaluated, because an input may differ only in fields that it does
- * not read.
+ * Whether the migration's new input variables change the value of a task attribute. The attribute's expression is evaluated with
+ * the old and the new inputs, because they may differ only in fields that it does not read.
  */
 function followsInputs(
   context: ElementContext,

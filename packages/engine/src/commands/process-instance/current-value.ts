@@ -1,6 +1,7 @@
 /**
- * A follow-up command may wait in the log while its process instance is migrated. The migration is rejected where the state
- * shows that (process-instance-migration/concurrent-commands.ts); the other commands go on in the new process definition.
+ * Updates the value of a follow-up command whose process instance was migrated while the command waited in the log. If the state
+ * reveals such a waiting command, the migration is rejected instead (process-instance-migration/concurrent-commands.ts).
+ * Otherwise the command continues in the new process definition.
  */
 import type { Key } from '@grevy/protocol';
 import type { ProcessInstanceValue } from '../../elements/element.js';

@@ -47,8 +47,8 @@ export const correlateMessage: CommandHandler<'PROCESS_MESSAGE_SUBSCRIPTION'> = 
       return;
     }
     if (state.isBanned(value.processInstanceKey)) return declineMessage(processing, subscription, value);
-    // Rejecting loses no message, even one without a time to live, because the message partition resends an unacknowledged
-    // command.
+    // This rejection does not lose the message, even if it has no time to live. The command stays unacknowledged, so the message
+    // partition sends it again.
     if (state.suspensions.isOnlyForRepair(value.processInstanceKey))
       return processing.reject(
         'INVALID_STATE',
@@ -122,7 +122,8 @@ function declineMessage(
   { key, state, value }: ProcessMessageSubscription,
   command: ValueOf<'PROCESS_MESSAGE_SUBSCRIPTION'>,
 ): void {
-  // Mark the subscription as opened. Otherwise its opening would be resent, and would fetch the same message again and again.
+  // The subscription is marked as opened. Otherwise the command to open it would be resent, and the same message would be
+  // delivered and declined again and again.
   if (state === 'OPENING') processing.event('PROCESS_MESSAGE_SUBSCRIPTION', 'CREATED', key, value);
   const { messageKey, publishedMs } = command;
   const reopened = { ...value, variables: EMPTY_DOCUMENT, messageKey, publishedMs };
@@ -138,9 +139,9 @@ function declineMessage(
 }
 
 /**
- * Declines a message that a connector made for other element settings, and resubscribes with the current fingerprint (ADR 160).
- * The message partition lacked that fingerprint because the instance was migrated meanwhile, or the subscription was imported or
- * predates feature level 5.
+ * Declines a connector's message that was built for outdated settings of the element, and subscribes again with the fingerprint
+ * of the current settings (ADR 160). The message partition can have an outdated fingerprint if the instance was migrated, or if
+ * the subscription was imported or is older than feature level 5.
  */
 function subscribeAgain(
   processing: Processing,

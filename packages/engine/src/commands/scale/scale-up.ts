@@ -1,13 +1,12 @@
 /**
- * SCALE SCALE_UP: the first partition brings in partitions that have been opened empty (ADR 165). Each step is a distribution,
- * and begins when all receivers have acknowledged the one before:
- *  1. ANNOUNCE, to all others: from here on, whatever is distributed also goes to the new partitions.
- *  2. COPY_DEFINITIONS, page by page: the definitions, cluster variables and names of groups from before the announcement.
- *  3. COPY_START_EVENTS, page by page: what the definitions wait for with their start events.
- *  4. FINISH: the new partitions take requests.
- *
- * A page has the state of the moment at which it is sent, and travels in one queue with the changes of that state. So the
- * receivers end with the state of the first partition, and deployments need not wait.
+ * SCALE SCALE_UP: partition 1 initializes new, empty partitions (ADR 165). Each step is a distributed command, and begins when
+ * all receivers have acknowledged the previous one:
+ * 1. ANNOUNCE, to all other partitions: from now on, distributed commands also go to the new partitions.
+ * 2. COPY_DEFINITIONS, page by page: the definitions, cluster variables and group names from before the announcement.
+ * 3. COPY_START_EVENTS, page by page: the subscriptions of the definitions' start events.
+ * 4. FINISH: the new partitions accept requests.
+ * Pages and later changes are sent through the same queue, so they arrive in order. The new partitions therefore end up with the
+ * state of partition 1, and deployments need not wait.
  */
 import {
   MAX_PARTITIONS,
@@ -73,8 +72,8 @@ export function continueScaleUp(processing: Processing, key: Key, step: string, 
       endKey,
     );
   } else if (step === 'COPY_DEFINITIONS') {
-    // The new end key also covers definitions deployed since the announcement, for which the receivers have opened no
-    // subscriptions.
+    // Start events are copied for all definitions below a fresh key. That includes the definitions deployed since the scale-up
+    // was announced, for which the new partitions have opened no subscriptions.
     distributePage(processing, 'COPY_START_EVENTS', counts, NO_KEY, processing.newKey());
   } else {
     distributeStep(processing, 'FINISH', processing.newKey(), counts, newPartitions(counts));

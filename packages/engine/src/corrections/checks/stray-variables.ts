@@ -1,4 +1,7 @@
-/** Finds a new variable that was meant as an existing one or as a field of a step's inputs, so that the retry would use the old value (spec 13 §9.7). */
+/**
+ * Detects a correction that creates a new variable by mistake, when the user meant to change an existing variable or a field of
+ * the failed step's inputs. The retry would then still use the old value (spec 13 §9.7).
+ */
 import { jsonString, MAX_PATH_STEPS, NO_KEY } from '@grevy/protocol';
 import type { CorrectionReason } from '@grevy/protocol/correction-reason';
 import type { JsonTree } from '@grevy/protocol/json-tree';
@@ -36,7 +39,10 @@ export function findStrayVariable(plan: ChangePlan, hasScopeId: boolean): Correc
   return undefined;
 }
 
-/** Examines a name that no scope around the steps has as a variable. */
+/**
+ * Checks whether a variable that a correction would create is probably a mistake. No scope around the failed steps has a variable
+ * of that name.
+ */
 class StrayVariable {
   /** Caches search results, because the items of a loop share the large variables around it. */
   readonly #searched = new Map<JsonTree, boolean>();
@@ -55,8 +61,8 @@ class StrayVariable {
     if ([...step.callers.filter(mayUpdate), ...step.scopes].some((scope) => readsOuter(scope, name)))
       return undefined;
     const { incident, context, repeatsActivation } = step;
-    // Check only failed jobs and failed input mappings. Any other failed expression may really lack the variable, and otherwise
-    // fails again.
+    // Only failed jobs and failed input mappings are checked. If another expression has failed, the new variable may be just what
+    // it lacked. If not, the expression simply fails again.
     if (incident.jobKey < 0 && !(repeatsActivation && incident.errorType === 'IO_MAPPING_ERROR'))
       return undefined;
     const stepId = context.element.id;
@@ -86,7 +92,8 @@ class StrayVariable {
   }
 
   #inCopy(scope: ElementContext, { name, expression, sources, links, isLoopItem }: Copy): Holder | undefined {
-    // A link's path ends at a filter, so for `payees[1].iban` the field is searched in the whole list `payees`.
+    // For an expression such as `payees[1].iban`, the known source path ends before the filter. The field is therefore searched
+    // in the whole list `payees`.
     for (const { source } of isLoopItem || !expression.includes(this.name) ? [] : links) {
       const [variable, ...fields] = source;
       const path = formatVariablePath(source.slice(0, fields.indexOf(this.name) + 2));

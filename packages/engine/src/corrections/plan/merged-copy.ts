@@ -1,4 +1,7 @@
-/** Brings a change into a copy, and keeps the rest of the copy, such as a generated ID or a worker's progress (spec 13 §9.7). */
+/**
+ * Applies a correction to a variable that a mapping has computed from the corrected one. Unaffected parts of that copy, such as a
+ * generated ID or a worker's progress, are kept (spec 13 §9.7).
+ */
 import { type JsonText, MAX_PATH_STEPS } from '@grevy/protocol';
 import { groupBy } from '@grevy/protocol/group-by';
 import type { JsonTree } from '@grevy/protocol/json-tree';
@@ -8,7 +11,10 @@ import { type Part, WHOLE } from '../links.js';
 /** Signals that a copy and its source have both changed at the same path, so that a person must decide which value is right. */
 export const CONFLICT = Symbol('conflict');
 
-/** The stored value of a copy, and the results of its expression without and with the change. Undefined stands for no value. */
+/**
+ * Three versions of a mapped variable: its stored value, and the results of its mapping before and after the correction.
+ * Undefined stands for no value.
+ */
 export interface Versions {
   readonly current: JsonTree | undefined;
   readonly before: JsonTree | undefined;
@@ -17,7 +23,8 @@ export interface Versions {
 
 /**
  * Merges the change of a source variable into its stored copy, or returns CONFLICT.
- * @param isRepeated whether the source already had the given value, in which case `before` may be newer than the copy
+ * @param isRepeated whether the source variable already had the corrected value. The copy may then be older than
+ * `versions.before`.
  */
 export function mergedCopy(
   versions: Versions,
@@ -42,7 +49,7 @@ export function mergedCopy(
       before: before?.children.get(step),
       after: after?.children.get(step),
     };
-    // Keep a field that only the stored copy has, because a worker has added it.
+    // A field that the mapping produces neither before nor after the correction was added by a worker, and is kept.
     if (inner.before === undefined && inner.after === undefined && isWhole) continue;
     const child = mergedCopy(inner, isWhole ? [WHOLE] : (partsByStep.get(step) ?? []), isRepeated, depth + 1);
     if (child === CONFLICT) return CONFLICT;

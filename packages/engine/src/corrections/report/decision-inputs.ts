@@ -1,4 +1,7 @@
-/** Rules out that a decision has read a variable. The state does not say which version was evaluated, so all of them count. */
+/**
+ * Checks whether a decision may have read a variable. The state does not say which version of the decision was evaluated, so all
+ * deployed versions are searched.
+ */
 import type { Expression } from '@grevy/bpmn';
 import { decodeUtf8, memoize } from '@grevy/protocol';
 import type { ElementContext } from '../../elements/element.js';
@@ -12,8 +15,9 @@ type Words = ReadonlySet<string> | undefined;
 const wordsByDecision = memoize((_processing: Processing) => new Map<string, Words>());
 
 /**
- * Whether a decision may read a variable, judged by searching its deployed files for the name. `count(name)` matters only if the
- * number of rows may change. A name that is not a plain word always counts, because it has several spellings.
+ * Whether a decision may read the changed parts of a variable. This is judged by searching the decision's deployed files for the
+ * variable's name. A use as `count(name)` is ignored unless the number of items may change. A name that is not a plain word can
+ * be written in several ways, so it is always assumed to be read.
  */
 export function mayReadVariable(
   scope: ElementContext,
@@ -42,7 +46,8 @@ function wordsOf({ state }: Processing, id: string): Words {
     const file = state.decisionRequirements.get(decisionRequirementsKey)?.value.resource;
     bytes += file?.length ?? 0;
     const text = file === undefined || bytes > MAX_SEARCHED_DECISION_BYTES ? undefined : decodeUtf8(file);
-    // Give up on a UTF-16 file, which contains null characters, and if a gap in the version numbers shows a deleted version.
+    // Give up if the file is UTF-16, which shows as null characters. Also give up if a version was deleted, which shows as a gap
+    // in the version numbers.
     if (text === undefined || text.includes('\0') || version !== index + 1) return undefined;
     for (const word of text.match(/count\(\w+\)|\w+/g) ?? []) words.add(word);
   }

@@ -56,7 +56,10 @@ export class PartitionExport {
   readonly #writer: RowWriter;
   /** The newest status in PostgreSQL that is known to match this replica's history. */
   #status: PartitionStatus | undefined;
-  /** A status that a follower's read model had not reached when it was read. */
+  /**
+   * On a follower, a status from PostgreSQL that was ahead of the local read model. It is kept until the read model catches up
+   * with it.
+   */
   #awaitedStatus: PartitionStatus | undefined;
   #isCareful = false;
   /** The time at which the backlog began to exceed `maxOutage`. */
@@ -93,8 +96,8 @@ export class PartitionExport {
     const local = this.feed.state();
     if (this.#isTooFarBehind(local)) this.#giveUpBacklog();
     else if (local !== undefined && !this.#isDue(local, role)) return 'idle';
-    // A stopped feed is restarted as soon as a connection succeeds again. Its delay applies only to failures that leave the
-    // connection intact.
+    // If connecting fails, the delay before the change feed's restart is cleared, so that the feed restarts as soon as PostgreSQL
+    // is reachable again. The delay is meant only for other failures.
     const connection = await connect().catch((error: unknown) => {
       this.#due.feed = 0;
       throw error;
@@ -115,8 +118,8 @@ export class PartitionExport {
   }
 
   /**
-   * Whether the backlog has exceeded `maxOutage` for the whole grace period. A clock jump or a server's downtime inflates the
-   * backlog only until the next acknowledgement.
+   * Whether the backlog has exceeded `maxOutage` throughout the grace period. The grace period is needed because a clock jump or
+   * a server's downtime makes the backlog look too large for a short time.
    */
   #isTooFarBehind(local: FeedState | undefined): boolean {
     const nowMs = SYSTEM_RUNTIME.monotonicMs();
@@ -141,8 +144,8 @@ export class PartitionExport {
   }
 
   /**
-   * Tracks the leader's progress on a follower. Under load the follower's read model never reaches the newest status, so an older
-   * status is kept until it can be compared.
+   * On a follower, reads from PostgreSQL how far the leader has exported, and acknowledges the local change feed up to there.
+   * Under load, the follower always lags behind the newest status, so it remembers an older status until it has reached that one.
    */
   async #follow(store: StatusStore): Promise<false> {
     const { installation, status } = await store.read();
@@ -198,7 +201,7 @@ export class PartitionExport {
     const expiresMore = copy === undefined && (await this.#expire(removal, local));
 
     const read = this.feed.state();
-    // The read model has found a gap meanwhile, so rows may have changed unrecorded.
+    // If the feed's start has moved, the read model has found a gap during this step, and the feed may have missed changes.
     if (read?.fromPosition !== local.fromPosition) throw new Error('The change feed has begun anew.');
     const status: PartitionStatus = {
       position: step.untilPosition,
@@ -232,7 +235,8 @@ export class PartitionExport {
   }
 
   /**
-   * Returns where the next export step starts. It starts a full copy if the change feed does not cover all that the tables lack.
+   * Returns where the next export step starts. A full copy begins if the change feed lacks some of the changes that PostgreSQL is
+   * missing.
    */
   #startOfStep(status: StoredStatus | undefined, local: FeedState, isUndone: boolean) {
     if (status === undefined) return { position: local.fromPosition, copy: START_OF_COPY };

@@ -20,7 +20,10 @@ import { loadState, saveState } from './saved-state.js';
 export interface RecordOptions {
   /** A file that saves the folded state, so that the next read can continue from it. */
   readonly progressFile?: string | undefined;
-  /** How many process instances run in the source, including called ones. An idle one may have no record left. */
+  /**
+   * How many process instances are running in the source, including called ones. The records alone cannot tell, because all
+   * records of a long-idle instance may have been deleted.
+   */
   readonly runningInstances?: number | undefined;
   readonly models?: ModelFiles | undefined;
   /** Is called periodically with the number of records read so far. */
@@ -43,7 +46,8 @@ export async function* readRecords(source: RecordSource, options: RecordOptions 
   const known = new Map([...state.global.findings, ...source.findings()].map((each) => [each.reason, each]));
   state.global.findings = [...known.values()].filter(({ kind }) => kind !== 'missing-partitions');
   if (progressFile !== undefined) await saveState(progressFile, state);
-  // These gaps are added after saving, because the next read may find the rest of a batch or of a file.
+  // An incomplete last batch or a truncated file counts as a gap. That is recorded only after the progress was saved, because the
+  // next read may find the missing rest.
   for (const witness of witnesses) witness.endBatch();
   if (source.findings().some(({ kind }) => kind === 'truncated-file')) state.global.lastGapMs = Infinity;
   for (const { highestKey } of state.global.partitions.values()) keys.see(highestKey);
@@ -169,7 +173,10 @@ function* itemsOf(state: FoldedState): Generator<BundleItem, readonly Finding[]>
   return [...findings, ...sides.remainingFindings()];
 }
 
-/** Returns the signs that an instance is not at rest, other than those that the engine detects in its entries. */
+/**
+ * Returns findings for an instance that was caught in the middle of a transition, such as opening a subscription. It covers only
+ * the cases that the engine's own validation cannot detect.
+ */
 function restFindings(
   state: FoldedState,
   { elements, openingSubscriptionKeys }: RunningInstance,
@@ -181,8 +188,8 @@ function restFindings(
 }
 
 /**
- * Reports restarted elements whose current listener is ambiguous. Elements with an incident instead of a job are skipped, because
- * they repeat all their listeners.
+ * Reports the restarted elements for which the records do not show which listener is running. Elements with an incident instead
+ * of a job are skipped, because they will run all their listeners again.
  */
 function listenerFindings({ elements }: RunningInstance): readonly Finding[] {
   return [...elements].flatMap((element) => {

@@ -50,8 +50,8 @@ export class DueDates {
   }
 
   /**
-   * Returns the given due date of a timer, if any.
-   * @param repetitions the default for a line that omits the repetitions
+   * Returns the due date that the user's file gives for a timer, if any.
+   * @param repetitions is used if the timer's line in the file omits the repetitions
    */
   of(ownerKey: Key, eventId: string, repetitions: number): TimerOccurrence | 'none' | undefined {
     const given = this.#dates.get(timerName(ownerKey, eventId));

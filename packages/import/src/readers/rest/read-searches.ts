@@ -92,7 +92,8 @@ export async function* readSearches(connection: ServerConnection, options: Searc
   const partitions = Array.from({ length: partitionsCount }, (_, index) => ({
     partitionId: index + 1,
     lastPosition: undefined,
-    // A new, much higher key is used, because jobs and variables may have higher keys than any element instance.
+    // The source's highest key is unknown, because jobs and variables may have higher keys than any element instance. A generated
+    // key far above all visible keys is reported instead.
     highestKey: keys.next(index + 1),
   }));
   for (const reason of mismatches) findings.push(finding('changing-source', reason));

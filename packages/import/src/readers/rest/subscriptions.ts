@@ -14,7 +14,7 @@ import { addTimers } from './timers.js';
  */
 export async function addSubscriptions(searched: SearchedElement, derivation: Derivation): Promise<void> {
   const { element, running } = searched;
-  // A scope subscribes when its start event completes.
+  // A scope whose start event is still active has no subscriptions yet, because it opens them when that event completes.
   if (searched.children.some((child) => child.element.elementType === 'START_EVENT')) return;
   const isInterrupted = running.instance?.interruptingElementId !== '';
   const outlived = isInterrupted ? undefined : await outlivedInterruptionOf(searched, derivation);

@@ -1,11 +1,17 @@
-/** A server without a sign-in does not know who has started an instance, so the browser remembers that for each typed name. */
+/**
+ * Remembers in the browser which instances a person has started. This is needed on a server without a sign-in, where people just
+ * type their name, and the server does not know who started an instance.
+ */
 import { readStored, REQUESTS_PREFIX, store } from '../../sign-in/personal-storage.js';
 import type { Person } from '../person.js';
 
 /** The most instance keys that are remembered, which is also the most that one search may name. */
 const MAX_REMEMBERED = 1_000;
 
-/** Returns the keys of the instances that this typed name has started, or undefined for a signed-in user. */
+/**
+ * Returns the keys of the instances that were started in this browser under the person's name, which is simply typed in on a
+ * server without a sign-in. Returns undefined for a signed-in user.
+ */
 export function rememberedRequests({ username, canLogout }: Person): readonly string[] | undefined {
   return canLogout ? undefined : (readStored<readonly string[]>(`${REQUESTS_PREFIX}${username}`) ?? []);
 }

@@ -7,7 +7,8 @@ export const DECISION_DEFINITION_EXPORT = {
     table: 'decisions',
     keyColumn: 'key',
     isDeployed: true,
-    // A graph that was deleted with its history has no file any more (ADR 125).
+    // Skip the decisions whose requirements graph was deleted together with its history. Such a graph is recognized by its
+    // missing file (ADR 125).
     only: 'EXISTS (SELECT 1 FROM resources WHERE key = r.requirements)',
     columns: {
       decision_definition_key: keyText('r.key'),

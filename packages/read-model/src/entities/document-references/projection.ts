@@ -11,7 +11,10 @@ import { referencesIn } from './references.js';
 export const INTO_REFERENCES =
   'INTO documentReferences (holder, document, proof, tenantId, isMessage, writtenMs)';
 
-/** The conflict clause that renews a reference. A running instance may write a reference again after a trim has released it. */
+/**
+ * The conflict clause that makes a released document reference active again. Retention may release the references in a running
+ * instance's old history, and the instance may then write the same reference again.
+ */
 export const RENEW_REFERENCE =
   'ON CONFLICT DO UPDATE SET writtenMs = max(writtenMs, excluded.writtenMs), releasedMs = NULL WHERE isErased = 0';
 

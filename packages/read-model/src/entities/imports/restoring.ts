@@ -1,4 +1,7 @@
-/** Imported instances are restored like all others. */
+/**
+ * The restoring rules of the import tables. Nothing is restored here, because imported instances are restored by the same
+ * entities as all other instances.
+ */
 import { PRESENT, type Restoring } from '../../restoring/restoring.js';
 import type { ImportTables } from './row.js';
 

@@ -18,7 +18,10 @@ const OF_JOB: TableRule = {
   trimmed: IS_OF_TRIMMED,
 };
 
-/** An older release removes jobs without knowing these tables, so their rows also expire when the job is gone. */
+/**
+ * The retention rule for job tables that older releases do not know. Such a release removes a job but leaves these rows behind,
+ * so rows without a job count as expired.
+ */
 const ADDED_TO_JOB: TableRule = {
   ...OF_JOB,
   expired: 'NOT EXISTS (SELECT 1 FROM jobs WHERE key = job)',
@@ -35,7 +38,7 @@ export const JOB_RETENTION: TableRules<JobTables> = {
   jobs: { ...PART_OF_INSTANCE, trimmed: IS_TRIMMED },
   jobActivations: {
     partition: null,
-    // The name of a row is a job type, or a JSON list of a tenant and a job type.
+    // The column `type` refers to a name, which is either a job type or the JSON list `[tenant, job type]`.
     expired: `activatedMs < ?1 AND NOT EXISTS (
       SELECT 1 FROM names own CROSS JOIN names n ON n.name IN (own.name, iif(json_valid(own.name), own.name ->> 1, NULL))
       CROSS JOIN jobs j ON j.type = n.id WHERE own.id = jobActivations.type)`,

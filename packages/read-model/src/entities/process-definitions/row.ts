@@ -45,7 +45,7 @@ export interface InboundElementRow {
   readonly elementId: string;
   readonly connectorType: string | null;
   readonly toolName: string | null;
-  /** A JSON object. */
+  /** The properties of the tool, as the text of a JSON object. */
   readonly toolProperties: string;
 }
 

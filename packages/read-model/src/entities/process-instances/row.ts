@@ -66,7 +66,10 @@ export interface BusinessIdAssignmentRow {
   readonly instance: number;
   /** The key of the event. */
   readonly assignment: number;
-  /** The position of the assignment. This field and `assignedMs` are 0 if the assignment is before the kept history. */
+  /**
+   * The log position at which the business id was assigned. This field and `assignedMs` are 0 if that happened before the
+   * retained history begins.
+   */
   readonly since: number;
   readonly assignedMs: number;
 }

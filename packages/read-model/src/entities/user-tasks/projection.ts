@@ -16,7 +16,10 @@ import { JOB_STATES } from '../jobs/row.js';
 import { noteAssignment } from '../usage/projection.js';
 import { hasEnded, USER_TASK_STATES, type UserTaskRow, type UserTaskState } from './row.js';
 
-/** The state of a task after each event. Only an event that concludes a transition changes the other columns. */
+/**
+ * The state of a task after each event. An event that begins a transition, such as ASSIGNING, changes only the state. The other
+ * columns change when the transition ends.
+ */
 const STATES: Readonly<Record<Exclude<EventIntentOf<'USER_TASK'>, 'CORRECTED'>, UserTaskState>> = {
   CREATING: 'CREATING',
   CREATED: 'CREATED',
@@ -60,7 +63,8 @@ export function applyUserTask(
     userTasks.change(known, state.endsWith('ING') ? columns : { ...columns, ...attributeColumns(value) });
     return;
   }
-  // The model's assignee is assigned only after the task has been created, and a task may be canceled before that.
+  // The record already names the assignee from the model, but the assignment happens only after the task is created. So the task
+  // is stored as unassigned while it is being created, or if it is canceled before that.
   const isUnassigned = state === 'CREATING' || (state === 'CANCELING' && known?.assignee === null);
   userTasks.put({
     key,
@@ -89,7 +93,7 @@ export function followJob(
   const known = stored ?? taskColumns(userTaskOfHeaders(value.customHeaders));
   if (countsUsage && stored === undefined && known.assignee !== null)
     noteAssignment(tables, value.tenantId, known.assignee, createdMs);
-  // A migration replaces an embedded form.
+  // The form is read from the job's headers again after a migration, which may have replaced an embedded form.
   const form = JOB_STATES[job.state] === 'MIGRATED' && formColumns(userTaskOfHeaders(value.customHeaders));
   tables.userTasks.put({
     ...known,

@@ -1,7 +1,7 @@
 /**
- * Chooses the index block of new variables, for all partitions that write a file through one connection
- * (`storage/value-blocks.ts`). Each block slows searches down, so a new block begins only if the current block is large and the
- * read model keeps lagging behind the log.
+ * Chooses the block for new variables. The index of variable values is split into blocks (`storage/value-blocks.ts`), and all
+ * partitions that write through one connection share the current block. Every further block slows searches down, so a new one
+ * begins only if the current one is large and the read model keeps lagging behind the log.
  */
 import { BLOCK_LAG_RECORDS, LATE_VARIABLES_PER_BLOCK, VARIABLES_PER_BLOCK } from '../../limits.js';
 import type { Database, Statement } from '../../storage/sqlite.js';
@@ -15,8 +15,8 @@ export class CurrentBlock {
   /** The variables that this connection has added to the block. */
   #variables = 0;
   /**
-   * Grows with each variable that is written while the read model lags, and shrinks with every other variable, so short lags do
-   * not add up.
+   * Measures how long the read model has lagged behind the log. It goes up for each variable that is written during a lag, and
+   * down for each one written without a lag, so that occasional short lags do not add up.
    */
   #lateVariables = 0;
   #isBehind = false;
@@ -40,7 +40,8 @@ export class CurrentBlock {
     const isBehind = this.#isBehind;
     this.#isBehind = false;
     if (this.#newest === undefined || rows.length === 0) return;
-    // Another connection may have begun a block, or retention may have removed the last one.
+    // The newest block's number is read from the file again, because another connection may have begun a block, or retention may
+    // have removed the last one.
     this.#moveTo(this.#newest.get()?.id ?? 0);
     if (this.#variables >= VARIABLES_PER_BLOCK && this.#lateVariables >= LATE_VARIABLES_PER_BLOCK)
       this.#moveTo(this.#id + 1);

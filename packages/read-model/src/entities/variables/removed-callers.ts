@@ -1,7 +1,7 @@
 /**
- * A copy of a masked value in a called instance is recognized by the variables of its callers. When a caller's history is
- * removed, the values that its called instances repeat are therefore kept. This happens regardless of the masks, because they can
- * change later (ADR 149).
+ * Keeps the values that masking still needs after a calling instance is removed from the history (ADR 149). A called instance may
+ * contain a copy of its caller's masked value, and the copy can be recognized only by comparing it with the original. These
+ * originals are kept for all variables, because the masking rules can change later.
  */
 import { keepScalars, scalarsIn } from '../../masking/json-tokens.js';
 import { prefixOf, TextFinder } from '../../masking/text-finder.js';
@@ -23,8 +23,8 @@ export const CALLED_INSTANCES = `
   SELECT key FROM tree WHERE key <> ?1`;
 
 /**
- * Selects the error messages of a called instance. A worker may quote a value of the caller there that the called instance has
- * never had.
+ * Selects the error messages of a called instance's incidents and jobs. They are checked too, because a worker's message may
+ * quote a value of the calling instance that is in no variable of the called instance.
  */
 const MESSAGES = `SELECT message FROM incidents WHERE instance = ?1
   UNION SELECT errorMessage FROM jobs WHERE instance = ?1 AND errorMessage IS NOT NULL`;
@@ -49,7 +49,7 @@ export function callerStatements(
   type Row = Pick<RemovedCallerRow, 'parent' | 'root' | 'definition'> & { key: number; hasCalled: number };
   const rows = database.prepare<Row>(CALLERS_AND_CALLED).all(keys, Number(isErasure));
   if (rows.length === 0) return [];
-  // An erasure has removed the called instances before their caller.
+  // An erasure keeps no values of a calling instance, because it has already removed the called instances that would need them.
   const callers = isErasure ? [] : rows.filter(({ hasCalled }) => hasCalled === 1);
   const insertions = callers.map(({ key, parent, root, definition }) => ({
     sql: INSERT,

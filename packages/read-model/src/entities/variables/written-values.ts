@@ -48,7 +48,7 @@ export function writtenValuesOf(
     .concat(keptValuesOf(database, instance), valuesOfSource(database, instance));
 }
 
-/** Returns the values from the source of a restarted instance, as far as the copied variables repeat them. */
+/** For a restarted instance, returns the values of the original instance that occur in the copied variables. */
 function valuesOfSource(database: Pick<Database, 'prepare'>, instance: number): readonly WrittenValue[] {
   const row = database
     .prepare<Pick<InstanceRestartRow, 'writtenValues'>>(

@@ -11,8 +11,8 @@ import { type EventRow, isAbout, isOperation, SUCCEEDED } from './event-rows.js'
 type Entry = AuditRow & ActorColumns;
 
 /**
- * Selects the entries that are the given events or name their actors. All migrations are selected too, because the entry of a
- * migration shows the target of the previous one.
+ * Selects the audit entries with the given keys, and those that say who acted on the entities with these keys. All migration
+ * entries are selected too, because the target of a migration is found in the entry of the next one.
  */
 const ENTRIES = `, wanted AS (SELECT value FROM json_each(?))
   SELECT audit.*, ${ACTOR_COLUMNS} FROM audit ${JOIN_ACTOR} WHERE key IN wanted OR ${SUCCEEDED} AND (
@@ -21,8 +21,8 @@ const ENTRIES = `, wanted AS (SELECT value FROM json_each(?))
   ORDER BY key`;
 
 /**
- * Selects the elements that the modification at the position `?2` has activated. The first note after the command belongs to it,
- * unless another modification lies between the two.
+ * Selects the elements that the modification command at position `?2` has activated. They are in the first modification row of
+ * `instanceNotes` after that position, unless another modification was accepted in between.
  */
 const TARGETS = `
   SELECT m.elementId AS id, coalesce(nullif(trim(m.name), ''), m.elementId) AS name, m.id AS element FROM (
@@ -112,8 +112,9 @@ export class AuditEntries {
   }
 
   /**
-   * Returns the target definition of a migration. The entry of a batch operation has the definition after the migration, but the
-   * entry of a request has the definition before it.
+   * Returns the definition to which an instance was migrated. If a batch operation did the migration, the audit entry names that
+   * definition. Otherwise the entry names the old definition, so the target is taken from the next migration or from the
+   * instance.
    */
   #targetOf(migration: Entry, instance: TreeInstance): number | null {
     if (migration.batch !== null) return migration.definition;

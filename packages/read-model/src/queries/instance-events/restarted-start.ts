@@ -1,6 +1,6 @@
 /**
- * Reads the facts for the start event of a restarted instance (ADR 320). Everything before the restart's position `since` was
- * written by the restart.
+ * Reads the details for the "started" entry in the timeline of a restarted instance (ADR 320). The restart itself wrote all rows
+ * of the instance whose position is below `since`.
  */
 import { RESTART_POINTS } from '@grevy/protocol';
 import type { InstanceRestartRow, RestartLinkRow } from '../../entities/restarts/row.js';
@@ -47,7 +47,10 @@ export function factsOfRestart(
   };
 }
 
-/** Returns the positions of the source's first values that the restart has immediately overwritten or removed. */
+/**
+ * Returns the log positions of the variable values that the restart copied from the original instance, and then immediately
+ * overwrote or removed.
+ */
 export function replacedValuesOf(database: Database, { instance, since }: Restart): ReadonlySet<number> {
   const rows = database.prepare<{ since: number }>(REPLACED_VALUES).all(instance, since);
   return new Set(rows.map((row) => row.since));

@@ -28,7 +28,7 @@ export interface PathDurations {
   /** An instance that took the path, and its definition. */
   readonly processInstanceKey: string;
   readonly processDefinitionKey: string;
-  /** The counts of a sample are scaled up to all instances. */
+  /** The durations of the instances that took the path. If only a sample was read, its counts are scaled up to all instances. */
   readonly durations: Histogram;
 }
 

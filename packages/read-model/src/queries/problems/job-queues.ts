@@ -17,7 +17,7 @@ export interface JobQueue extends JobGroup {
   readonly isPaused: number;
   /** When the holder last activated or extended one of the jobs. */
   readonly heldSinceMs: number | null;
-  /** The earliest time at which the holder last activated or extended one of the jobs. */
+  /** Each job has a time at which its worker last activated it or extended its timeout. This is the earliest of those times. */
   readonly longestHeldSinceMs: number | null;
 }
 

@@ -28,7 +28,10 @@ export interface SourcePositions {
 const typesLike = (pattern: RegExp) =>
   BPMN_ELEMENT_TYPES.flatMap((type, index) => (pattern.test(type) ? index : [])).join();
 
-/** The keys of the instances and element instances that the cancellation of the root instance `?1` at the position `?2` has ended. */
+/**
+ * Selects the keys of the process instances and element instances that a cancellation has terminated. `?1` is the key of the
+ * canceled root instance, and `?2` is the log position of the cancellation.
+ */
 const CANCELED = `
   WITH instances AS (SELECT key FROM processInstances WHERE (key = ?1 OR root = ?1) AND +state = ${TERMINATED} AND until > ?2),
   canceled AS (SELECT key FROM instances
@@ -53,8 +56,8 @@ const AWAITED_MESSAGES = `${CANCELED}
 const FIRST_END = `${CANCELED} SELECT min(endedMs) AS ms FROM elementInstances WHERE key IN canceled`;
 
 /**
- * Selects the steps that have done their work inside the elements `?2`. A step counts once its job is completed, even if it has
- * not ended.
+ * Selects the tasks and throw events that have finished their work inside the element instances listed in `?2`. An element whose
+ * job is completed counts as finished, even if the element itself has not ended.
  */
 const FINISHED_STEPS = `
   WITH RECURSIVE inside (owner, key, instance, called) AS (
@@ -101,7 +104,7 @@ export function detailsOf(
   const inherited = JSON.parse(restoredActivities ?? '[]') as readonly RestoredActivity[];
   const steps = elements.length === 0 ? [] : read<SourceStep>(STEPS);
   return {
-    // The source stopped at the first sign of its cancellation, which is an ended element or a listener's job.
+    // The original instance is taken to have stopped when its cancellation first ended an element or created a listener's job.
     stoppedMs: Math.min(firstEnd?.ms ?? endedMs ?? 0, ...listeners.map(({ createdMs }) => createdMs)),
     changedWhileSuspended:
       suspendedAt === null

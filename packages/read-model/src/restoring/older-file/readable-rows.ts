@@ -45,7 +45,8 @@ export function forReadableRows(
       limit = Math.min(2 * limit, SALVAGED_ROWS_PER_READ);
       continue;
     }
-    // The table counts as incomplete even if a smaller read succeeds, because its search in a garbled page may skip rows.
+    // After one failed read, the table counts as incomplete even if a smaller read succeeds, because SQLite may silently skip
+    // rows in a garbled page.
     isWhole = false;
     if (limit > 1) limit = Math.ceil(limit / 2);
     else cursor = behindDamage(cursor, read);

@@ -23,7 +23,8 @@ export const REQUEST_OPERATIONS = [
       items: await startableProcesses(call),
     }),
   }),
-  // The next two operations are not shared, because their responses depend on the caller's identity.
+  // The next two operations do not set `isShared`. Their responses depend on who asks, so concurrent callers cannot share one
+  // response.
   operation({
     method: 'POST',
     path: '/grevy/requests/search',

@@ -24,7 +24,7 @@ export const LISTENER_TYPES = ['check', 'notify'] as const;
 export const VERSION_TAGS = ['v1', 'v2'] as const;
 export const CLUSTER_VARIABLE_NAMES = ['limit', 'region'] as const;
 
-/** The variables that only the mappings of actors.ts set. */
+/** The names of two variables that are set only by the mappings in actors.ts. */
 export const ACTORS_VARIABLE = 'actors';
 export const COMPLETER_VARIABLE = 'completer';
 
@@ -76,8 +76,8 @@ export function drawVariables(dice: Dice, probability: number): Record<string, J
 export const SECRET_NAME = 'KEY';
 export const SECRET_VALUE_PREFIX = 'explored-secret-of-';
 /**
- * An input mapping puts a secret into `SECRET_VARIABLE`, but only text that looks like a secret reference into
- * `IMITATED_SECRET_VARIABLE`.
+ * An input mapping writes a real secret to `SECRET_VARIABLE`. It writes ordinary text that merely looks like a secret reference
+ * to `IMITATED_SECRET_VARIABLE`.
  */
 export const SECRET_VARIABLE = 'credential';
 export const IMITATED_SECRET_VARIABLE = 'imitation';

@@ -1,7 +1,7 @@
 /**
  * Checks that repeating a start with an idempotency key within 24 hours changes nothing and returns the original response,
- * whatever has happened in between (spec 30 §7.5). If the request waits for the result, its repetition may only name the instance
- * instead.
+ * whatever has happened in between (spec 30 §7.5). For a start that waits for the instance's result, the repetition is allowed to
+ * return just the instance's key instead.
  */
 import { isDeepStrictEqual } from 'node:util';
 import { keyToText } from '@grevy/protocol';

@@ -43,8 +43,8 @@ export async function readBundle(product: Product, reader: Reader): Promise<Bund
     (await readWhole(recorded, 'resources')).filter(isSearchable),
     (await readWhole(searched, 'resources')).filter(isSearchable),
   );
-  // Messages and resources are taken from the records, because searches lack the former and some of the latter. The imported copy
-  // can then continue like the source.
+  // Searches show no messages and only some resources, so both are taken from the records instead. The imported copy then has all
+  // that it needs to behave like the source.
   const isUnsearchable = (name: string) => name === 'resources' || name === 'messages';
   const rejected = (await readWhole(searched, 'hierarchies')).filter(({ entries }) => entries.length === 0);
   const rejectedKeys = new Set(rejected.map(({ rootKey }) => rootKey));
@@ -78,7 +78,7 @@ export function exportedRecords(product: Product): readonly AnyRecord[] {
 }
 
 /**
- * Returns a filter that drops the deleted versions of processes whose history was deleted, because searches cannot show those
+ * Returns a filter that drops the DELETED_VERSION entries of processes whose history was deleted too. Searches cannot show those
  * versions.
  */
 function notErasedIn({ records }: Product): (entry: ResourceEntry) => boolean {

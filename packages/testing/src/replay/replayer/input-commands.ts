@@ -149,7 +149,8 @@ export function commandOf(input: AnyRecord, context: InputContext): Draft | unde
         : draft(input.valueType, 'ASSIGN', key, { businessId });
     }
     case 'PROCESS_INSTANCE': {
-      // A runtime instruction also terminates the root, so CANCEL is sent only if no termination is pending.
+      // The recorded termination may come from a runtime instruction instead of a cancellation. The replay has then queued the
+      // termination by itself, and no CANCEL is sent.
       const key = ownKey(input.key);
       return engine.isWaiting('TERMINATE_ELEMENT', key)
         ? undefined
@@ -191,8 +192,8 @@ function jobCommand(job: RecordOf<'JOB'>, context: InputContext): Draft | undefi
 }
 
 /**
- * Infers whether a cancellation had `skipListeners`, which records do not show. Without that option, a cancellation cancels only
- * the jobs whose incidents it resolves, and the instance does not end yet.
+ * Infers whether a cancellation had the option `skipListeners`, which records do not show. It had the option if it canceled a job
+ * that had no incident, or if the instance ended in the same batch. Neither happens without the option.
  */
 function hasSkippedListeners(job: RecordOf<'JOB'>, { events }: InputContext): boolean {
   const batch = events.filter((event) => event.sourceRecordPosition === job.sourceRecordPosition);
@@ -235,8 +236,8 @@ function timerCommand(timer: RecordOf<'TIMER'>, { events, ownKey }: InputContext
 }
 
 /**
- * Reconstructs a modification command from its MODIFIED event. The event also lists the instructions that its moves expanded to,
- * after the command's own.
+ * Reconstructs a modification command from its MODIFIED event. The event lists the command's own instructions first, followed by
+ * the activations and terminations that the engine derived from its moves.
  */
 function modificationOf(
   modified: ValueOf<'PROCESS_INSTANCE_MODIFICATION'>,
@@ -247,8 +248,8 @@ function modificationOf(
   const { elementInstances } = engine.state;
   const instance = elementInstances.get(processInstanceKey);
   const model = instance && engine.state.processModel(instance.value.processDefinitionKey);
-  // Record format 8.3 has no move instructions. Only a move onto a join must be restored, because other moves equal a termination
-  // plus an activation.
+  // Record format 8.3 shows a move only as a termination plus an activation. Replaying those two has the same effect, except for
+  // a move onto a join, so such moves are reconstructed.
   const movesOntoJoins = modified.activateInstructions.flatMap((instruction, index, { length }) => {
     const flow = model?.elementsById.get(instruction.elementId);
     const sourceElementInstanceKey = modified.terminateInstructions.at(index - length)?.elementInstanceKey;

@@ -57,8 +57,8 @@ export class Domain {
   }
 
   /**
-   * Returns the domain of the known field or item with this key or index. For a path such as `items.amount`, the list's own
-   * domain describes its items.
+   * Returns the domain of a known field, or of a list item if the key is an index. A list that was only read through a path such
+   * as `items.amount` has no separate item domain, so its own domain is returned.
    */
   partAt(key: string): Domain | undefined {
     return this.#fields.get(key) ?? (/^\d+$/.test(key) ? (this.#item ?? this) : undefined);
@@ -152,8 +152,8 @@ export class Domain {
   }
 
   /**
-   * In FEEL, `items.amount` is an entry of a context, or that entry of each item of a list. Once all expressions are read,
-   * this decides which is meant, at every depth.
+   * Decides for each path such as `items.amount` whether `items` is a context or a list of contexts, since FEEL allows both. Call
+   * it after all expressions have been read.
    */
   resolveProjections(seen = new Set<Domain>()): void {
     const item = this.#item === undefined ? [] : [['', this.#item] as const];
@@ -166,8 +166,8 @@ export class Domain {
   }
 
   /**
-   * Whether the fields belong to the items of a list. Without other evidence, plural names decide: `sum(items.amount)` has a list
-   * of objects, and `sum(order.amounts)` does not.
+   * Whether this value is a list, whose items have the fields that expressions read from it. If nothing else shows that, plural
+   * names decide: in `sum(items.amount)`, `items` is a list, whereas in `sum(order.amounts)`, `order` is not.
    */
   #isProjected(ownName: string): boolean {
     if (this.#declared !== undefined) return false;

@@ -79,8 +79,9 @@ class AccessOracle implements Oracle {
     const countsAllRights =
       request.operation in READ_RULES ||
       isOfTaskList(request, { ...context, product: this.#product, directory: this.#directory });
-    // If it is unclear whether task list rights apply, an accepted request is checked with them, and a denied request without
-    // them.
+    // Some permissions apply only to requests of the task list. If it is unclear whether this is such a request, the oracle gives
+    // the server the benefit of the doubt: it counts those permissions if the request was accepted, and ignores them if it was
+    // denied.
     const counted = (countsAllRights ?? isAccepted(response)) ? rights : unlimited;
     const verdict = rule({ ...context, rights: counted });
     checkEffects(exchange, counted, this.#entities);
@@ -128,8 +129,8 @@ class AccessOracle implements Oracle {
 
   async #checkNarrowed(request: Request, rights: Rights): Promise<void> {
     if (request.api !== 'rest' || rights.username === ADMINISTRATOR) return;
-    // The comparison needs the administrator's result, but the administrator may not be a member of a tenant that the scenario
-    // has created.
+    // The check compares the user's result with the administrator's. It is therefore skipped unless the administrator belongs to
+    // all of the user's tenants.
     if (this.#directory.rightsOf(ADMINISTRATOR).hasTenantsOf(rights))
       await checkNarrowed(this.#product, request, rights, this.#entities);
   }
@@ -173,7 +174,7 @@ function checkResultOfInstance({ request, response }: Exchange, unlimited: Right
 function checkChange(exchange: Exchange, verdict: Verdict): void {
   const { operation } = exchange.request;
   if (verdict === false) throw unpermitted(exchange);
-  // A dry run needs the permissions of its change, but sends no command.
+  // A dry run needs the same permissions as the real change, but it writes no command that could be checked.
   if (operation.endsWith('dry-run')) return;
   // An erasure that finds no finished case starts no batch operation, and responds with a null key.
   if (operation.endsWith('/erasure') && objectOf(exchange.response.body)['batchOperationKey'] === null)
@@ -183,8 +184,8 @@ function checkChange(exchange: Exchange, verdict: Verdict): void {
 }
 
 /**
- * Checks a denial for a caller who has the permission. It is only valid if the caller lacks the tenant, or if nobody may change
- * the target.
+ * Checks a request that was denied although the caller has the permission. Such a denial is correct only if the caller is not in
+ * the tenant, or if nobody may change the target.
  */
 function checkDenial({ request, response }: Exchange, rights: Rights): void {
   const fields = fieldsOf(request);

@@ -119,7 +119,8 @@ export class Entities {
       }
       case 'VARIABLE': {
         const value = { ...event.value, bpmnProcessId: '' };
-        // A modification writes the variables of a scope before its activation, which may then be rejected.
+        // The variable's scope may be unknown, because a modification writes variables before it activates their scope, and that
+        // activation may be rejected.
         if (this.get(value.scopeKey) === undefined)
           this.#addToInstance(value.scopeKey, 'part of instance', value);
         return this.#addToInstance(key, 'part of instance', value);
@@ -173,7 +174,8 @@ export class Entities {
         this.#tenantsOfBatches.set(keyToText(event.value.batchOperationKey), event.value.tenantIds);
         return;
       case 'HISTORY_DELETION':
-        // The key of a rejected message is a position in the log, and may equal the key of an instance.
+        // The deletion of a message is ignored. A rejected message is identified by its log position, which could be mistaken for
+        // the key of an instance.
         if (event.value.messageType === 'NONE') this.#deletedKeys.add(keyToText(event.value.resourceKey));
         return;
       default:

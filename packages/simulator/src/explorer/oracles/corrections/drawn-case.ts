@@ -52,7 +52,10 @@ export function drawCase(dice: Dice, id: string): DrawnCase {
     processes[at] = `process ${processId} platform=${platform}\n${flowOf(visible, [...around, processId])}`;
   }
 
-  /** Generates a sequence of activities, in which a step may consist of two parallel branches. */
+  /**
+   * Generates the text of a random flow: a sequence of activities, some of them in two parallel branches.
+   * @param outer the variables that are visible from enclosing scopes
+   */
   function flowOf(outer: readonly Readable[], around: readonly string[]): string {
     let visible = outer;
     const next = () => `${id}_${(count += 1)}`;
@@ -112,7 +115,8 @@ export function drawCase(dice: Dice, id: string): DrawnCase {
       return `subProcess ${attributes.join(' ')} {\n${flowOf([...outer, ...own], around)}\n}`;
     const passesAll = dice.chance(0.6) || !attributes.some((each) => each.startsWith('in.'));
     addProcess(`${elementId}_called`, passesAll ? [...outer, ...own] : own, around);
-    // Only the outermost calls return their variables, so that the top-level model alone shows which variables come back.
+    // Only call activities at the top level propagate the called process's variables back. A check can then tell from the
+    // top-level model alone which variables are returned.
     const returns = depth === 0 && dice.chance(0.4);
     return `callActivity calls=${elementId}_called propagateAllParentVariables=${passesAll} propagateAllChildVariables=${returns} ${attributes.join(' ')}`;
   }

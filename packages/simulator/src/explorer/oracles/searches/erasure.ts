@@ -78,7 +78,7 @@ export const listedDocuments: Check = async (operation, inspection) => {
     documentId,
     isReferenced,
   }));
-  // The uploader may have had a tenant that the administrator lacks.
+  // With multi-tenancy, the administrator cannot see the documents of every tenant, so only the listed documents are compared.
   const visible = stored.filter(
     ({ documentId }) =>
       !product.installation.hasTenants || listed.some((each) => each.documentId === documentId),
@@ -166,8 +166,8 @@ function mayBeNeeded(
 }
 
 /**
- * Returns a message's remaining receivers, and whether it has left the history. It leaves when its last receiver is deleted,
- * unless that is an erasure while the message is still buffered.
+ * Returns the instances that have received a message and still exist, and whether the message was removed from the history. A
+ * message is removed with its last receiver, unless that receiver is erased while the message is still buffered.
  */
 function receiptsOf(
   history: History,
@@ -253,14 +253,16 @@ function documentsOf(
     if (isUploadedForCase) byUpload += 1;
     else if (fitsReference && !existing.includes(owner)) byReference += 1;
   }
-  // The records do not say which tenants the uploader had, so with tenants a referenced document may also be kept.
+  // With multi-tenancy, a reference owns a document only if the uploader was in its tenant. The records do not show that, so the
+  // oracle also accepts that the referenced documents are kept.
   const isForeign = product.installation.hasTenants && shownAsErased === byUpload;
   const erased = isForeign ? byUpload : byUpload + byReference;
   return { erased, kept: found - erased };
 }
 
 /**
- * Returns the variable values of the erased parts, and the values of everything else that can keep a document from being erased.
+ * Returns two lists of variable values: those of the erased instances and messages, and those of everything that remains. A
+ * document is spared if the second list refers to it.
  */
 function valuesOf(history: History, { instances, erased, remaining }: Parts): readonly [string[], string[]] {
   const own = erased.map(({ variables }) => variables);

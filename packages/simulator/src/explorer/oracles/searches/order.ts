@@ -16,7 +16,7 @@ export function compareItems(one: Item, other: Item, sort: Sort, { key, nullsLas
     if (left === right) continue;
     if (nullsLast?.includes(field) === true && (left === null || right === null))
       return left === null ? 1 : -1;
-    // Any order of enumeration values is accepted, because the product defines its own.
+    // Any order of enumeration values is accepted, because the server sorts them in an order of its own, and not alphabetically.
     if ([left, right].every((value) => ENUMERATED.test(textIn(value)))) return -1;
     return compareValues(left, right, field) * (order === 'ASC' ? 1 : -1);
   }

@@ -6,7 +6,10 @@ import type { Product } from '../../product.js';
 
 const KEY_TEXT = /\b\d{16,17}\b/g;
 
-/** An entity is named by the step in which it appeared, and by these fields of its first event. */
+/**
+ * The fields that identify an entity across two runs, whose keys differ. They are taken from the entity's first event, and
+ * combined with the step in which it appeared.
+ */
 const NAMING_FIELDS = [
   'tenantId',
   'bpmnProcessId',

@@ -1,4 +1,7 @@
-/** The list of all intentions. The request of an operation without an intention is generated from its schema alone. */
+/**
+ * The list of all intentions, which generate meaningful requests for particular operations. For any other operation, a request is
+ * generated from its schema alone.
+ */
 import type { Intention } from '../intention.js';
 import { ADMINISTRATION_INTENTIONS } from './administration.js';
 import { EVENT_INTENTIONS } from './events.js';
