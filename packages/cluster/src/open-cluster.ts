@@ -107,7 +107,7 @@ export interface ClusterStreams {
    */
   readonly logFollowers: (partitionId: number) => Promise<readonly StreamFollower[]>;
   readonly natsReport: NatsOfBroker['report'];
-  /** Opens the snapshot store of a partition. It waits and throws like `log`. */
+  /** Opens the snapshot store of a partition. It waits for a majority and throws as the method `log` does. */
   snapshots(partitionId: number): Promise<SnapshotStore>;
   /**
    * Opens the store that holds the read model of a single broker that was converted to this cluster. That data is kept until the
@@ -121,11 +121,14 @@ export interface ClusterStreams {
   bootstrap(): Promise<void>;
   /** Returns the size of a partition's log. */
   logSize(partitionId: number): Promise<LogSize>;
-  /** Opens the metadata that a partition's replicas store for their successors. It waits and throws like `log`. */
+  /**
+   * Opens the metadata that a partition's replicas store for their successors. It waits for a majority and throws as the method
+   * `log` does.
+   */
   metadata(partitionId: number): Promise<PartitionMetadata>;
   /** The documents of the cluster, in a stream on the brokers of partition 1. */
   readonly documents: JetStreamObjects;
-  /** Creates the stream of documents unless it exists. It waits and throws like `log`. */
+  /** Creates the stream of documents unless it exists. It waits for a majority and throws as the method `log` does. */
   ensureDocuments(): Promise<void>;
   readonly channel: ClusterChannel;
   /** How other threads reach the `nats-server` beside the broker; undefined where it has none. */

@@ -200,7 +200,7 @@ export class FieldInstance implements FieldContext {
     this.isObstructed = isObstructed || (binding.row !== undefined && isNoList());
   }
 
-  /** The value that the field has for its variable. */
+  /** The value that the field displays, given the variable that it is bound to. */
   get shown(): FeelValue {
     if (this.#shown !== undefined) return this.#shown;
     const {
@@ -296,7 +296,7 @@ export class FieldInstance implements FieldContext {
     return options.get(field);
   }
 
-  /** The value without the choices that are not among the options. */
+  /** Returns a field's value without the selected choices that are not among its options. */
   offeredPart(value: FeelValue): FeelValue {
     const { type } = this.binding;
     return type?.offeredPart === undefined ? value : type.offeredPart(value, this);

@@ -76,7 +76,10 @@ function forceIt(syntax: OptionSyntax | undefined): string {
   return `force the correction${syntax?.force === undefined ? '' : ` with ${syntax.force}`}`;
 }
 
-/** Whether the reason's own text already explains that forcing the correction keeps the outdated copies. */
+/**
+ * Whether the reason's text already explains that a forced correction leaves the old values in the variables that were mapped
+ * from the corrected one.
+ */
 function offersToKeep(reason: CorrectionReason): boolean {
   return reason.kind === 'OUTDATED_COPIES' && !reason.copies.some(({ isMovedItem }) => isMovedItem);
 }

@@ -18,8 +18,8 @@ export const correctionRequest = object(
     scopeId: optional(text),
     refresh: optional(listOf(text, MAX_REFRESHED_COPIES)),
     /**
-     * Whether to recompute the copies of the variables in running steps and called processes. Copies that have been changed since
-     * are kept.
+     * Whether to recompute the variables that mappings and call activities have copied from the corrected ones, in running steps
+     * and called processes. A copy that has been changed since is kept.
      */
     refreshCopies: optional(flag),
     /**

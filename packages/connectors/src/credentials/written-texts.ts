@@ -92,7 +92,10 @@ function inNode(node: Node, path: Path, scope: Scope): readonly string[] {
   return scopeOf(entries, () => UNKNOWN)(path);
 }
 
-/** Traces all parts of a node. A function may return any text from its arguments, as `get value` does from a table of hosts. */
+/**
+ * Collects the texts from all operands of a node. Any of them may become the result, because a function such as `get value` can
+ * return a text from its arguments.
+ */
 function inParts(parent: object, scope: Scope): readonly string[] {
   return Object.values(parent).flatMap((part: unknown) => {
     if (typeof part !== 'object' || part === null) return [];

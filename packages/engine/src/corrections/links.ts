@@ -19,7 +19,7 @@ export interface Link {
   readonly isCounted?: boolean | undefined;
 }
 
-/** A part of a variable that a correction changes, directly or through mappings. */
+/** A part of a variable that a correction changes, either directly or because a mapping computes it from a changed value. */
 export interface Part {
   readonly path: readonly PathStep[];
   /** The position of an item that is removed, if the part is a list. */
@@ -61,8 +61,8 @@ export function overlap(one: readonly PathStep[], other: readonly PathStep[]): b
 }
 
 /**
- * Maps a part of a link's source variable to the part of the copy that is computed from it, or to undefined if the link does not
- * read it.
+ * Given a changed part of a source variable, returns the part of the mapped variable that is computed from it. Returns undefined
+ * if this link does not read that part.
  */
 export function partThrough({ at, source, passes, isCounted }: Link, part: Part): Part | undefined {
   const { path } = part;

@@ -6,7 +6,7 @@ import type { EngineState } from '../state/engine-state.js';
 import type { AnyApplier } from './applier.js';
 import { APPLIERS } from './appliers.js';
 
-/** The appliers of all versions of an event: it is written with the last of them. */
+/** The appliers of an event, one for each version, oldest first. New events are written with the last version. */
 export type EventVersions = readonly (AnyApplier | undefined)[];
 
 const NO_VERSIONS: EventVersions = [];

@@ -94,7 +94,10 @@ export class Processing {
     readonly awaitedResults: ReadonlyMap<Key, AwaitedResult>,
     readonly loopCaches: LoopCaches,
     readonly chains: Chains,
-    /** The chain that the batch belongs to. Resolving a loop's incident replaces it by the chain that resumes the loop. */
+    /**
+     * The chain that the batch belongs to. A chain is all the work that one external command causes without waiting. Resolving
+     * the incident of a stopped loop switches to the chain that resumes the loop.
+     */
     public chain: Chain = chains.of(initialCommand),
   ) {
     this.#command = initialCommand;
@@ -248,8 +251,8 @@ export class Processing {
   }
 
   /**
-   * Appends the rejection of a command other than the current one. Resolving an incident uses this when a precondition of the
-   * retried command fails (spec 10 §6).
+   * Appends the rejection of a command that need not be the current one. For example, resolving an incident uses it to reject the
+   * activation or completion that is retried (spec 10 §6).
    */
   rejectAs<V extends ValueType>(
     valueType: V,

@@ -60,7 +60,10 @@ export class Suspensions {
     return this.repairs.size > 0 && this.repairs.get(processInstanceKey)?.wasSuspended === false;
   }
 
-  /** The process instances whose repair needs this process definition as its source or target. */
+  /**
+   * Returns the process instances that are being migrated or modified in parts, and that have this definition as their source or
+   * target.
+   */
   repairedWith(processDefinitionKey: Key): readonly Key[] {
     return [...this.repairs.entries()].flatMap(([, { processInstanceKey, sourceDefinitionKey, request }]) => {
       const isTarget =

@@ -82,7 +82,7 @@ export function caseVariants(codePoint: number, flags: PatternFlags): CharSet | 
   return new CharSet((candidate) => asciiLower(candidate) === lower);
 }
 
-/** The characters `first-last` of a class under the flags. */
+/** Returns the set for a range such as `a-z` in a character class, including the other letter case if the flags ask for it. */
 export function charRange(first: number, last: number, flags: PatternFlags): CharSet {
   const within = (codePoint: number): boolean => codePoint >= first && codePoint <= last;
   if (!flags.caseInsensitive) return new CharSet(within);

@@ -37,20 +37,20 @@ export type Instruction =
   | { readonly op: 'loop enter'; readonly register: number }
   /** Ends an iteration. The loop exits if the iteration matched nothing. */
   | { readonly op: 'loop end'; readonly register: number; readonly test: number; readonly exit: number }
-  /** Remembers the open choices in `register` and the position in `register + 1`. */
+  /** Saves the size of the backtracking stack in `register`, and the text position in `register + 1`. */
   | { readonly op: 'mark'; readonly register: number }
   /** Discards the choices that were opened since the `mark` instruction. */
   | { readonly op: 'cut'; readonly register: number }
   /** Discards choices like `cut`, and also moves back to the text position that `mark` has saved. */
   | { readonly op: 'cut and return'; readonly register: number }
-  /** Works like `cut`, and then fails. */
+  /** Discards choices like `cut`, and then fails. */
   | { readonly op: 'cut and fail'; readonly register: number }
   /**
    * Starts a lookbehind. It tries each start position from `min` to `max` code units before the position that `mark` has saved,
    * the nearest first.
    */
   | { readonly op: 'step back'; readonly register: number; readonly min: number; readonly max: number }
-  /** Fails unless at the position of the mark. */
+  /** Fails unless the matcher is at the text position that `mark` has saved. */
   | { readonly op: 'at mark'; readonly register: number }
   | { readonly op: 'assert'; readonly assertion: Assertion }
   | { readonly op: 'back-reference'; readonly group: number; readonly folding: Folding }

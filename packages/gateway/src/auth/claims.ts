@@ -42,8 +42,8 @@ export function omitsGroups(claims: object): boolean {
 const USER_OF_CLIENT = /^service-account-/;
 
 /**
- * The claims that can name a user, and below, a client. `upn`, `unique_name` and `appid` are from Entra ID's v1 tokens, `cid`
- * from Okta.
+ * The claims that can name a user, and in `CLIENT_CLAIMS` those that can name a client. `upn`, `unique_name` and `appid` are from
+ * Entra ID's v1 tokens, and `cid` is from Okta.
  */
 const USER_CLAIMS = ['preferred_username', 'upn', 'unique_name'];
 const CLIENT_CLAIMS = ['client_id', 'azp', 'appid', 'cid'];

@@ -29,7 +29,10 @@ export class LastAttempts {
     return this.#held.size > 0 && this.#held.has(workerIdOf(request));
   }
 
-  /** Whether a round that starts now may bring the worker a last attempt. */
+  /**
+   * Whether an activation round that starts now may give the worker a job on its last attempt, which is a job whose next timeout
+   * raises an incident.
+   */
   isAllowedFor(request: PollRequest): boolean {
     return !this.isHeldBy(request) && !this.#asking.has(workerIdOf(request));
   }

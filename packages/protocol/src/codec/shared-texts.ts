@@ -32,8 +32,8 @@ const SEARCHES_PER_DOCUMENT = 8;
 /** Only this many leading characters of a text are searched for, which bounds the cost of a search in repetitive text. */
 const SEARCHED_LENGTH = 32;
 /**
- * Matches a surrogate. A lone surrogate is encoded differently than it is within a pair. Canonical JSON escapes both halves of a
- * pair.
+ * Matches a surrogate. A document that contains one is not searched for parts, because a lone surrogate has other bytes than the
+ * same code unit in a pair. Canonical JSON has none, because it escapes them.
  */
 const SURROGATE = /[\ud800-\udfff]/;
 

@@ -16,7 +16,7 @@ import { countOf } from './count.js';
 import type { Condition } from './field.js';
 import { indexedPart, join, NEVER } from './sql-conditions.js';
 
-/** The table to use with a condition that a function of this file has returned. */
+/** The FROM clause for a condition that lists variable keys. `NOT INDEXED` makes SQLite read the rows by these keys. */
 export const VARIABLES_BY_KEY = 'variables NOT INDEXED';
 
 /** The table `variables` with the index that suits a condition. */

@@ -23,7 +23,7 @@ export class ErasureTimes {
       const stored = JSON.parse(await readFile(file, 'utf8')) as Record<string, Partial<ClockReading> | null>;
       return new ErasureTimes(file, new Map(Object.entries(stored)));
     } catch (error) {
-      // If the file is unreadable, no times are known, so every store is due for a pass.
+      // If the file is unreadable, no times are known, so every store is due for an erasure pass.
       const times = new ErasureTimes(file, new Map());
       // If there is no file yet, save the time of this first start. A failure is ignored, because a full disk must not prevent
       // the start.

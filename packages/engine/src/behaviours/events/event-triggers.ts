@@ -132,8 +132,8 @@ function continueTriggered(
 }
 
 /**
- * Removes all triggers of a start event except the newest. Earlier triggers can exist if a migration has made the event
- * interrupting; they belong to instances that the interruption terminates.
+ * Removes all pending triggers of an event sub-process's start event except the newest. There can be several if a migration has
+ * made the event interrupting. The earlier ones belong to sub-process instances that the interruption terminates.
  */
 function dropEarlierTriggers(scope: ElementContext, { id }: StartEvent): void {
   const { triggers } = scope.processing.state.instanceOf(scope.key).eventScope;

@@ -8,7 +8,10 @@ import type { JsonTree } from '@grevy/protocol/json-tree';
 import type { PathStep } from '@grevy/protocol/variable-path';
 import { type Part, WHOLE } from '../links.js';
 
-/** Signals that a copy and its source have both changed at the same path, so that a person must decide which value is right. */
+/**
+ * Signals that a mapped variable and its source have both changed at the same path, so that a person must decide which value is
+ * right.
+ */
 export const CONFLICT = Symbol('conflict');
 
 /**

@@ -1,4 +1,7 @@
-/** The history of another installation has no table of its own, so the other entities keep, restore and mask its rows. */
+/**
+ * The entity for history that was imported from another installation. It has no tables of its own. Its rows go into the tables of
+ * other entities, which retain, restore and mask them.
+ */
 import type { Entity } from '../entity.js';
 import { projectImportedHistory } from './projection.js';
 
