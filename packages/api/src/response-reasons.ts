@@ -7,8 +7,8 @@ export interface Reasons {
 }
 
 /**
- * A value in braces or brackets, with its key if it has one. The quotes may be escaped, if the response was itself put into JSON.
- * The value has to be complete, because a message is cut at a different place in each incident.
+ * Matches a value inside braces or brackets, with its key if it has one. Quotes may be escaped, as in JSON nested in a string. A
+ * truncated value does not match, because each incident's message is cut off at a different place.
  */
 const ENTRY =
   /(?<=[{[,])\s*(?:\\?["']?([\w@-]+)\\?["']?\s*[:=]\s*(?:\[\s*)?)?(?:(\\?["'])((?:(?!\2)(?:[^\\]|\\.))*)\2|(\d+))(?=\s*[,}\]])/g;
@@ -29,7 +29,8 @@ export function reasonsIn(message: string): Reasons {
   );
   const codes = entries.filter(({ key, text }) => CODE_KEY.test(key) && CODE.test(text));
   const named = entries.filter(({ key }) => REASON_KEY.test(key) || CODE_KEY.test(key));
-  // Other fields often repeat the request, so they count only if no field with a known name explains the failure in words.
+  // Fields with unknown names often just repeat the request. They are used only if no well-known field, such as `message`,
+  // explains the failure in words.
   const others = named.some(({ text }) => isWorded(text)) ? [] : entries.filter(({ text }) => isWorded(text));
   return {
     codes: codes.map(({ text }) => text),

@@ -45,8 +45,8 @@ export async function joinCluster(settings: ClusterSettings, broker: JoiningBrok
   logMembership(cluster.configuration, settings, logger);
   const partitionIds = partitionsToOpen(cluster.configuration.current, nodeId);
   const nodeIds = new NodeIds({ nodeId, member, channel: cluster.channel, runtime });
-  // A broker without active partitions has its settings and node ID checked here. Other brokers are checked when they open their
-  // logs, but a joining replica may be cancelled before it does that.
+  // A broker normally has its settings and node ID checked when it opens a log. One without active partitions is checked here,
+  // because it may never open a log: its joining replica can be cancelled first.
   if (activePartitionsOf(cluster.configuration.current, nodeId).length === 0) {
     try {
       await cluster.refuseOtherSettings();

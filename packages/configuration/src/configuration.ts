@@ -8,7 +8,10 @@ import type { Origin } from './sources/given-setting.js';
 export interface GivenValue {
   readonly raw: RawValue;
   readonly origin: Origin;
-  /** Set if the value was given under a unified name. It has that name with its origin, and any value of the older name. */
+  /**
+   * Set if the value was given under the setting's newer, unified name. `name` is that name with its origin, and `older` is the
+   * value that was also given under the older name, if any.
+   */
   readonly unified?: { readonly name: string; readonly older: GivenValue | undefined } | undefined;
 }
 
@@ -44,8 +47,8 @@ export class Configuration {
   }
 
   /**
-   * Returns a tree's leaves in their written spelling, without those that a later source overrides. Unlike `givenLeaves`, it
-   * keeps both of two names in a file if they differ only in case or dashes, or if one is a dotted prefix of the other.
+   * Returns the leaves of a tree setting with their names as the user wrote them, except for those that a later source overrides.
+   * Unlike `givenLeaves`, it does not merge similar names of one file, such as `a-b` and `aB`, or `a` and `a.b`.
    */
   writtenLeaves(setting: TreeSetting): readonly GivenLeaf[] {
     return this.trees.get(setting)?.written ?? [];

@@ -17,8 +17,8 @@ export function isShownAs(
   maskedValues: readonly string[] | undefined,
   budget: FormBudget,
 ): boolean {
-  // A short string may be shown as a single placeholder, because even short values are masked in a modified copy of a masked
-  // object.
+  // Short strings are normally not masked, but they are inside a modified copy of a masked object. So a placeholder may stand for
+  // any short string.
   if (shown === PLACEHOLDER && stored.length < MIN_HIDDEN_PART_LENGTH) return true;
   const [first = '', ...others] = shown.split(PLACEHOLDER);
   if (!stored.startsWith(first)) return false;
@@ -40,9 +40,9 @@ export function isShownAs(
 }
 
 /**
- * Returns whether a part that equals no masked value may still have been hidden. It may be the prefix of a masked value, or a
- * former value that only the history has. A former value must be a single word, so that it cannot include neighbouring text that
- * the person has deleted.
+ * Whether a placeholder may stand for this part of a stored string, although the part equals no masked value. It may be the
+ * beginning of a masked value, or an earlier value of a masked variable. An earlier value must be a single word, because
+ * otherwise text that the person deleted next to the placeholder would go unnoticed.
  */
 function mayBeHidden(part: string, next: string, maskedValues: readonly string[]): boolean {
   const isCut = next.startsWith('…') || part.length >= MIN_HIDDEN_BEGINNING_LENGTH;

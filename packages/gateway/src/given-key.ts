@@ -21,8 +21,9 @@ export function partitionOfGivenKey(key: GivenKey): number {
 }
 
 /**
- * Returns the definition key for a request that selects a definition by id or by key. An out-of-range key becomes NO_KEY if it is
- * negative or the request has an id, and undefined otherwise.
+ * Returns the definition key for a request that selects a definition by id or by key. A key outside the valid range counts as not
+ * given (`NO_KEY`) if it is negative or the request also has an id. Otherwise it cannot match any definition, and the result is
+ * undefined.
  */
 export function definitionKeyOf(key: GivenKey, id: string): Key | undefined {
   if (typeof key !== 'bigint') return key;

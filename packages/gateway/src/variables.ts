@@ -70,8 +70,8 @@ export function hasMaskedValues(variables: JsonDocument, access: Access, setting
 }
 
 /**
- * Returns the masks if the engine needs them to tell an unchanged string from an edited one. It does not need them if every
- * placeholder is a whole value under a masked name.
+ * Returns the masked variable names that the engine needs to tell whether a string with a placeholder was edited. The list is
+ * empty if each placeholder is the whole value of a masked name, because such a value is clearly unchanged.
  */
 export function masksForEngine(
   documents: readonly JsonDocument[],

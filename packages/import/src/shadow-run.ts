@@ -35,7 +35,8 @@ export async function shadowRun(source: RecordSource, options: ShadowRunOptions 
   for await (const hierarchy of hierarchies) {
     const { events, start } = hierarchy;
     const first = start ?? events.find((event) => event.valueType === 'PROCESS_INSTANCE');
-    // An instance that began before the oldest record began before `sinceMs`, too.
+    // If the start of an instance is not in the records, it is taken to lie before `sinceMs`, so the instance is skipped if that
+    // option is set.
     if (
       first === undefined ||
       (start === undefined && (sinceMs > -Infinity || !isWanted(first.value.bpmnProcessId, first)))

@@ -112,8 +112,8 @@ export interface FollowOptions {
   /** Whether the caller knows from elsewhere that it has missed no batch, so that the log need not poll for one. */
   readonly isAtEnd?: () => boolean;
   /**
-   * A hook that the reader awaits after the newest batch, even if the signal aborts. The log buffers the batches that arrive
-   * meanwhile.
+   * A hook with which the caller can pause reading. The reader awaits it whenever it has delivered the newest batch, and an abort
+   * does not end that wait. The log buffers the batches that arrive meanwhile.
    */
   readonly pause?: () => Promise<void> | undefined;
 }

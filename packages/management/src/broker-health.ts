@@ -13,7 +13,7 @@ export interface PostgresqlProblem {
 export interface ObservedBroker {
   /** Returns the broker, or undefined until it has started. */
   broker(): ManagedBroker | undefined;
-  /** Why a read model of this broker cannot be written or read at present. */
+  /** Returns why a read model of this broker currently cannot be written or read, or undefined if there is no failure. */
   readModelFailure?(): string | undefined;
   /** Returns why the export of the history to PostgreSQL is stuck, or undefined if that export is not configured. */
   postgresqlProblems?(): readonly PostgresqlProblem[] | undefined;

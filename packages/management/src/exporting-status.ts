@@ -50,8 +50,8 @@ export interface ExportingStatus {
   readonly phase: ExporterPhase;
   readonly exporters: readonly ExporterStatus[];
   /**
-   * The number of records that were offered to the exporters, by value type. The next field counts the records that no exporter
-   * could want.
+   * The number of records that were offered to the exporters, by value type. `skipped` counts the records that were not offered,
+   * because no exporter could want them.
    */
   readonly exported: Readonly<Partial<Record<ValueType, number>>>;
   readonly skipped: Readonly<Partial<Record<ValueType, number>>>;

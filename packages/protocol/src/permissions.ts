@@ -88,7 +88,7 @@ export type Grants = {
 
 /** Restricts some of a caller's permissions to the operations that the task list performs (ADR 205). */
 export interface TaskListLimit {
-  /** The caller's grants to which the restriction applies. */
+  /** The caller's grants that may be used only for operations of the task list. */
   readonly grants: Grants;
   /** The names of the variables that were hidden from the sender when the form was opened. It is only set in commands. */
   readonly maskedVariables?: readonly string[];

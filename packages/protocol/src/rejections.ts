@@ -9,7 +9,8 @@ export const REJECTION_TYPES = {
   PROCESSING_ERROR: { id: 4, grpcStatus: 'INTERNAL' },
   EXCEEDED_BATCH_RECORD_SIZE: { id: 5, grpcStatus: 'UNKNOWN' },
   /**
-   * Only a command that carries permissions can get this rejection, so it never reaches a broker too old to know it (spec 32 §4).
+   * The sender lacks a permission (spec 32 §4). Brokers that are too old to know this type never see it, because only commands
+   * that carry permissions can be rejected with it.
    */
   FORBIDDEN: { id: 7, grpcStatus: 'PERMISSION_DENIED' },
   /** The rejection type of a record that is not a rejection. */

@@ -126,8 +126,8 @@ export function operation<P extends string, B = undefined, Q extends Fields = Re
       ? definition.handle(request, call)
       : readOrRefuse(permission, call, (reader) => definition.handle(request, reader));
   const leastRole = leastRoleFor(definition, writes);
-  // Creating a link to a document stores nothing, but needs the permission of a change, so it is audited. Previews are excluded
-  // below.
+  // An operation that needs the permission to change something is audited even if it stores nothing, such as creating a document
+  // link. Dry runs and document searches are excluded below.
   const needsChangePermission = leastRole !== 'viewer' && method !== 'GET' && !isPerResource(permission);
   const route = {
     method,

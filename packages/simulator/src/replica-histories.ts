@@ -7,8 +7,8 @@ import { keyToText, type AnyRecord } from '@grevy/protocol';
 import { openDatabase, Projection, type Database } from '@grevy/read-model';
 
 /**
- * The tables that may differ between replicas. A variable's author is lost if a projection is interrupted between the command and
- * its event, and each replica fills the two sweep tables on its own schedule.
+ * The tables that may legitimately differ between replicas. In `actors`, a variable's author is lost if the projection is
+ * interrupted between a command and its event. Each replica fills the two sweep tables on its own schedule.
  */
 const UNCOMPARED_TABLES = ['actors', 'partitions', 'sweepMarks', 'sweepReferences'];
 const UNCOMPARED_COLUMNS = ['releasedMs', 'actor', 'job'];

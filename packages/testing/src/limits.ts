@@ -61,7 +61,7 @@ export const SIMULATION_START_MS = Date.UTC(2026, 0, 5, 9);
  */
 export const MAX_CONDITION_GUESSES = 200;
 
-/** The maximum number of near-miss messages that a failed assertion lists. */
+/** The maximum number of messages that a failed assertion lists because they almost matched a subscription. */
 export const MAX_MISSED_MESSAGES = 5;
 
 /**

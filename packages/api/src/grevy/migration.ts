@@ -102,7 +102,7 @@ const keptModel = object({
   kind: choice('process', 'form'),
   /** The ID of the kept form or process. */
   id: text,
-  /** A sentence for each result that the target would misread. */
+  /** One sentence for each result of the kept form or process that the target would misinterpret. */
   misfits: listOf(text),
   ...instanceFields,
 });
@@ -115,7 +115,10 @@ const tokenConflict = object({
    * large to check.
    */
   elementId: text,
-  /** The end of the branch that gets no token, or the other unjoined token. */
+  /**
+   * Depending on `kind`, this is the last element of the branch that gets no token, or the element of the second token that is
+   * never joined.
+   */
   otherElementId: text,
   /** The first steps that both of the unjoined tokens would run. */
   repeatedIds: listOf(text),
@@ -128,7 +131,10 @@ const tokenConflict = object({
   ...instanceFields,
 });
 
-/** The instances in which a new or resubscribed event fires at once. It is a timer, or else a conditional event. */
+/**
+ * A new or resubscribed event that would fire right after the migration, with the affected instances. It is a timer event if
+ * `isTimer` is set, and a conditional event otherwise.
+ */
 const immediateEvent = object({ elementId: text, isTimer: flag, ...instanceFields });
 
 /** A finding of any kind that a strict migration refuses. Findings that differ only in their values have the same ID. */
@@ -245,8 +251,8 @@ export function groupedByChange(results: readonly Partial<MigrationResult>[]): M
 }
 
 /**
- * Returns the kept properties of a result. For a server of 1.4 they are derived from its changed events and job types, which do
- * not name the element to restart for a new correlation key.
+ * Returns the kept properties of a result. A server of version 1.4 does not report them, so they are derived from its changed
+ * events and jobs. The remedy then names the changed element itself, because such a server does not say which element to restart.
  */
 function keptPropertiesOf({
   keptProperties,

@@ -58,7 +58,7 @@ const details = object({
   deadline: optional(text),
   /** The cause of a backlog or of a problem of the server, such as STALLED or DISK_FULL. */
   reason: optional(text),
-  /** The worker that holds jobs of a stalled backlog. */
+  /** For a backlog with the reason STALLED, the worker that has activated some of its jobs. */
   worker: optional(text),
   /** The assignee of the unreachable tasks. The next two fields list their candidates. */
   assignee: optional(text),

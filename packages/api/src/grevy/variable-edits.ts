@@ -28,13 +28,13 @@ const editFields = object(
     /** Removes the variable, field or item. The positions in all edits refer to the lists before the request. */
     unset: optional(flag),
     /**
-     * The value that the path must currently have, or else the request is rejected. A masked value is compared as "(hidden)". An
-     * edit without `value` and `unset` only compares, and its path may lie within the path of another edit.
+     * The value that the path must currently have, or else the request is rejected. For a masked value, expect "(hidden)". An
+     * edit that has neither `value` nor `unset` is a pure precondition, and may overlap with the path of another edit.
      */
     expected: jsonOrAbsent,
     /**
-     * The scope that has the variable: the element of the request, or one around it. By default, a correction edits the case's own
-     * variable, and not a copy of it.
+     * The scope that has the variable: the element of the request, or an enclosing one. By default, a correction edits the
+     * original variable, and not a copy of it such as a mapped input.
      */
     scopeKey: optional(key),
   },
@@ -72,11 +72,14 @@ export const variableEditsRequest = object(
     /** Skips each variable and path that has a value, even if that is null. */
     ifMissing: optional(flag),
     /**
-     * Whether to recompute the copies of the variables in running steps and called processes. Copies that have been changed since
-     * are kept.
+     * Whether to recompute the copies of the edited variables, such as the mapped inputs of running steps and the variables of
+     * called processes. A copy that was modified after it was made is kept.
      */
     refreshCopies: optional(flag),
-    /** Applies the edits although a running loop would process a row twice, skip one, or process a removed one. */
+    /**
+     * Applies the edits even if a running multi-instance loop would then process an item twice, skip an item, or process a
+     * removed item.
+     */
     force: optional(flag),
     operationReference: optional(int64),
   },
@@ -85,8 +88,8 @@ export const variableEditsRequest = object(
 
 export const correctedVariable = object({
   /**
-   * The kind of change. REFRESHED means that a copy was recomputed. For an edit, the kind refers to the edited path, so a new
-   * field is CREATED.
+   * The kind of change. REFRESHED means that a value derived from an edited variable, such as the result of an input mapping, was
+   * recomputed. For an edit, the kind refers to the edited path, so adding a field is CREATED.
    */
   kind: choice('CREATED', 'REPLACED', 'REFRESHED', 'REMOVED'),
   name: text,
@@ -131,11 +134,14 @@ export const keptValue = object({
   count: integer,
   /** Whether `refreshCopies` would replace the kept value with the new value. */
   isRefreshable: flag,
-  /** The affected rows of a loop and their problem. `NamedRows` of `@grevy/protocol/correction-reason` explains the fields. */
+  /**
+   * The affected items of a multi-instance loop, and their problem. `NamedRows` of `@grevy/protocol/correction-reason` explains
+   * the fields.
+   */
   rows: optional(object({ problem: choice(...ROW_PROBLEMS), names: listOf(text), count: integer })),
   /**
-   * Whether the finding is uncertain: a RESULT may not have read the changed field, or a CALLED_PROCESS may have changed the
-   * value itself.
+   * Whether the finding is uncertain. For the kind RESULT, the step may not have read the changed field. For CALLED_PROCESS, the
+   * called process may have changed the value itself.
    */
   isUncertain: optional(flag),
 });

@@ -45,7 +45,10 @@ export interface Subscription {
   readonly suspensions?: readonly { readonly startDate: string; readonly endDate: string }[];
 }
 
-/** The reasons for a near miss, from the most informative to the least. */
+/**
+ * The reasons why a message failed to match a subscription that it was probably meant for, from the most informative to the
+ * least.
+ */
 const MISS_REASONS = [
   'DUPLICATE_ID',
   'EXPIRED_SUSPENDED',
@@ -76,8 +79,8 @@ export interface NearMiss<Message = SentMessage> {
 }
 
 /**
- * Returns the near misses among all pairs of messages and subscriptions. They are sorted by most informative reason, then by
- * newest message.
+ * Finds the pairs of a message and a subscription that almost matched. They are sorted by most informative reason, then by newest
+ * message.
  */
 export function nearMisses<Message extends SentMessage>(
   messages: readonly Message[],
@@ -110,10 +113,12 @@ function missReasons(message: SentMessage, subscription: Subscription): readonly
     ...(message.tenantId === subscription.tenantId ? [] : (['OTHER_TENANT'] as const)),
   ];
   if (differences.length === 0) return obstacles(message, subscription);
-  // A message that was correlated elsewhere is assumed to have reached its intended receiver.
+  // A message that another subscription received, or that was rejected as a duplicate, is not reported as meant for this
+  // subscription.
   if (message.receivers.length > 0 || message.rejection === 'DUPLICATE_ID') return [];
   if (closeDate !== null && closeDate <= message.publishDate) return [];
-  // A completely different name or key counts as a near miss only if it is the only difference.
+  // A message with a completely different name or key is reported as probably meant for this subscription only if nothing else
+  // differs.
   const isUnlike = differences.some((each) => ['OTHER_NAME', 'OTHER_KEY', 'NO_KEY'].includes(each));
   return isUnlike && (differences.length > 1 || (correlationKey ?? '') === '') ? [] : differences;
 }
@@ -177,7 +182,7 @@ function keyDifferences(sent: string, awaited: string): readonly MissReason[] {
   return KEY_SPELLINGS.map(([reason]) => reason).filter((reason) => !areAlike(reason));
 }
 
-/** The near miss in sentences. */
+/** Explains in sentences why a message almost, but not quite, matched a subscription. */
 export function describeNearMiss({ message, subscription, reasons }: NearMiss): string {
   return reasons.map((reason) => sentence(reason, message, subscription)).join(' ');
 }

@@ -7,7 +7,10 @@
 import type { JsonText } from '@grevy/protocol';
 import { MAX_REQUEST_ITEMS, MAX_VALIDATION_ERRORS } from '../limits.js';
 
-/** A maximum that only requests have. JSON omits symbols, so the OpenAPI document does not claim it for responses. */
+/**
+ * The schema key for a maximum length that applies only to requests. It is a symbol, which JSON omits, so the OpenAPI document
+ * does not promise that maximum for responses.
+ */
 export const REQUEST_MAXIMUM = Symbol('request maximum');
 
 /** A JSON Schema, as OpenAPI 3.1 has them. A string or a list without a maximum does not compile (ADR 273). */
@@ -61,13 +64,13 @@ export class Place {
     readonly validationErrors: ValidationError[] = [],
     /** The paths of the properties that the operation accepts although its schema does not have them. */
     private readonly toleratedPaths: readonly string[] = [],
-    /** Whether this place lies in the filter of an operation that changes what the filter matches. */
+    /** Whether this place lies in a filter that selects the entities which the operation will change. */
     readonly selectsTargets = false,
     /** All places of one request share this count. */
     private readonly request = { itemCount: 0 },
   ) {}
 
-  /** The items of all lists and maps that were read from the request so far. */
+  /** The total number of items in all lists and maps that were read from the request so far. */
   get itemCount(): number {
     return this.request.itemCount;
   }

@@ -24,8 +24,8 @@ export interface TermDefinition {
   /** Whether the term's value may contain spaces, and so extends to the next term. */
   readonly isText?: true;
   /**
-   * Whether the term's name is a common word in messages, as in `failed at: line 3`. Within a text, such a word begins a term
-   * only if no space follows the colon.
+   * Whether the term's name, followed by a colon, often occurs in error messages, like `at` in `failed at: line 3`. Inside the
+   * text of another term, such a name begins a new term only if no space follows the colon.
    */
   readonly isCommonWord?: true;
   /** Variables often have this name, so `NAME=VALUE` compares the variable, and only `NAME:VALUE` is the term. */
@@ -45,17 +45,19 @@ export interface Terms {
   /** Builds the filter for `var.NAME=VALUE`. It is absent if the resource has no variables. */
   readonly variable?: (name: string, operator: Operator | undefined, value: string) => Filter;
   /**
-   * The name of the term that a bare number or a list of keys stands for. If bare words are searched as business values, the
-   * number must look like a key.
+   * The name of the search term that applies to a number or a list of keys without a `name:` prefix. If `ofWord` is `FIND`, a
+   * number must also look like a key, because it could be a business value.
    */
   readonly ofNumber: string;
-  /** The name of the term that any other bare word stands for. */
+  /**
+   * The name of the search term that applies to a word without a `name:` prefix, unless the word is a number or a list of keys.
+   */
   readonly ofWord: string;
 }
 
 export const VARIABLE_PREFIX = 'var.';
 
-/** The term that a business value on its own stands for. */
+/** The name of the search term that applies if the user types just a business value, such as an order number. */
 export const FIND = 'find';
 
 /** The terms whose values keep their quotes, like the values of variables, because `*` and `,` are literal within quotes. */
@@ -113,10 +115,12 @@ function continues(previous: string, word: string, terms: Terms): boolean {
 function termOf(text: string, terms: Terms): Term {
   const { variable, ofNumber, ofWord } = terms;
   const [hasPrefix, compares] = [text.startsWith(VARIABLE_PREFIX), SHORT_COMPARISON.test(text)];
-  // For a resource without variables, `var.id=1` is treated as an unknown term, and not as an ID that matches nothing.
+  // If the searched resource has no variables, `var.id=1` is still parsed as a comparison. It is then reported as an unknown
+  // term, instead of being searched for as an ID.
   if (variable === undefined ? hasPrefix && compares : hasPrefix || compares)
     return comparisonOf(text, terms);
-  // One key makes the word a list of keys, so that a mistyped one beside it is rejected instead of searched as text.
+  // If any value in the list looks like a key, all are treated as keys. A mistyped key is then rejected instead of being searched
+  // as text.
   const isNumber = valuesOf(text).some(looksLikeKey) || (ofWord !== FIND && isInt64(text));
   const [, name = isNumber ? ofNumber : ofWord, value = text] = /^([a-zA-Z]\w*):([^]*)$/.exec(text) ?? [];
   return namedTerm(name, value.trim());

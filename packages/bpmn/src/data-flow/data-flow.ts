@@ -104,7 +104,7 @@ export abstract class DataFlow {
   abstract callersOf(process: ExecutableProcess): readonly Position[];
   /** The elements at which the error or escalation of a catch event arises, if they are known. */
   protected abstract throwersOf(event: ProcessElement): readonly ProcessElement[];
-  /** Whether an element has this scope even without mappings. */
+  /** Whether an element receives variables into its local or result scope even if it has no mappings. */
   protected abstract receivesInto(scope: 'local' | 'result', element: ProcessElement): boolean;
   /** Adds all writes of an element. */
   protected abstract write(by: ElementData): void;
@@ -169,8 +169,8 @@ export abstract class DataFlow {
   }
 
   /**
-   * Returns the position at which a read happens, or undefined if no process instance performs it. A read without a text is in a
-   * form or a decision.
+   * Returns where in the process a variable read happens, or undefined if no process instance performs it. `text` is the
+   * expression in the BPMN model; it is undefined for a read in a form or a decision.
    */
   positionOfRead({ by, text }: Pick<PlacedRead, 'by' | 'text'>): Position | undefined {
     if (by === undefined || text === undefined)
@@ -207,7 +207,7 @@ export abstract class DataFlow {
     return valueFrom(name, this.reaching.originsOf(name, position), this.pathBudget, this.trustsForms);
   }
 
-  /** Infers a FEEL text of an element, with the variables as they are when the engine evaluates it. */
+  /** Infers the type of an element's FEEL expression, with the variables as they are when the engine evaluates it. */
   evaluate(by: ElementData, text: ModelText, onRead?: (read: Read) => void): Operand {
     return this.inference(onRead).expression(
       text.feel ?? '',
@@ -215,7 +215,10 @@ export abstract class DataFlow {
     );
   }
 
-  /** Creates the scopes of an element with their local variables, at which the propagation of later writes stops. */
+  /**
+   * Creates the variable scopes of an element and declares their local variables. A write to one of those names stays in that
+   * scope instead of propagating outwards.
+   */
   #declare(by: ElementData, root: VariableScope, outer: VariableScope): ElementScopes {
     const { element, assignments } = by;
     const inside = (parent: VariableScope, isNeeded: boolean): VariableScope =>
@@ -291,7 +294,8 @@ export abstract class DataFlow {
       input: this.at(loop, this.positionOf(by, 'item')),
       output: this.at(result, this.positionOf(by, 'result')),
     };
-    // Mappings to `order.id` and `order.total` are one entry of that context, in the place of the first of them.
+    // Mappings with the same target variable, such as `order.id` and `order.total`, form a single context entry, which is
+    // evaluated at the position of the first of them.
     for (const assignments of groupBy(
       by.assignments,
       ({ kind, variable }) => `${kind} ${variable}`,

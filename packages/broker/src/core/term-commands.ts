@@ -75,8 +75,8 @@ export class TermCommands {
       if (featureLevel > writableLevel) return true;
       const command = find(engine);
       if (command !== undefined) outlet.write([command].flat());
-      // An entry that has needed no command so far is kept until the partition reaches its feature level, because commands that
-      // are processed at a lower level may still make it necessary.
+      // An entry stays in the list if it needs no command yet and the partition has not reached its feature level. Commands that
+      // are still processed at the lower level may make its command necessary.
       return command === undefined && featureLevel > engine.state.featureLevel.current;
     });
     if (this.#levelChecks?.isOver(at) === true && this.#waitsForLevel.length === 0)

@@ -64,7 +64,8 @@ export class BatchDelivery implements Delivery {
     this.#isOpen = true;
     const own = checks.targetPosition(await exporter.open?.({ position, metadata }));
     if (own === undefined) return undefined;
-    // The target's position may be below the stored one, if the exporter's filter has excluded the records in between.
+    // Resume from the target's own position if it differs from the stored one. A position between `deliveredPosition` and the
+    // stored one does not count, because the exporter's filter has excluded the records in between.
     if (own.position < deliveredPosition || own.position > position)
       return { position: own.position, metadata: own.metadata ?? metadata };
     progress.replaceMetadata(own.metadata);
@@ -81,7 +82,7 @@ export class BatchDelivery implements Delivery {
     this.#jsonLength += exported.jsonLength;
     progress.passed(position);
     if (count >= waitingRecords || this.#jsonLength >= jsonLength || this.#hasWaited) return this.#flush();
-    // The remaining committed records may still join the batch, until `settle` exports it.
+    // The batch is large enough to export, but more committed records may still join it until `settle` is called.
     if (count >= records) this.#isDue = true;
     if (delayMs > 0) {
       this.#due ??= runtime.after(delayMs, () => {
@@ -112,8 +113,8 @@ export class BatchDelivery implements Delivery {
     if (!this.#isOpen) return;
     const { exporter, logger } = this.#options;
     try {
-      // A batch whose flush has not finished is not exported again. That happens only if the exporter has returned an invalid
-      // value, which it would return again.
+      // If a flush is still unfinished at this point, the exporter has returned an invalid value. The batch is not exported
+      // again, because the exporter would return that value again.
       if (this.#gathered.length > 0 && !this.#isFlushing) {
         await this.#export(this.#gathered);
         this.#taken();

@@ -4,8 +4,8 @@ import type { OpenRecordSource } from './record-source.js';
 
 /**
  * Returns a record source that follows an open log.
- * @param passedPosition compacted records up to this position count as exported, and an exporter that is behind them continues
- * with the oldest remaining record. By default this applies to all records, because the leader compacts only exported records.
+ * @param passedPosition the position up to which an exporter may skip records that compaction has removed. By default it may skip
+ * all of them, because the leader compacts only records that were exported.
  */
 export function followedRecords(log: PartitionLog, passedPosition = Infinity): OpenRecordSource {
   return async (from) => {

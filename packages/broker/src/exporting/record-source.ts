@@ -17,8 +17,8 @@ export interface RebuildOptions {
   readonly committedPosition: () => number;
   readonly logger: ExporterLogger;
   /**
-   * Whether the log is in memory. Such a log is small and never restarts, so it keeps no base records, and all values stay in the
-   * cache.
+   * Whether the log is only in memory. Such a log is small and does not survive a restart, so all values stay in the cache, and
+   * no earlier records are retained for rebuilding them.
    */
   readonly isLogInMemory: boolean;
 }

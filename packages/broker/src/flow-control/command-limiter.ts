@@ -26,9 +26,9 @@ interface InFlight {
 }
 
 export interface PartitionLoad extends HistoryReading {
-  /** The large chains that have postponed commands (ADR 266). */
+  /** The number of large chains of follow-up commands, such as long loops, whose remaining commands are postponed (ADR 266). */
   readonly postponedChains: number;
-  /** The follow-up commands that are processed before a new command. */
+  /** The number of queued follow-up commands that will be processed before a new command. */
   readonly queuedFollowUps: number;
 }
 
@@ -122,8 +122,8 @@ export class CommandLimiter {
     if (this.#limit === undefined) return;
     const share = this.#shares.of(ownerOfBatch(command, records, this.state));
     share.addWork(records.length);
-    // The records of follow-up commands count as loop work, because a start that runs a loop writes most of its records in such
-    // batches.
+    // The batches of follow-up commands are counted as `loop`, because an instance that runs a loop writes most of its records in
+    // such batches.
     const isOfLoop = command.sourceRecordPosition >= 0;
     const cause = isOfLoop ? 'loop' : admissionOf(command, this.state) === 'new' ? 'start' : 'other';
     this.#history.written(records.length, share.isHeavy ? cause : 'other');
@@ -178,8 +178,8 @@ export class CommandLimiter {
     const yieldsToOthers = this.#isFixed || this.#congestion.isCongested;
     const used =
       (yieldsToOthers ? this.#inFlight.size : this.#counts.new) + (isHeavy ? this.#countedFollowUps : 0);
-    // When the limit is reached, a quiet process may still use an equal share of the limit, and a heavy process may have one
-    // command in flight.
+    // When the limit is reached, a process that causes much of the load (`isHeavy`) may still have one command in flight. Any
+    // other process may still use an equal share of the limit.
     const ownPlaces = isHeavy ? 1 : Math.max(limit / this.#startingProcesses, 1);
     if (used >= limit && inFlight >= ownPlaces) return 'limit';
     const mayPause = isHeavy && monotonicMs - this.#lastHeavyStartMs < MAX_START_PAUSE_MS;
@@ -187,8 +187,8 @@ export class CommandLimiter {
   }
 
   /**
-   * The number of queued follow-up commands that count against the limit during a bulk load. They count because a start is
-   * answered before the items of its loop have run, yet every later command waits for those items.
+   * The number of queued follow-up commands that count against the limit, which is 0 except during a bulk load. A process start
+   * is answered before its multi-instance items have run, but those items still delay every later command.
    */
   get #countedFollowUps(): number {
     const isBulkLoad = this.#history.isCongested || this.#congestion.outlastsBurst;
@@ -196,8 +196,8 @@ export class CommandLimiter {
   }
 
   /**
-   * Whether heavy starts have to wait for the read model. Loops that were already accepted wait for it too, and must finish
-   * before further loops start.
+   * Whether the processes that cause the most load must wait for the read model before they start new instances. They also wait
+   * while loops that were accepted earlier are postponed for the read model, so that those loops finish first.
    */
   #waitsForHistory(monotonicMs: number): boolean {
     if (this.isHistoryFull(monotonicMs)) return true;

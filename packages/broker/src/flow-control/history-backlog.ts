@@ -26,7 +26,10 @@ export class HistoryBacklog {
    * starts since then.
    */
   #growth: { readonly lowest: number; peak: number; durationMs: number; starts: number } | undefined;
-  /** When heavy processes last had to wait. Undefined without congestion. */
+  /**
+   * When the processes that cause the most load last had to wait for the read model. It is undefined while there is no
+   * congestion.
+   */
   #lastFullMs: number | undefined;
   #lastProgress: { readonly position: number; readonly backlog: number; readonly atMs: number } | undefined;
   /**
@@ -42,8 +45,8 @@ export class HistoryBacklog {
   }
 
   /**
-   * Whether the processes that cause the most load have to wait for the read model. They wait only if their starts exceed the
-   * guaranteed rate, because otherwise timers or workers cause the backlog.
+   * Whether the processes that cause the most load have to wait for the read model. They wait only if their starts exceed a
+   * guaranteed minimum rate. Below that rate, the backlog must come from timers or workers, so delaying starts would not help.
    */
   get isFull(): boolean {
     return this.isCongested && this.#allRecords.isExceeded && this.#heavyStarts.isExceeded;
@@ -51,7 +54,8 @@ export class HistoryBacklog {
 
   /**
    * Counts records that were written to the log.
-   * @param cause `start` or `loop` for the batches of heavy processes, which back-pressure can delay; otherwise `other`
+   * @param cause `start` or `loop` if the records are from the starts or loops of the processes that cause the most load, which
+   * back-pressure can delay; otherwise `other`
    */
   written(records: number, cause: 'start' | 'loop' | 'other'): void {
     if (cause === 'start' && this.#growth !== undefined) this.#growth.starts += 1;
@@ -86,8 +90,8 @@ export class HistoryBacklog {
     }
     const hasGrown = hasAdvanced && backlog > last.backlog;
     invariant(wasCongested || !this.isCongested || hasGrown, 'Only a growing backlog may start congestion');
-    // The bucket stops leaking once the read model has made no progress for `targetMs`, because its last write rate no longer
-    // applies then.
+    // The leaky bucket drains at the read model's write rate. It stops draining once the read model has made no progress for
+    // `targetMs`, because the last measured rate then no longer applies.
     const pacedUntilMs = Math.min(monotonicMs, this.#lastProgress.atMs + HISTORY_LAG.targetMs);
     this.#allRecords.leak(this.#recordsPerMs * HISTORY_LAG.admittedShare, pacedUntilMs);
     this.#heavyStarts.leak(GUARANTEED_STARTS.perSecond / 1_000 / partitionCount, monotonicMs);
@@ -109,8 +113,8 @@ export class HistoryBacklog {
       this.#growth = backlog > target ? restarted : undefined;
       return false;
     }
-    // Only the beginning of a stall of the read model counts as growth, because during a stall the backlog grows under any load.
-    // The repeated stalls of a slow disk still add up.
+    // While the read model stalls, the backlog grows under any load, which does not show overload. So at most `targetMs` of each
+    // stall counts as time of growth. The repeated stalls of a slow disk still add up.
     const countedMs = Math.min(elapsedMs, HISTORY_LAG.targetMs);
     growth.durationMs += countedMs;
     growth.starts *= countedMs / elapsedMs;

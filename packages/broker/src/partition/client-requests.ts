@@ -30,8 +30,8 @@ export class ClientRequests {
   readonly #resumptionWait: ResumptionWait;
   readonly #catchUp: DeploymentCatchUp;
   /**
-   * The requests that are held until this partition has caught up with deployments. Their IDs are negative, because the core
-   * numbers requests in log order.
+   * The requests that are held until this partition has caught up with deployments. They get temporary negative IDs, because the
+   * core assigns the real IDs only when it accepts a request.
    */
   readonly #heldRequests = new WaitingRequests();
   #lastHeldId: RequestId = 0;
@@ -71,7 +71,8 @@ export class ClientRequests {
         () => this.#requests.answer(result, this.leader.confirmedPosition()),
         () => undefined,
       );
-      // A turn is scheduled because a query for jobs counts as demand, which a job queue may have to report.
+      // Wake the partition, because a query for jobs shows that a worker is polling, and a job queue may have to report that
+      // demand.
       this.leader.wake();
       return result.requestId;
     }
@@ -137,8 +138,8 @@ export class ClientRequests {
   }
 
   /**
-   * Offers a request to the core. The back-pressure check may hit a damaged checkpoint or a broken invariant, which ends the
-   * core, and the request is then rejected.
+   * Offers a request to the partition's core. If the core's back-pressure check finds a damaged checkpoint or a broken invariant,
+   * the partition is failed, and the request is offered again so that it gets the usual rejection.
    */
   #offerToCore<V extends ValueType>(request: CommandRequest<V>): Offer {
     const monotonicMs = this.runtime.monotonicMs();

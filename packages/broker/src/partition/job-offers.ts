@@ -15,8 +15,8 @@ import { JOB_OFFERS } from '../limits.js';
 interface OpenBatch {
   turns: TurnResult;
   /**
-   * The last job that was offered to each subscription. A subscription that did not activate that job gets no further offer in
-   * this batch.
+   * The last job that was offered to each subscription of a waiting poll. A poll that did not activate that job gets no further
+   * offer in this batch.
    */
   readonly offered: Map<PollSubscription, Key | 'declined'>;
   readonly unanswered: Set<PollSubscription>;
@@ -35,7 +35,7 @@ export class JobOffers {
     private readonly onAnswered: (turns: TurnResult) => void,
   ) {}
 
-  /** The turns that wait for their append. */
+  /** The processed batch that is not appended yet, because it waits for the answers to its job offers. */
   get openBatch(): TurnResult | undefined {
     return this.#open?.turns;
   }
@@ -92,8 +92,8 @@ export class JobOffers {
   }
 
   /**
-   * Continues the batch after a short deferral, because a gateway on this thread may respond before its activation has reached
-   * the partition.
+   * Continues the batch in a deferred task. A gateway on the same thread may answer an offer before its activation command has
+   * reached the partition, and the deferral lets that command arrive first.
    */
   #resume(open: OpenBatch): void {
     this.runtime.defer(() => {

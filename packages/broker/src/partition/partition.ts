@@ -141,7 +141,8 @@ export class Partition {
       failed: (error) => this.#fail(error),
     });
     if (checkpoints !== undefined) {
-      // A failed turn may have left changes in the state that are on no log, so no checkpoint may store that state.
+      // After a failure, no checkpoint may be completed, because the state may contain changes that were never written to the
+      // log.
       const whenConfirmed = async (position: number): Promise<void> => {
         if (this.#failure !== undefined) throw this.#failure;
         await this.#pipeline.whenConfirmed(position);
@@ -329,8 +330,8 @@ export class Partition {
   #wake(): void {
     if (this.#onDone !== undefined && this.#isDone) this.#onDone();
     if (this.#isTurnScheduled || this.#isDead || this.#checkpoints?.isBehind === true) return;
-    // No turn is scheduled while a batch waits for the answers to its job offers. Commands that arrive meanwhile join that batch
-    // afterwards.
+    // Processing pauses while the open batch waits for gateways to answer its job offers. Commands that arrive meanwhile are
+    // added to that batch afterwards.
     if (this.#offers.openBatch !== undefined) return;
     const dueInMs = this.core.hasCommands
       ? 0
@@ -391,7 +392,8 @@ export class Partition {
     if (this.coldEntities?.failure !== undefined) return this.#fail(this.coldEntities.failure);
     this.#hasBacklog = this.core.hasCommands;
     const endMs = runtime.monotonicMs();
-    // Waiting for the responses to job offers does not count as congestion.
+    // If this turn continues an open batch, the time spent waiting for the responses to its job offers does not count as queueing
+    // time.
     this.core.queued(extended === undefined ? this.#readySinceMs : at.monotonicMs, endMs);
     this.#readySinceMs = endMs;
     if (result.recordCount > 0) this.#offerOrAppend(result);

@@ -1,6 +1,7 @@
 /**
- * Delays the response to the resumption of a process instance until the instance has caught up (ADR 106). Until then, a
- * subscription that has declined a message stays closed, so the client's next message would be lost unless it had a time to live.
+ * Delays the response to a resume command until the process instance has caught up on what it missed while suspended (ADR 106).
+ * Until then, some of its message subscriptions may be closed. A client that published a message without a time to live right
+ * after an earlier response would lose it.
  */
 import type { EngineResponse, EngineState } from '@grevy/engine';
 import type { AnyRecord, Key, Runtime, Timer } from '@grevy/protocol';

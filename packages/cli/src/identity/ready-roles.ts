@@ -62,8 +62,8 @@ export async function revoke(given: RoleArguments, rest: RestClient, options: Ou
       ? `The ${formatIdentity(owner)} has not been granted the ready role ${role}${where}.`
       : `Revoked the ready role ${role} for ${formatScopes(changedScopes)} from the ${formatIdentity(owner)}.`,
   );
-  // Report the roles that each owner still has. A misspelt process ID, or a role inherited from a group, would otherwise go
-  // unnoticed.
+  // Warn if an owner still has the role after the revocation. A misspelt process ID, or a role inherited from a group, would
+  // otherwise go unnoticed.
   for (const owner of given.owners) {
     const access = await accessOf(owner, rest).catch(unlessRefused);
     for (const held of access?.readyRoles.filter((each) => each.role === role) ?? []) {

@@ -123,7 +123,9 @@ function formatProblem(problem: ListedProblem | undefined): string {
     : `; no worker can activate them. ${description}`;
 }
 
-/** Describes the workers of one gateway. Only the list of problems can say that a job type has no worker at all. */
+/**
+ * Describes the workers that one gateway knows. If it knows none, the text is empty, because another gateway may still have some.
+ */
 function workersOf({ streams = 0, workers = [] }: Partial<JobType> = {}): string {
   if (streams > 0) return '; a job stream is open';
   return workers.length === 0 ? '' : `; polled by ${workers.map(({ name }) => `"${name}"`).join(', ')}`;

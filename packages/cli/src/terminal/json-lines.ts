@@ -55,8 +55,8 @@ function lineOf(number: number, bytes: Uint8Array, encoding: TextEncoding): Json
 }
 
 /**
- * Returns the offset after the first line feed, or 0 if there is none. In UTF-16, the same two bytes may also be halves of two
- * adjacent characters.
+ * Returns the offset after the first line feed, or 0 if there is none. In UTF-16, a match at an odd offset is skipped, because it
+ * spans two other characters.
  */
 function endOfLine(bytes: Buffer, encoding: TextEncoding): number {
   const lineFeed = LINE_FEEDS[encoding];

@@ -10,8 +10,8 @@ import type { RestClient } from '../rest/rest-client.js';
 export type Server = Pick<GrevyClient, 'topology'> | Pick<RestClient, 'send'>;
 
 /**
- * Returns whether the variables contain the placeholder of a masked value. The server is asked whether it masks anything, but
- * only if the text may contain a placeholder. Without an answer, only a value that is entirely a placeholder counts.
+ * Returns whether the variables contain the placeholder of a masked value. If the placeholder's text occurs anywhere in them, the
+ * server is asked whether it masks values at all. If the server does not say, only a value that equals the placeholder counts.
  */
 export async function wouldStorePlaceholder(variables: string, server: Server | undefined): Promise<boolean> {
   if (!mayHaveHiddenPart(variables)) return false;

@@ -87,8 +87,8 @@ export class JobRunner {
         continue;
       }
       this.#waiting.push(held);
-      // The first lease renewal comes after half a lease. A job that is already that old is not renewed, because another worker
-      // may have it by then.
+      // The lease is renewed only if the job has used less than half of it. The first renewal comes another half lease later, and
+      // by then an older job may belong to another worker.
       if (ageMs < this.settings.timeoutMs / 2) this.#keepLease(held);
     }
     this.#startHandlers();

@@ -1,6 +1,6 @@
 /**
- * Removes voters from JetStream that are not brokers of the cluster. Each of them raises the majority, and a broker with an
- * empty disk counts only when all voters answer (ADR 163).
+ * Removes the voters of JetStream's Raft group that are not brokers of the cluster (ADR 163). Each such voter raises the number
+ * of votes needed for a majority. It also blocks a broker with an empty disk, whose vote counts only if all voters respond.
  */
 import { brokerOf } from '@grevy/scaling';
 import type { ReplicatedConfiguration } from '../configuration/replicated-configuration.js';
@@ -101,9 +101,9 @@ export function strayVoters({ voters }: MetaGroup, brokers: readonly string[]): 
 }
 
 /**
- * Returns the quorum with which the brokers can elect a leader without the stray voters: the number of brokers, or the current
- * quorum if that is lower. It is thus never below a majority of the brokers. Returns undefined while a broker is down, because
- * that broker may have the newest log.
+ * Returns a reduced quorum with which the real brokers can elect a leader although voters that are not brokers are missing. It is
+ * the number of brokers, or the current quorum if that is lower, and so never less than a majority of the brokers. Returns
+ * undefined while a broker is down, because that broker may have the newest log.
  */
 export function rescueQuorum({ voters, quorum }: MetaGroup, brokers: readonly string[]): number | undefined {
   const isOnline = (broker: string) => voters.some(({ name, isOffline }) => name === broker && !isOffline);

@@ -38,7 +38,7 @@ export class ClusterView {
   readonly #listeners = new Set<() => void>();
   readonly #unsubscribe: () => void;
   #leaders: ReadonlyMap<number, PartitionLeader> = new Map();
-  /** For each partition, the last epoch whose leader has stepped down with all its commands on the log. */
+  /** For each partition, the last epoch whose leader stepped down gracefully, after writing all its commands to the log. */
   readonly #transferredEpochs = new Map<number, number>();
   #topology: ClusterTopology | undefined;
   /** The newest announced configuration; undefined while the cluster has its initial one. */
@@ -154,8 +154,9 @@ export class ClusterView {
 }
 
 /**
- * Returns the newest announced configuration of a changed cluster. A gateway may outlive its cluster: if all brokers announce
- * another restore, or the initial configuration again, the cluster was restored from a backup, and `known` is discarded.
+ * Returns the newest cluster configuration among `known` and the heartbeats, or undefined if the initial one still applies.
+ * `known` is discarded if the cluster was restored from a backup while this process kept running. That is the case if all brokers
+ * announce a different restore ID, or the initial configuration again.
  */
 function newestChange(
   known: AnnouncedCluster | undefined,

@@ -33,8 +33,8 @@ export async function untilConfigurationIsCurrent(options: UntilCurrentOptions):
       configuration.heardOf(heardVersion);
       if (heardVersion > configuration.current.version) throw error;
       if (heardVersion === 0) {
-        // The wait is limited if JetStream works, because in a large cluster the configuration's stream may lack a majority while
-        // most partitions have one.
+        // If JetStream itself works, stop waiting after `CONFIGURATION_WAIT_MS`. In a large cluster, the configuration's stream
+        // may have lost its majority while most partitions still have theirs and could run.
         await pingJetStream();
         jetStreamSinceMs ??= runtime.monotonicMs();
         if (runtime.monotonicMs() - jetStreamSinceMs < CONFIGURATION_WAIT_MS) throw error;

@@ -63,7 +63,7 @@ export async function ensureStreamOnce(
   const info = await streamInfo(connection, name);
   if (info !== undefined) return refuseDifference(definition, info.config);
   if (!mayCreate) throw new Error('NATS does not find it');
-  // If the stream exists after all, NATS either changes nothing or rejects the request.
+  // Creating the stream is safe even if it has come to exist meanwhile: NATS then either changes nothing or rejects the request.
   await requestJetStream(connection, `STREAM.CREATE.${name}`, {
     ...lastingConfigurationOf(definition),
     num_replicas: replicas,

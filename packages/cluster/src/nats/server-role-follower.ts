@@ -26,7 +26,10 @@ export class ServerRoleFollower {
     return this.#appliedVersion;
   }
 
-  /** Called once, when the admission has decided on the server's first role. */
+  /**
+   * Starts to keep the role of the `nats-server` in line with the cluster configuration. Call it once, after its initial role is
+   * decided.
+   */
   async start(): Promise<void> {
     const { configuration, server } = this.options;
     this.#applied = describe(server.role);
@@ -64,8 +67,8 @@ export class ServerRoleFollower {
     }
     await server.dismiss();
     if (wanted === undefined) return;
-    // The server may take a new name only while the broker is joining. Otherwise another process might have that name, which only
-    // the admission at a start can detect.
+    // The `nats-server` may change its name only while this broker is joining. At any other time another process might already
+    // use that name, and this is checked only when a broker starts.
     if (brokerOf(configuration, nodeId)?.state !== 'JOINING' && (await server.dataOwner()) !== wanted.name) {
       throw new Error(
         `this broker was removed, and another one was added with node id ${nodeId}. Stop this one`,

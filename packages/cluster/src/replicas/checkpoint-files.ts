@@ -51,8 +51,8 @@ export class CheckpointFiles implements ReplicaDisk {
 
   async requireSpace(bytes: number): Promise<void> {
     const { directory, watermarks } = this;
-    // A broker that is already below the processing watermark may use the space down to the lower watermark, because it may need
-    // a snapshot to compact its log and recover.
+    // Keep the free space above the next disk watermark. If the space is already below the watermark that stops processing, the
+    // lower watermark applies, because the broker may need this snapshot to compact its log and recover.
     const reservedBytes = watermarks === undefined ? 0 : await nextWatermark(directory, watermarks);
     await requireSpace({ directory, bytes, reservedBytes, purpose: 'a snapshot' });
   }
@@ -104,7 +104,7 @@ export class CheckpointFiles implements ReplicaDisk {
     await rm(replaced, { recursive: true, force: true });
   }
 
-  /** Appends to the file of an interrupted download, if there is one. */
+  /** Downloads a snapshot to `path`. If an interrupted download has left a file there, it continues that file. */
   async #download(
     snapshot: SnapshotContent,
     path: string,
@@ -113,7 +113,7 @@ export class CheckpointFiles implements ReplicaDisk {
     const file = await open(path, 'a');
     try {
       const { size, atime, mtime } = await file.stat();
-      // This renews the directory's change time, by which an erasure pass recognises abandoned copies.
+      // Update the directory's change time, so that an erasure pass does not take this download for an abandoned copy.
       await utimes(dirname(path), atime, mtime);
       let [doneBytes, checkedBytes] = [size, size];
       await this.requireSpace(snapshot.byteLength - doneBytes);

@@ -7,7 +7,7 @@ import { CAUGHT_UP_WITHIN_MS } from '../limits.js';
 export class FollowerLag {
   /** The end of the log that the follower is reading towards, and the time at which the leader reported that end. */
   #target: { readonly entry: number; readonly heardMs: number } | undefined;
-  /** The follower has all entries that the log had at this time. */
+  /** The latest time for which the follower is known to have every entry that the log had then. */
   #levelAtMs = -Infinity;
   #leaderEntry: number | undefined;
 

@@ -4,7 +4,7 @@ import type { ProbedServer } from './probe-route.js';
 import type { DialledRoute } from './route-passwords.js';
 
 interface BrokerRoute extends ProbedServer, DialledRoute {
-  /** The number of rounds in which the server has responded to probes without being connected. */
+  /** The number of probe rounds in which the server responded, but had no route connection to this process's server. */
   readonly unconnectedRounds: number;
 }
 

@@ -1,4 +1,4 @@
-/** The text of a file with settings. */
+/** Reads the text of a settings file. */
 import { readFileSync, statSync } from 'node:fs';
 import { messageOf } from '@grevy/protocol/message-of';
 import { decodeText } from '@grevy/runtime/text-file';

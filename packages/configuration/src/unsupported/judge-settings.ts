@@ -95,8 +95,8 @@ export class SettingsJudge {
 
   /** Returns the problem if an active profile requests a kind of server that this one is not, and otherwise undefined. */
   problemOfProfile(profile: string): string | undefined {
-    // The compose files of 8.6 and 8.7 always have the profile `identity-auth`, and use the authentication mode to say whether
-    // tokens are required.
+    // The profile `identity-auth` is ignored if an authentication mode is set. Camunda's compose files of 8.6 and 8.7 always have
+    // that profile, and use the mode to say whether tokens are required.
     const hasMode = this.configuration.given(SETTINGS[AUTHENTICATION_MODE]) !== undefined;
     if (profile === 'identity-auth' && hasMode) return undefined;
     const name = `The profile ${profile} (spring.profiles.active)`;
@@ -130,8 +130,8 @@ export class SettingsJudge {
   }
 
   /**
-   * Whether the server already does what a given setting requests. Below `camunda.security`, a matching default is not enough,
-   * because those defaults apply only once one of the settings is given.
+   * Whether the server already does what a given setting requests. For `camunda.security.*`, it is not enough that the value
+   * equals the default, because these defaults take effect only if some security setting is configured.
    */
   #isMet(given: GivenSetting, path: string, setting: AnySetting): boolean {
     if (!path.startsWith('camunda.security.')) return this.#holds(given, setting);

@@ -62,7 +62,8 @@ export function confineCredential(
     if (site.origin !== url.origin && !isAllowed(site) && !isWritten(site, ['headers', header], scheme))
       throw new ForeignOriginError(name, site.origin, "a variable in the header 'Host'");
   }
-  // A redirect to another origin drops the headers, but its URL may repeat an API key from the query, so that case needs a check.
+  // Redirects need a check only for an API key in the query. Headers are dropped on a redirect to another origin, but the
+  // redirect's URL may repeat the key.
   const authentication = readAuthenticationType(credential.authentication, 'authentication');
   if (authentication.type !== 'apiKey' || authentication.apiKeyLocation !== 'query') return;
   secrets.checkRedirect = (target) => {

@@ -18,7 +18,10 @@ export interface Delivery {
 export interface DeliveryOptions {
   /** The key of the latest version for which the event was evaluated. The engine rejects the event if a later version exists. */
   readonly latestDefinitionKey: string | undefined;
-  /** Whether a sender waits for a response. If so, it gets the response of the version whose instance waits for the event. */
+  /**
+   * Whether the event's sender waits for a response. If several process versions accept the event, the response comes from the
+   * version that has an instance waiting for it.
+   */
   readonly hasSender: boolean;
 }
 
@@ -94,8 +97,9 @@ function needsSearch(
 }
 
 /**
- * Throws if the event is meant for a version that has rejected it: a version with an instance that waits for the key, or a newer
- * version than all that accepted it. It runs only if no instance is known to wait for the event.
+ * Throws if the event is probably meant for a process version that has rejected it. That is a version with an instance that waits
+ * for the event's correlation key, or one that is newer than all accepting versions. It is called only if no instance of an
+ * accepting version is known to wait.
  */
 async function checkObjections(
   rest: RestGateway,
@@ -127,8 +131,8 @@ function byMessage(acceptances: readonly Acceptance[]): readonly Receivers[] {
 }
 
 /**
- * Sends the event to all receivers. An instance is created last, because only that step cannot be repeated safely if a message is
- * rejected.
+ * Sends the event to all receivers. Messages go first, and the creation of an instance last: if a message is rejected, the event
+ * may be sent again, and only a creation is unsafe to repeat.
  */
 async function sendAll(
   rest: RestGateway,
@@ -147,7 +151,8 @@ async function sendAll(
           ? await createInstance(rest, first)
           : await sendMessage(rest, first.message, group, {
               verdicts,
-              // The version check applies only to the first command, because a partly delivered event must not be handled again.
+              // Only the first message is checked against the latest process version. If a later one failed that check, the event
+              // would be handled again although it was already partly delivered.
               latestDefinitionKey: delivery === undefined ? latestDefinitionKey : undefined,
             });
       delivery ??= { element: first.element, correlation };

@@ -28,8 +28,8 @@ export class Listener {
   /** Resolves when the connector has closed what it opened. */
   readonly ended: Promise<void>;
   /**
-   * Resolves when the listener has started, or its first attempt has failed. A listener that shares a source with others has
-   * started once it takes part in that source's events.
+   * Resolves when the listener has started, or its first attempt has failed. A listener that shares an event source with others
+   * counts as started once it is registered for that source's events.
    */
   readonly started: Promise<void>;
   readonly #retiring = new AbortController();
@@ -44,7 +44,10 @@ export class Listener {
   #problem: string | undefined;
   /** Why the newest version is not served, while older ones are. */
   #problemOfNewest: string | undefined;
-  /** The last error of an event. A problem that the connector reports may repeat its message, which may quote the event. */
+  /**
+   * The last error in handling an event. It is kept because its message may quote the event's data, and must be removed from a
+   * problem that the connector reports.
+   */
   #lastEventError: unknown;
   #isReportedByConnector = false;
 
@@ -111,8 +114,8 @@ export class Listener {
       this.#report(problem);
       const lastedMs = performance.now() - startedAt;
       if (lastedMs > MAX_LISTENER_RETRY_MS) retries = 0;
-      // The next attempt counts as up only after twice this one's duration, because a consumer takes seconds to reach the message
-      // that stops it again.
+      // The next attempt is reported as recovered only after it has run twice as long as this one did. A consumer can take
+      // seconds to get back to the message that makes it fail.
       recoveryMs = Math.max(FIRST_LISTENER_RETRY_MS, retries === 0 ? 0 : 2 * lastedMs);
       const pauseMs = backoffMs(retries++, FIRST_LISTENER_RETRY_MS, MAX_LISTENER_RETRY_MS);
       await pause(pauseMs, undefined, { signal }).catch(() => undefined);
@@ -125,7 +128,8 @@ export class Listener {
     this.#secrets.credentials.declare(connector.credentials);
     const attempt = new AbortController();
     restarting.addEventListener('abort', () => attempt.abort());
-    // Recovery is reported only after a delay, so that an attempt that fails at once for the same reason logs nothing.
+    // Recovery is reported only after the attempt has run for a while. An attempt that fails again at once for the same reason
+    // thus logs nothing.
     const recovery = setTimeout(() => {
       if (!this.#isReportedByConnector) this.#report(undefined);
     }, recoveryMs);
@@ -147,8 +151,8 @@ export class Listener {
   }
 
   /**
-   * Checks the newest version for mistakes. A mistake in one version must block neither a corrected version nor the instances of
-   * older versions.
+   * Checks the newest process version for configuration mistakes. If an older version is still usable, a mistake is only
+   * reported, so that the instances of that version keep getting their events. Otherwise, or if two elements conflict, it throws.
    */
   #checkNewest(connector: ListeningConnector, usable: InboundElement | undefined): void {
     const [newest] = this.#group;
@@ -231,8 +235,8 @@ export class Listener {
     try {
       const delivery = await discovery.withLatestVersions(async (latestKeyOf) => {
         const group = this.#group;
-        // A retired listener reports only its own version, so the engine rejects the event if a newer one exists. The replacing
-        // listener then gets the event from the source again.
+        // A listener that is being replaced claims its own process version as the latest, so the engine rejects the event if a
+        // newer version exists. The source then delivers the event again, to the new listener.
         const latestDefinitionKey = this.#retiring.signal.aborted
           ? group[0].definition.processDefinitionKey
           : latestKeyOf(group[0].definition);

@@ -31,8 +31,8 @@ export function refusalOf(policy: AddressPolicy, endpoint: Endpoint, address: st
     `Connectors may not call ${target}: ${reason}. To permit it, start them with --allow ${target}.`;
   const entries = policy.allowed.filter((pattern) => matchesHost(pattern, endpoint, address));
   if (policy.own.some((own) => own.port === endpoint.port && isSameMachine(policy, parseIp(own.host), ip))) {
-    // Grevy's own ports need an entry with a port. An operator who allows `localhost` for another service does not mean to expose
-    // the engine.
+    // A port of Grevy itself is allowed only by an `--allow` entry that includes the port. An operator who allows `localhost` for
+    // another service does not mean to expose the engine.
     return entries.some(({ port }) => port !== undefined)
       ? undefined
       : refusal('it is a port of Grevy itself');

@@ -40,9 +40,8 @@ export function scopeAround(element: XmlElement): Scope {
   };
 
   /**
-   * Returns the scope of the variables that are visible in `innermost`. The input element of `iterated` is visible too, but not
-   * its input mappings.
-   * @param iterated the element whose input element is visible, although its input mappings are not
+   * Returns the scope of the variables that are visible in `innermost`.
+   * @param iterated a multi-instance element whose input element is also visible, although its input mappings are not
    */
   const scopeIn =
     (innermost: XmlElement | undefined, iterated?: XmlElement): Scope =>
@@ -77,7 +76,8 @@ function definitionsAround(element: XmlElement): readonly Definition[] {
 }
 
 /**
- * Requires a static source to match the model's text exactly, because anybody may have changed the variable since it was written.
+ * Makes a secret from a static mapping count only if the variable still equals the model's text exactly, because anybody may have
+ * changed the variable since the mapping wrote it.
  */
 function exactly(place: SecretPlace): SecretPlace {
   return place.position === 'static' ? { ...place, position: 'whole' } : place;

@@ -84,8 +84,9 @@ export class UsedSecrets {
   }
 
   /**
-   * Returns the mask for the incident of a failed HTTP call. Beyond `mask`, it hides credentials from the model or from
-   * variables, and the pieces into which a URL splits a secret. `mask` itself cannot hide those, because models read its output.
+   * Returns the mask for the incident of a failed HTTP call. It hides what `mask` hides, plus credentials from the model or from
+   * variables, and the parts of a secret URL. `mask` must not hide that much, because a model's expressions read the errors that
+   * it masks.
    */
   incidentMask(): SecretMask {
     const sent = [...this.credentials.sent].filter(({ length }) => length <= MAX_CREDENTIAL_CHARACTERS);
@@ -98,7 +99,10 @@ export class UsedSecrets {
     return [...this.#values].some((value) => value.includes(text));
   }
 
-  /** Replaces only the secrets that are in use already, so it binds the calls to no further hosts. */
+  /**
+   * Replaces the placeholders of the secrets that are already in use, and leaves all others. Using a further secret could
+   * restrict the hosts that the connector may call.
+   */
   withUsedValues(modelText: string): string {
     return modelText.replace(
       PLACEHOLDER,
@@ -132,8 +136,9 @@ export class UsedSecrets {
 }
 
 /**
- * Returns the pieces of a secret as a URL would contain them. A host is in lower case, and of a whole URL, a server sees and
- * quotes only the path and the query.
+ * Returns the forms in which a secret that is used in a URL may appear in error messages. A secret that is a whole URL gives its
+ * path, its query and their long segments, which a server may quote. Any other secret is returned in lower case, as a host would
+ * be.
  */
 function urlPiecesOf(secret: string): readonly string[] {
   const [, target] = /^https?:\/\/[^/?#]*(.*)/i.exec(secret.trim()) ?? [];

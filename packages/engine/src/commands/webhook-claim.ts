@@ -7,7 +7,8 @@ export const claimWebhook: CommandHandler<'WEBHOOK_CLAIM'> = {
   process(processing, { intent, value, authorizedTenants }) {
     const claims = processing.state.webhookClaims.of(value.webhook);
     const own = claims.find(({ claimant }) => claimant === value.claimant);
-    // A runtime with new credentials is a new claimant, and must not contradict the earlier claims for its tenants.
+    // A connector runtime with changed credentials counts as a new claimant. Its claim is disputed if an earlier claim gave the
+    // webhook to a different tenant that the runtime also serves.
     const isDisputed = claims.some(({ owner }) => owner !== value.owner && authorizedTenants.includes(owner));
     const claim =
       intent === 'MOVE' ? value : { ...value, owner: own?.owner ?? (isDisputed ? '' : value.owner) };

@@ -12,8 +12,8 @@ export interface Difference {
 }
 
 /**
- * Yields the differences of two values. A list that has gained, lost or moved a row differs as a whole, and each row is also
- * compared with its successor.
+ * Yields the differences between two values. If a list has gained, lost or moved an item, the whole list is one difference. Each
+ * item that was replaced by a changed version is a further difference.
  */
 export function* differencesOf(
   before: JsonTree | undefined,

@@ -37,16 +37,19 @@ export function scopeHooks<E extends ExecutableElement>(
   };
 }
 
-/** Continues a scope after a directly terminated child has ended, which had been waiting for its task listeners (spec 31 §3). */
+/**
+ * Continues a scope when a child that was terminated on its own has finally ended, after waiting for its task listeners (spec 31
+ * §3).
+ */
 function continueWithoutChild(scope: ElementContext): void {
   const { processing, key, value } = scope;
   if (isInterruptedByInstruction(processing.state, value.processInstanceKey)) return;
   fireInclusiveJoins(processing, key);
-  // The worker of an ad-hoc sub-process decides when it completes.
+  // A scope with an open job is an ad-hoc sub-process whose worker decides when it completes.
   if (!processing.state.jobs.has(processing.state.instanceOf(key).jobKey)) completeWhenNothingIsActive(scope);
 }
 
-/** A path has ended in the scope: it completes when nothing else is active in it. */
+/** Completes the scope if nothing in it is active any more. It is called when a path has ended in the scope. */
 function completeWhenNothingIsActive(scope: ElementContext): void {
   const instance = scope.processing.state.instanceOf(scope.key);
   if (instance.childCount + instance.activeSequenceFlows === 0) {

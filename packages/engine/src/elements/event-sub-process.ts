@@ -1,6 +1,6 @@
 /**
- * Event sub-process: a scope that an event of the enclosing scope starts (spec 11 §11.6). Its start event subscribes to
- * the event sub-processes nested in it.
+ * Event sub-process: a scope that an event of the enclosing scope starts (spec 11 §11.6). If it contains event sub-processes
+ * itself, their subscriptions are opened when its start event completes.
  */
 import type { EventSubProcess } from '@grevy/bpmn';
 import { terminateOrActivateBoundaryEvent } from '../behaviours/events/boundary-events.js';

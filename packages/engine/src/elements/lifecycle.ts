@@ -121,7 +121,8 @@ function complete(
   const failure = isFlowNode(context) ? applyOutputMappings(context, resolvedError) : undefined;
   if (failure !== undefined) return failure;
   unsubscribeFromEvents(context);
-  // A running process may have an incident from suspended conditions or an oversized command, which is closed when it completes.
+  // Close any incident that the process element itself still has, such as one from suspended conditional events or an oversized
+  // command.
   if (!isFlowNode(context)) resolveElementIncident(context.processing, context.key);
   return finishCompletion(context, processor);
 }

@@ -11,8 +11,8 @@ export const incidentCreated: Applier<'INCIDENT'> = (state, key, logged, created
   const value = withoutElementPaths(VALUE_TYPES.INCIDENT.value, logged);
   state.incidents.insert(key, { value, createdMs });
   const job = state.jobs.get(value.jobKey);
-  // A job that is too large to be activated is still ACTIVATABLE, and must wait for its incident. Other jobs already have the
-  // right state.
+  // If the incident is about a job that is too large to be activated, the job is still ACTIVATABLE. It becomes FAILED so that it
+  // waits for the resolution. Jobs with other incidents already have the right state.
   if (job?.state === 'ACTIVATABLE') state.jobs.put(value.jobKey, { ...job, state: 'FAILED' });
 };
 

@@ -19,16 +19,16 @@ export const resourceDeleted: Applier<'RESOURCE_DELETION'> = (
 };
 
 /**
- * Forgets deletions whose distribution has finished. They are not resent, and any duplicates have arrived before this deletion
- * (ADR 106).
+ * Forgets earlier resource deletions that all partitions have acknowledged. Such a deletion is never sent again, and any
+ * duplicate of it has arrived before the current deletion (ADR 106).
  */
 function forgetSettled({ deletedResources }: EngineState, key: Key, oldestPendingKey: Key): void {
   const rows = [];
   for (const [, row] of deletedResources.entries())
     if (rows.push(row) === MAX_CHECKED_DELETED_RESOURCES) break;
   for (const { resourceKey, distributionKey } of rows) {
-    // A deletion from before feature level 6 has no distribution key. It is older than this deletion, so it gets this deletion's
-    // key.
+    // A deletion that was stored before feature level 6 has no distribution key. It gets the key of the current deletion, which
+    // is a safe upper bound.
     if (distributionKey === NO_KEY) deletedResources.put(resourceKey, { resourceKey, distributionKey: key });
     else if (distributionKey < oldestPendingKey) deletedResources.delete(resourceKey);
   }

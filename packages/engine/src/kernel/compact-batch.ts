@@ -1,6 +1,7 @@
 /**
- * A compact batch is limited by the bytes that the log stores, where a repeated value counts once (ADR 244, ADR 271). An ordinary
- * batch counts every record whole, as Zeebe does. The engine falls back to a compact batch when a single command does not fit.
+ * The size limit of a compact batch, which the engine uses when the records of a single command exceed an ordinary batch (ADR
+ * 244, ADR 271). An ordinary batch counts every record in full, as Zeebe does. A compact batch counts the bytes that the log
+ * stores, in which a repeated value occurs once.
  */
 import {
   type AnyRecord,
@@ -19,8 +20,8 @@ import type { BatchBudget } from './batch.js';
 import { Processing } from './processing.js';
 
 /**
- * A margin for each record, because the log numbers identifiers across a whole turn, which may take a few more bytes than
- * measured here.
+ * The extra bytes that are charged for each record. The log encodes the records of several commands together, with one table of
+ * identifiers, so a record may take a few bytes more there than when it is measured here.
  */
 const RECORD_MARGIN_BYTES = 8;
 
@@ -56,8 +57,8 @@ export class CompactBudget implements BatchBudget {
 }
 
 /**
- * The events that repeat the variables of a delivered message. In a compact batch, that would leave no capacity for the next
- * message.
+ * The events that normally repeat the variables of a delivered message. A compact batch writes them without those variables,
+ * which would otherwise leave no space for the next message.
  */
 const REPEATS_MESSAGE: { readonly [V in ValueType]?: readonly EventIntentOf<V>[] } = {
   MESSAGE_SUBSCRIPTION: ['CORRELATED'],
@@ -96,8 +97,8 @@ const REPAIRS: readonly ValueType[] = [
 ];
 
 /**
- * Whether an oversized command is retried in a compact batch. Client requests other than repairs are rejected, as the client can
- * send less.
+ * Whether a command whose records exceed the batch size is retried in a compact batch. This applies to internal commands and to
+ * the requests in `REPAIRS`. Other requests are rejected instead, because their client can send less data.
  */
 export function isRetriedCompactly({ hasRequest, initialCommand }: Processing): boolean {
   return !hasRequest || REPAIRS.includes(initialCommand.valueType);

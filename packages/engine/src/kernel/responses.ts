@@ -30,12 +30,15 @@ export interface JobPush {
 }
 
 export type PostCommitTask =
-  /** Wake waiting job-activation requests of the type (spec 13 §2.3). Without a tenant, the jobs may be of several. */
+  /**
+   * Wake the waiting job activation requests for this job type (spec 13 §2.3). If `tenantId` is absent, the jobs may belong to
+   * several tenants.
+   */
   | { readonly kind: 'jobs-available'; readonly jobType: string; readonly tenantId?: string | undefined }
   | { readonly kind: 'push-job'; readonly push: JobPush }
   /** Count in the metrics the leased jobs that a poll without leases has skipped (spec 36 §4). */
   | { readonly kind: 'jobs-skipped'; readonly jobType: string; readonly count: number }
-  /** Send a command to another partition. It may get lost: the outbox, or else a check, sends it again (ADR 106). */
+  /** Send a command to another partition. If it gets lost, the outbox or a scheduled check sends it again (ADR 106). */
   | { readonly kind: 'send-command'; readonly command: CommandRequest }
   /** Report the first incident of an endless loop in the server's log (ADR 266). */
   | { readonly kind: 'loop-stopped'; readonly rootKey: Key; readonly errorMessage: string }

@@ -23,7 +23,10 @@ const ADDRESS_FIELD = /(url|uri|endpoint|host|servers)$/i;
 /** Matches the part of a URL that decides its host, which may also be a secret reference. */
 const ORIGIN = /^(?:https?:\/\/[^/\\?#]|\{\{[^}]*\}\}|camunda\.secrets\.)[^/\\?#]*/i;
 
-/** Returns a rejection if the sender may only repair, and one of the writes could redirect a secret. */
+/**
+ * Returns a rejection if the sender has only the role `support`, and one of the writes could make a connector send a secret to
+ * another destination.
+ */
 export function redirectionIn(
   { state, command }: Processing,
   writes: Iterable<VariableWrite>,
@@ -42,8 +45,8 @@ export function redirectionIn(
     if (name === CAMUNDA_VARIABLE) return forbidden(`set or remove the variable '${name}'`);
     if (previous === undefined || bpmnElementType === 'PROCESS') continue;
     const before = targetsOf(name, previous);
-    // A recomputed mapping may add a host where there was none, such as in a URL that was null. That host comes from the model,
-    // so it is allowed.
+    // If an input mapping is re-evaluated, a field that had no host before (such as a null URL) may get one. This is allowed,
+    // because that host comes from the model and not from the caller.
     const fields = new Set(before.map(([field]) => field));
     const after = isRemoved ? [] : targetsOf(name, value).filter(([field]) => isGiven || fields.has(field));
     if ((name === CREDENTIAL_INPUT || String(before) !== String(after)) && hasSecrets(scope.key))

@@ -4,8 +4,8 @@ import { MIN_REMEMBERED_CALL_DEPTH } from '../limits.js';
 import type { EngineState } from './engine-state.js';
 
 /**
- * Caches call depths, so that a recursion does not walk up to the root for each call; an instance's callers never change. Entries
- * are keyed by record value rather than by key, because a rollback gives the key to another instance.
+ * Caches call depths, so that a deep recursion need not walk up to the root instance for each call. The cache is keyed by the
+ * instance's record value and not by its key, because a rolled-back key is given to another instance.
  */
 const knownDepths = new WeakMap<ValueOf<'PROCESS_INSTANCE'>, number>();
 

@@ -1,4 +1,4 @@
-/** Events of elements and of processes that wait for a condition (spec 30 §3). */
+/** Stores the subscriptions of conditional events, for waiting elements and for process start events (spec 30 §3). */
 import { isKey, NO_KEY, VALUE_TYPES, type Key } from '@grevy/protocol';
 import { object, type Infer } from '@grevy/protocol/schema';
 import { entityCodec } from './entity-codec.js';

@@ -46,7 +46,10 @@ export function isInterruptingTarget(
   return target !== undefined && 'interrupting' in target && target.interrupting;
 }
 
-/** Whether the target is a boundary event of the element; those are stored even after an interruption. */
+/**
+ * Whether the target is a boundary event of the element. Triggers of boundary events are stored even after the element was
+ * interrupted.
+ */
 export function isBoundaryTarget(element: ExecutableProcess | FlowNode, targetElementId: string): boolean {
   return 'boundaryEvents' in element && element.boundaryEvents.some((event) => event.id === targetElementId);
 }
@@ -59,8 +62,8 @@ function catchEventsOf(element: ExecutableProcess | FlowNode): readonly CatchEve
 }
 
 /**
- * Whether the element is the inner activity of a multi-instance body. The boundary events belong to the body, so nothing
- * interrupts it.
+ * Whether the element is the inner activity of a multi-instance body. Boundary events interrupt the body, and never the inner
+ * activity itself.
  */
 function isInnerActivity(element: ExecutableProcess | FlowNode): boolean {
   return element.elementType !== 'PROCESS' && element.flowScope.elementType === 'MULTI_INSTANCE_BODY';

@@ -1,4 +1,7 @@
-/** Which entries of the initial identity data partition 1 has had, so that it does not create a deleted one again (ADR 145). */
+/**
+ * Remembers which entries of the configured initial identity data have ever existed, so that partition 1 does not create a
+ * deleted one again (ADR 145).
+ */
 import { idOfEntity, qualifiedId, type IdentityEntity } from '@grevy/protocol';
 import { object, type Infer } from '@grevy/protocol/schema';
 import { entityCodec } from './entity-codec.js';
@@ -9,7 +12,9 @@ import type { TableSet } from './table/table-set.js';
 /** A row has no fields, because only its ID matters. */
 const remembered = object(() => ({}));
 
-/** The ID of a marker row. If it exists, deletions are tracked completely, including any from before the tracking began. */
+/**
+ * The ID of a marker row. While this row is missing, an older version may have deleted identity entries without recording which.
+ */
 export const TRACKING_ID = 'TRACKING';
 
 /**

@@ -6,8 +6,8 @@ import type { TableSet } from './table/table-set.js';
 
 const RAISED_ROW = 'partition';
 /**
- * The row for the counter after a skip of keys. It is stored separately, because the partition has itself issued keys below a
- * skip, so imported history must not use that range.
+ * The row for the key counter after the partition has skipped a range of keys. It is separate from `RAISED_ROW`, because the keys
+ * below a skip were issued by the partition itself, and are therefore not free for imported history.
  */
 const SKIPPED_ROW = 'skipped';
 
@@ -27,8 +27,8 @@ export class LowestKey {
   }
 
   /**
-   * The lowest key counter for a partition that is added. It includes skipped keys, because a restore may have removed an earlier
-   * partition with the same id.
+   * The key counter at which a newly added partition starts. It lies above any skipped keys, because a restore may have removed
+   * an earlier partition with the same id, whose keys must not be issued again.
    */
   get counterOfAddedPartitions(): number {
     return Math.max(this.counter, this.#table.get(SKIPPED_ROW)?.counter ?? 0);

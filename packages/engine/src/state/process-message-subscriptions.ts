@@ -20,7 +20,10 @@ export const processMessageSubscription = object((field) => ({
 }));
 export type ProcessMessageSubscription = Infer<typeof processMessageSubscription>;
 
-/** The one group of the index of subscriptions that wait for the other partition. */
+/**
+ * The single group key of the index `#pending`, which lists the subscriptions whose opening or closing the message's partition
+ * has not confirmed yet.
+ */
 const PENDING = 1;
 
 export class ProcessMessageSubscriptions {

@@ -1,4 +1,4 @@
-/** Events of elements and of processes that wait for a signal (spec 12 §12.13). */
+/** Stores the signal subscriptions of waiting elements and of process start events (spec 12 §12.13). */
 import { isKey, VALUE_TYPES, type Key } from '@grevy/protocol';
 import { object, type Infer } from '@grevy/protocol/schema';
 import { entityCodec } from './entity-codec.js';

@@ -25,7 +25,10 @@ export interface PlayOptions {
   readonly partitionId?: number;
   /** The position and metadata to resume from, such as `last` of a previous run. */
   readonly last?: ExportedPosition;
-  /** The last position of the log at the start. Without it, `open` may name any position that its target has. */
+  /**
+   * The last position of the simulated log when the exporter starts. If it is omitted, there is no upper limit for the position
+   * that the exporter reports in `open`.
+   */
   readonly logEnd?: number;
   /** The initial time of the virtual clock, in epoch milliseconds. The default is 0. */
   readonly nowMs?: number;

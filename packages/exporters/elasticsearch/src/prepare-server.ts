@@ -68,7 +68,7 @@ async function extendIndices(preparation: ServerPreparation, valueType: ValueTyp
   try {
     await putAcknowledged(preparation, 'add fields to existing indices', path, mapping);
   } catch (error) {
-    // There may be no index yet, or one that has the fields with other types.
+    // Two refusals are tolerated: no index exists yet (404), or an index already has these fields with other types.
     const { cause } = error instanceof Error ? error : { cause: undefined };
     if (!(cause instanceof HttpStatusError) || !FINAL_REFUSALS.has(cause.status)) throw error;
     if (cause.status !== 404) logger.warn(messageOf(error));

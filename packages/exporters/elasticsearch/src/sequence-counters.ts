@@ -1,8 +1,8 @@
 /**
  * Numbers the records of each value type without gaps, because readers rely on that (spec 04 §B3, §D1).
- *
- * Invariant: a re-exported record gets the same number, because the counters are stored with the position. After records were
- * skipped (ADR 76), numbering continues from the log position, which exceeds the numbers of all lost records.
+ * Invariant: a record that is exported again gets the same number, because the counters are stored with the position. If the log
+ * has skipped lost records (ADR 76), numbering continues from the log position, which is higher than any number that those
+ * records can have had.
  */
 import { makeKey, MIN_SKIPPED_POSITIONS, type Key, type ValueType } from '@grevy/protocol';
 

@@ -55,9 +55,9 @@ function compileAnyOf(tests: readonly Node[], compile: Compile): Evaluator {
 }
 
 /**
- * Compiles an expression that is used as a unary test. If it reads `?`, its value is the result, or null if that is not a
- * boolean. Otherwise a computed true matches, a list matches if it contains or equals the input, and any other value is compared
- * with the input. For a computed false or a list, a failed comparison gives false instead of null.
+ * Compiles an expression that is used as a unary test. If it reads `?`, its boolean value is the result (null for other values).
+ * Otherwise its value is compared with the input for equality, with two exceptions: a computed `true` always matches, and a list
+ * also matches if it contains the input. For a list or a computed `false`, incomparable values give false instead of null.
  */
 export function compileTest(node: TestNode, compile: Compile): Evaluator {
   const expression = compile(node.expression);
@@ -90,7 +90,7 @@ export function compileRangeTest(node: RangeNode, compile: Compile): Evaluator {
       { value: start(scope), closed: node.start.closed },
       { value: end(scope), closed: node.end.closed },
     );
-    // The input is read once per bound, so that a missing input is reported twice.
+    // The input is deliberately read once per bound, so that a missing input gives two warnings.
     readInput(scope);
     return compareRange(readInput(scope), range, scope.state);
   };

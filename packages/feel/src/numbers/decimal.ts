@@ -61,7 +61,10 @@ export class Decimal {
      * precision.
      */
     readonly workingPrecision: number,
-    /** Whether the number was read from a text, and not calculated. A variable keeps all digits of such a number. */
+    /**
+     * Whether the number was parsed from text, rather than calculated. Such a number keeps all its digits when it is stored in a
+     * variable.
+     */
     readonly isVerbatim = false,
   ) {
     this.#chargedDigits = magnitude(unscaled) < ORDINARY_BOUND ? 0 : digitCount(unscaled);
@@ -263,7 +266,8 @@ export class Decimal {
     if (left < right) return -1;
     if (left > right) return 1;
     if (this.sign !== other.sign || this.unscaled === 0n) return this.sign - other.sign;
-    // Equal doubles can have very different scales if both overflow or underflow, so the exponents are compared before aligning.
+    // Numbers of very different magnitudes can convert to the same double (infinity or zero). Their exponents are compared first,
+    // because aligning their scales would be expensive.
     const byExponent = this.precision - this.scale - (other.precision - other.scale);
     if (byExponent !== 0) return byExponent > 0 === this.sign > 0 ? 1 : -1;
     const scale = Math.max(this.scale, other.scale);

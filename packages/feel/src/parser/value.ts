@@ -99,7 +99,7 @@ function parseContext(parser: Parser): Node | undefined {
   return parser.accept('}') ? { kind: 'context', entries } : undefined;
 }
 
-/** Matches the parts of a loose key between its blanks and comments. */
+/** Matches a part of an unquoted context key, up to the next blank or comment. */
 const PART_OF_LOOSE_KEY = /(?:(?!\/[/*])[^"{}:,[\]` \t\r\n])+/y;
 
 /**

@@ -7,8 +7,8 @@ export const MAX_CACHED_ZONES = 640;
 export const MAX_CACHED_YEARS_PER_ZONE = 128;
 
 /**
- * A budget pays once for each year of a zone that it uses. It remembers up to this many paid years, and gets
- * `FREE_YEARS_PER_BUDGET` years free.
+ * An evaluation budget is charged once for each year of a time zone whose rules it looks up, except for the first
+ * `FREE_YEARS_PER_BUDGET` years. This is the maximum number of years that it remembers as already charged.
  */
 export const MAX_YEARS_PER_BUDGET = 10_000;
 export const FREE_YEARS_PER_BUDGET = 4;

@@ -126,8 +126,8 @@ export class OidcAuthentication implements TokenSignIn {
   }
 
   /**
-   * Whether the username claim is trusted. `trustsUnverifiedEmail` exists because a company's directory may assign e-mail
-   * addresses as usernames without verifying them.
+   * Whether the username claim is trusted. With `trustsUnverifiedEmail`, an unverified e-mail address is accepted as a username,
+   * because a company's directory may assign such usernames. This does not apply to claims whose name ends in `email`.
    */
   #isNameTrusted(claims: object, nameClaim: string): boolean {
     if (this.identityData.trustsUnverifiedEmail === true && !lastNameOf(nameClaim).endsWith('email'))

@@ -66,8 +66,8 @@ export const releaseJobs: UnaryCommand<JobFilter & { readonly worker: string }, 
 };
 
 /**
- * Sends the command to each partition directly and sums the counts. Command distribution is avoided, because a release that
- * arrived late would take jobs away from the restarted worker.
+ * Sends the command to each partition directly and sums the counts. It does not use command distribution, which can deliver late:
+ * a late RELEASE would take away jobs that the restarted worker has activated since.
  */
 async function onAllPartitions(
   intent: 'RETRY' | 'RELEASE',

@@ -10,7 +10,10 @@ import type { JobQueries } from './job-queries.js';
 import { type PollRequest, scopeIdOf } from './poll.js';
 import { ScopeMap } from './scope-map.js';
 
-/** Which jobs the open polls and streams of a scope can currently take. */
+/**
+ * Which jobs the open polls and streams for one kind of job can currently take: all, all except jobs on their last attempt, or
+ * none.
+ */
 export type Demand = 'all' | 'no-last-attempts' | 'none';
 
 export interface LocatorDependencies {
@@ -34,7 +37,8 @@ export class JobLocator {
   locationsOf(request: PollRequest): JobLocations {
     const known = this.#scopes.get(request);
     if (known !== undefined) return known.locations;
-    // Drop the peer, because the scope outlives its first request and must not keep that request's connection in memory.
+    // The request is stored without its `peer`, because it is kept for later polls and must not keep the first poll's connection
+    // in memory.
     const scope = { ...request, peer: undefined };
     const locations: JobLocations = new JobLocations((partitionId) =>
       this.#query(partitionId, scope, locations),
@@ -82,7 +86,8 @@ export class JobLocator {
   #probe(): void {
     const { dependencies } = this;
     this.#nextProbe = undefined;
-    // Forget scopes whose workers are full or gone, because a job policy would count a query for them as demand.
+    // Stop querying for jobs whose workers are at capacity or gone. A job policy would take such a query as a sign that a worker
+    // is available.
     for (const { scope } of this.#scopes.values())
       if (dependencies.demandOf(scope) === 'none') this.#scopes.delete(scope);
     for (const partitionId of dependencies.partitions.current()?.ids ?? []) this.refresh(partitionId);

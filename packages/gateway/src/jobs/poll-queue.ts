@@ -1,9 +1,7 @@
 /**
- * The open polls of one scope: those that run a round, and those that wait for jobs (spec 01 §4.1).
- *
- * All polls of a queue see the same jobs, so an offer or an announcement wakes only the poll that has waited longest.
- * Zeebe wakes all of them, with the same result for clients and many times the commands.
- *
+ * Queues the open polls that ask for the same jobs (spec 01 §4.1). Each poll is either asking the partitions (a round) or
+ * waiting. New jobs wake only the poll that has waited longest. Zeebe wakes all of them, which gives clients the same result with
+ * many more commands.
  * Invariant: the end of a round wakes the next poll while a partition may have jobs, unless the partitions are overloaded.
  */
 import type { Runtime, Timer } from '@grevy/protocol';

@@ -24,7 +24,7 @@ export class PeopleCopy {
 
   constructor(private readonly bus: Pick<Bus, 'send'>) {}
 
-  /** Whether partition 1 had expired entries at the last update. */
+  /** Whether some of the entries that partition 1 stores had passed their retention time at the last update. */
   get hasExpired(): boolean {
     return this.#stored.size > (this.entries?.size ?? 0);
   }

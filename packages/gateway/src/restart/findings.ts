@@ -9,7 +9,10 @@ export class Findings {
   readonly #differences = new Map<string, RestartDifference>();
   readonly #refusals = new Map<string, RestartRefusal>();
 
-  /** The differences, with the listeners that the cancellation ran first, because somebody may have to undo their work. */
+  /**
+   * The differences between the original and the restarted instance. Listeners that ran during the cancellation are listed first,
+   * because somebody may have to undo their work.
+   */
   get differences(): readonly RestartDifference[] {
     const rank = ({ kind }: RestartDifference) => Number(kind !== 'LISTENER_RAN');
     return [...this.#differences.values()].sort((one, other) => rank(one) - rank(other));

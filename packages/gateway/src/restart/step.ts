@@ -7,14 +7,14 @@ import type { SourceRuns } from './scope-tokens.js';
 export interface RestartFacts {
   readonly source: RestartSource;
   /**
-   * The process version of the canceled instance. `linkedKeys` has its key and the keys of the instances that restarts link to
-   * it.
+   * The process version of the canceled instance. `linkedKeys` lists the key of that instance, and the keys of the instances that
+   * are linked to it by restarts.
    */
   readonly version: number;
   readonly linkedKeys: readonly string[];
   /**
-   * What has happened since the cancellation. Undefined until all brokers are upgraded, because older ones can neither read this
-   * nor restore compensations.
+   * What has happened since the cancellation. It is undefined until all brokers are upgraded, because an older broker can neither
+   * provide this information nor restore compensations.
    */
   readonly since: readonly SinceCancellation[] | undefined;
   readonly rerunElementIds: readonly string[];

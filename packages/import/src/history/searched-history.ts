@@ -264,7 +264,8 @@ class SearchedHistory {
     }
     const entries: HistoryEntry[] = [];
     for (const rows of evaluations.values()) {
-      // The key of a row ends with its number in the evaluation, and the requested decision is the last one.
+      // Each decision's key ends with its sequence number within the evaluation. The requested decision is evaluated last, so it
+      // has the highest number.
       const numberOf = (row: WholeDecisionInstance): number =>
         Number(row.decisionEvaluationInstanceKey.split('-').at(-1));
       const root = rows.sort((one, other) => numberOf(one) - numberOf(other)).at(-1);

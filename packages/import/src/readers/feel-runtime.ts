@@ -1,6 +1,6 @@
 /**
- * The FEEL runtime for the few expressions that a reader evaluates. No source shows its time zone, so it uses UTC, the default of
- * Camunda's images.
+ * The FEEL runtime for the few expressions that an import reader evaluates. The source system's time zone is unknown, so the
+ * runtime uses UTC, the default of Camunda's images.
  */
 import { CYCLE_FUNCTION } from '@grevy/bpmn';
 import type { FeelRuntime } from '@grevy/feel';

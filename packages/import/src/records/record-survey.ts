@@ -29,7 +29,10 @@ export interface PartitionSurvey {
 export class RecordSurvey {
   /** For each day, the value types that have records, and those that must have some. */
   readonly #days = new Map<number, { readonly seen: Set<string>; readonly needed: Set<ValueType> }>();
-  /** The days on which a partition has no records, unless there is proof that nothing is missing. */
+  /**
+   * The days on which a partition has no records, so that some may be missing. A day is left out if there is proof that nothing
+   * is missing.
+   */
   readonly #suspectDays = new Map<number, 'counted' | 'uncounted'>();
   readonly #sequenceGaps = new Set<string>();
   readonly #lateStarts = new Set<string>();

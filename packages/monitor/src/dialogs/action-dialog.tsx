@@ -16,7 +16,7 @@ const SLOW_MS = 5_000;
 
 interface ActionFootProps {
   readonly effect?: string;
-  /** A progress message that replaces the effect while a long action runs. */
+  /** A progress message that is shown instead of the text `effect` while a long action runs. */
   readonly progress?: string | undefined;
   /** The label of the confirm button, such as "Cancel 3 instances". */
   readonly action: string;

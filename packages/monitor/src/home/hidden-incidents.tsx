@@ -5,8 +5,8 @@ import { post } from '../server/request.js';
 import { useQuery } from '../server/use-query.js';
 
 /**
- * The most blocked call activities that are checked. If only further ones are affected, the hint appears only on their instances'
- * own pages.
+ * The maximum number of blocked call activities that this page checks. If only others have a hidden incident, the hint appears
+ * just on the pages of their instances.
  */
 const CHECKED_CALLS = 200;
 

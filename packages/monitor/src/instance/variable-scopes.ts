@@ -24,8 +24,8 @@ export function scopesOf(
 }
 
 /**
- * Returns the scopes whose variables can still be edited. The history also has the scopes of ended elements, which the engine has
- * deleted.
+ * Returns the scopes whose variables can still be edited. This excludes the scopes of ended elements, which exist only in the
+ * history and no longer in the engine.
  */
 export function editableScopes(
   scopes: ReadonlyMap<string, string>,

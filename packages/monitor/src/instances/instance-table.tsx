@@ -119,7 +119,8 @@ export function InstanceTable({
   // An instance that has left the list is no longer selected.
   const isShown = new Set(shown.rows.map(({ processInstanceKey }) => processInstanceKey));
   const chosen = picked === 'all' ? picked : new Set([...picked].filter((key) => isShown.has(key)));
-  // "Select all" skips substring matches, which may belong to another customer. Each must be selected with its own checkbox.
+  // "Select all" skips the instances that match the search only as a substring, because they may belong to another customer. Each
+  // of them must be selected with its own checkbox.
   const isWider = new Set(widerKeys);
   const exactTotal = exact?.total ?? 0;
   const total = exactTotal + widerKeys.length;

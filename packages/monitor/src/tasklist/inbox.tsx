@@ -65,8 +65,8 @@ function List({
   taskKey,
 }: ListProps) {
   const countsByView: Partial<Record<InboxView, InboxCount>> = counts ?? {};
-  // The tab "All" is also shown while it is open, because the workload page links to it even for users who may read only their
-  // groups' tasks.
+  // The tab "All" is normally only for users who may read all tasks. Others see it while it is the current view, because the
+  // workload page links to it.
   const views = VIEWS.filter(
     (view) => view !== 'all' || view === list.view || mayReadAllTasks(person.user ?? null),
   );

@@ -1,4 +1,4 @@
-/** The processes that a person may start, beside the start form of one. */
+/** The page that lists the processes that a person may start, and shows the start form of the selected one. */
 import type { ProcessDefinition, StartableProcess } from '@grevy/api';
 import { containsWords } from '@grevy/api/search';
 import { useEffect, useRef, useState } from 'preact/hooks';

@@ -12,7 +12,8 @@ export const WEBHOOK_FORMATS: Readonly<Record<WebhookFormat, (notice: Notice) =>
     ...data,
   }),
 
-  // Slack shows `text` only in push notifications. A button would need an app that responds to the click.
+  // Slack shows `text` only in push notifications, so `blocks` has the full content. The link is not a button, because a button
+  // needs a Slack app that responds to the click.
   slack: ({ headline, chatLines, link }) => ({
     text: escapeHtml(headline),
     mrkdwn: false,
@@ -43,7 +44,8 @@ export const WEBHOOK_FORMATS: Readonly<Record<WebhookFormat, (notice: Notice) =>
     ],
   }),
 
-  // Google Chat rejects unknown fields. Its field `text` has markup that cannot be escaped, whereas a card has HTML.
+  // The message is a card, whose HTML can be escaped, because the markup in Google Chat's `text` field cannot. No extra fields
+  // are sent, because Google Chat rejects unknown ones.
   'google-chat': ({ headline, chatLines, link }) => {
     const widgets = [
       {

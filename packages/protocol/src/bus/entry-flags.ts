@@ -1,6 +1,6 @@
 /** The flags of a packet's entries for each kind of packet. They describe the content that follows them. */
 
-/** The flags of a command entry. They are bits, so a command can have both. */
+/** The bit flags of a command in a packet, which can be combined. */
 export const COMMAND = { FOR_EPOCH: 1, GATEWAY_IS_REJECTING: 2 } as const;
 export const ANSWER = { ACCEPTED: 0, REJECTED: 1, FAILED: 2, FAILED_FOR_GOOD: 3 } as const;
 export const JOB_STREAM = { CLOSED: 0, OPENED: 1 } as const;

@@ -9,8 +9,8 @@ export const KEY_ABSENT = 0xff;
 /** First byte of a key that follows in full: 7 bytes, the low ones first. */
 export const KEY_LITERAL = 0xfe;
 /**
- * In a batch that shares texts, this value in place of a JSON text's length marks a reference. The real length in bytes follows
- * and, unless that is also 0, the offset of the text in the batch.
+ * In a batch that stores repeated JSON texts only once, this value takes the place of a text's length and marks a reference to an
+ * earlier text. It is followed by the real length in bytes and, unless the text is empty, by the text's offset in the batch.
  */
 export const TEXT_REFERENCE = 0;
 /** The number of an object's fields that one field mask covers. */

@@ -1,7 +1,10 @@
 /** Why something is not imported exactly as the source has it (spec 37 §6). */
 import { keyToText, partitionOfKey, type Key } from '../key.js';
 
-/** The verdicts of findings. A `derived` value may be accepted, but a `rejected` item can only be skipped. */
+/**
+ * The verdicts of findings. `derived` means that a value was inferred, which the user may accept. `rejected` means that the item
+ * cannot be imported, and can only be skipped.
+ */
 export const FINDING_VERDICTS = ['derived', 'rejected'] as const;
 
 export interface ImportFinding {

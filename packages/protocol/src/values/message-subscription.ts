@@ -56,8 +56,8 @@ export const messageSubscriptionIntents = {
    */
   RECEIPTS_MIGRATED: event(100, STORED_ONLY_SINCE_HARDENING),
   /**
-   * Grevy's own event: buffered messages that the instance's former processes had received before it left them also count as
-   * received by its current process.
+   * Grevy's own event for a migrated instance. Buffered messages that an earlier process of the instance had received before the
+   * migration count as received by its current process too.
    */
   RECEIPTS_INHERITED: event(101, STORED_ONLY_SINCE_1_5),
   /** Grevy's own command. It works like REJECT, but comes from a suspended instance that will subscribe again (ADR 221). */

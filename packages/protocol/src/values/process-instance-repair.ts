@@ -24,7 +24,10 @@ export const processInstanceRepair = object((field) => ({
    */
   migratedPath: field.keys(),
   migratedVariables: field.int(0),
-  /** Scopes in which a modification has activated an element without a token, such as an event sub-process. */
+  /**
+   * The scopes that later parts of a modification must keep even if they look empty, because an earlier part activated an element
+   * in them that does not count as a token, such as an event sub-process.
+   */
   keptScopeKeys: field.keys(),
   /** Whether a part has failed. The migration then waits for a client to send it again. */
   hasFailed: field.boolean(false),

@@ -1,4 +1,7 @@
-/** Adds each write of a projection to the change feed of its partition, in the same transaction. Without a feed it records only skips. */
+/**
+ * Adds each write of a projection to the change feed of its partition, in the same transaction. If the feed is off, it only
+ * records the ranges of positions that the log has skipped.
+ */
 import { type Key, makeKey, partitionOfKey, type RecordOf } from '@grevy/protocol';
 import type { Tables } from '../projection/tables.js';
 import { CHANGED_KINDS, type ChangedKeys, type ChangedKind } from './changed-keys.js';
@@ -62,8 +65,8 @@ export class FeedRecorder {
   }
 
   /**
-   * Resets the recorder after a commit. While a gap is being restored, deletions are kept, because the feed's position covers
-   * them only once the gap is filled.
+   * Resets the recorder after a commit. While a gap in the records is being restored, the noted deletions are kept for a later
+   * write, because the change feed's position does not reach them until the gap is filled.
    */
   written(tables: Tables, { isRestoring }: RecordedWrite): void {
     tables.noted.written({ keepsDeletions: isRestoring });

@@ -27,7 +27,7 @@ export abstract class MaskingReadModel implements Pick<ReadModel, 'search' | 'fi
     const page = hasMasks(access)
       ? this.#searchMasked(kind, query, access, signal)
       : this.searchUnmasked(kind, query, access, signal);
-    // `searchableOf` has checked that the rows of each entity have the fields of its resource.
+    // The cast is safe, because `searchableOf` has checked that the rows of each entity have the fields of its resource.
     return page as Promise<Page<RowOf<Kind>>>;
   }
 
@@ -77,8 +77,9 @@ export abstract class MaskingReadModel implements Pick<ReadModel, 'search' | 'fi
     const items = await assembleResult(access, (count) =>
       ENTITIES[kind].masking.maskRows(count(page.items), masking),
     );
-    // A cursor contains the sort value, which may be a copy of a masked variable. The cursor of a cluster variable also contains
-    // the truncated part of the value. Such cursors are withheld.
+    // When results are sorted by value, a cursor contains that value and could reveal a masked one. Cursors are therefore
+    // withheld if a value was masked, or if a cluster variable was truncated, because its cursor also has the part that was cut
+    // off.
     const isTelling = (row: Row, index: number) =>
       row.value !== page.items[index]?.value || (kind === 'cluster-variables' && row.isTruncated === true);
     const hasTellingCursors = query.sort.some(({ field }) => field === 'value') && items.some(isTelling);

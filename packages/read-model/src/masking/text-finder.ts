@@ -19,7 +19,9 @@ export function prefixOf(value: string): string {
 }
 
 export class TextFinder {
-  /** The strings by their prefix. Each list is sorted, because thousands of strings may have the same prefix. */
+  /**
+   * The strings by their prefix. Each list is sorted for binary search, because thousands of strings may have the same prefix.
+   */
   readonly #byPrefix = new Map<string, string[]>();
   readonly #prefixLengths: readonly number[];
   /** The first characters of each string, which rule out most positions of a text at once. */
@@ -29,7 +31,8 @@ export class TextFinder {
 
   /**
    * Indexes the strings to search for.
-   * @param findsCutStrings also finds a beginning that is shorter than the prefix, if an ellipsis follows it
+   * @param findsCutStrings whether to also find a string that was cut off within its first `MASKED_PREFIX_LENGTH` characters and
+   * is followed by an ellipsis
    */
   constructor(values: readonly string[], { findsCutStrings = false } = {}) {
     const sorted = [...new Set(values)].sort();
@@ -69,13 +72,16 @@ export class TextFinder {
     }
   }
 
-  /** Yields the prefixes of all strings that the text contains, including strings that lie within a longer match. */
+  /** Yields each indexed prefix that occurs in the text, including prefixes that lie within a longer match. */
   *prefixesIn(text: string): Generator<string> {
     for (let at = 0; at < text.length; at += 1)
       if (this.#mayBeginAt(text, at)) yield* this.#prefixesAt(text, at);
   }
 
-  /** For each prefix that occurs in the text, yields the longest part of the text that a string with this prefix begins with. */
+  /**
+   * For each indexed prefix that occurs in the text, yields the longest match at that position with the beginning of an indexed
+   * string.
+   */
   *matchesIn(text: string): Generator<string> {
     for (let at = 0; at < text.length; at += 1) {
       if (!this.#mayBeginAt(text, at)) continue;
@@ -84,8 +90,8 @@ export class TextFinder {
   }
 
   /**
-   * Returns the longest part of the text from `at` on that one of the strings begins with. It is empty if no string has the
-   * prefix.
+   * Returns the longest part of the text, starting at `at`, that is also the beginning of an indexed string. Only strings with
+   * the given `prefix` are considered.
    */
   commonStart(text: string, at = 0, prefix = prefixOf(text)): string {
     return text.slice(at, at + longestCommonStart(this.#byPrefix.get(prefix) ?? [], text, at));
@@ -112,7 +118,10 @@ export class TextFinder {
   }
 }
 
-/** A binary search for the text visits both of its neighbours, and no string shares more with the text than they do. */
+/**
+ * Returns the length of the longest prefix that the text from `at` on shares with any of the sorted strings. A binary search is
+ * enough, because the best match is one of the two strings between which the text would be sorted.
+ */
 function longestCommonStart(sorted: readonly string[], text: string, at: number): number {
   let longest = 0;
   for (let low = 0, high = sorted.length; low < high;) {

@@ -1,7 +1,6 @@
 /**
- * Orders the rows of several read models as SQLite does, and breaks ties by the order of the read models. A place is a row's
- * cursor within its own read model. The cursor of a merged page also has the index of the read model and the sort direction of
- * the last value.
+ * Defines the order in which the rows of several read models are merged: as SQLite sorts them, with ties broken by the index of
+ * the read model. A `Place` is a row's position in that order, and serves as the cursor of a merged page.
  */
 import { QueryError, type PageRequest } from '../query.js';
 import { cursorText, cursorValues } from '../search/cursor.js';
@@ -51,8 +50,8 @@ export class PlaceOrder {
   requestFrom(start: StartPlace, shard: number, limit: number): PageRequest {
     const isBehindEqual = this.isBackwards ? shard >= start.shard : shard <= start.shard;
     if (isBehindEqual) return this.requestBehind(start, limit);
-    // In this shard, a row at exactly the same place must be included. The last value is a unique integer, so the cursor is moved
-    // by one.
+    // Ties are broken by shard, so in this shard a row with the same sort values as the start still belongs to the page. To
+    // include it, the cursor's last value, a unique integer, is moved back by one.
     const step = start.isLastDescending === this.isBackwards ? -1 : 1;
     const last = Number(start.values.at(-1)) + step;
     return this.requestBehind({ ...start, values: [...start.values.slice(0, -1), last] }, limit);

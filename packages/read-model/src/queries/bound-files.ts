@@ -39,7 +39,8 @@ const DEPLOYMENT = '(SELECT coalesce(min(f.deployment), ?2) FROM deployedFiles f
 const ORDERS = {
   latest: 'version DESC LIMIT 1',
   versionTag: 'version DESC',
-  // The keys of a deployment's files directly precede the deployment's key, or follow it if the deployment was imported.
+  // Picks the file that was deployed together with the process, which is the one whose key is nearest to the deployment's key on
+  // the same side. File keys directly precede that key, or follow it in an imported deployment.
   deployment: `(key < ${DEPLOYMENT}) = (?2 < ${DEPLOYMENT}) OR ?2 = ${DEPLOYMENT} DESC, abs(key - ${DEPLOYMENT}) LIMIT 1`,
 };
 

@@ -82,7 +82,7 @@ export const INSTANCE_STATES: QueryDefinition<InstanceStatesQuery, readonly Inst
   permission: READ_INSTANCES,
   run: instanceStates,
   merge: async (query, shards) => (await shards.askAll(query)).flat(),
-  // The names of the fields inside a masked value are a part of that value.
+  // Paths that lead into a masked value are dropped from the query, because the names of its fields are secret too.
   maskQuery: (query, { names }) =>
     Promise.resolve({
       ...query,
@@ -157,7 +157,10 @@ function distinct(lines: string | null): readonly string[] {
   return (lines?.split('\n') ?? []).sort().filter((line, index, all) => line !== all[index - 1]);
 }
 
-/** Reads the line of a variable. Most lines have only a first character of the value and recur, so these are cached. */
+/**
+ * Returns a function that parses one line of the query's variable list. Most lines contain only the first character of the value,
+ * so they repeat often and their results are cached.
+ */
 function variableReader(
   pathsByName: ReadonlyMap<string | undefined, InstanceStatesQuery['paths']>,
 ): (line: string) => TypedVariable {

@@ -30,7 +30,10 @@ export interface JobStatisticsQuery {
 
 export type JobStatus = 'created' | 'completed' | 'failed';
 
-/** The events of one status in one group. A result may have several for the same group, which add up. */
+/**
+ * The number of job events with one status in one group. A result may contain several counts for the same group and status, which
+ * must be added up.
+ */
 export interface JobEventCount {
   /** The job type, the worker, or the epoch milliseconds at which the period begins; empty for other groupings. */
   readonly group: string | number;
@@ -60,8 +63,9 @@ export const JOB_STATISTICS: QueryDefinition<JobStatisticsQuery, readonly JobEve
 const hasState = (state: (typeof JOB_STATES)[number]): string => `state = ${JOB_STATES.indexOf(state)}`;
 
 /**
- * Selects the events of the jobs. Only the job's own row has a long error message in full. Older releases did not record each
- * failure, so a job's state may be the only trace of one.
+ * Selects the creations, completions and failures of the jobs. A failure's truncated message is replaced by the full one from the
+ * job's row if they match. A job in the state FAILED without a recorded failure, as older releases left it, counts as one
+ * failure.
  */
 const EVENTS = `
   SELECT 'created' AS status, type, createdMs, instance, createdMs AS atMs, worker, '' AS code, '' AS message FROM found

@@ -1,4 +1,7 @@
-/** The step that a process instance has come to, with the instances that it has called, as far as the caller may know it (ADR 316). */
+/**
+ * The query for the next step of a process instance: the point at which it or one of its called instances is waiting (ADR 316).
+ * The result has only what the caller may read.
+ */
 import type { NextStep, NextStepRequest, RowOf, UserTask, WaitState, WholeVariable } from '@grevy/api';
 import {
   type Access,
@@ -41,7 +44,10 @@ export type NextStepResult =
   | { readonly kind: 'behind' | 'unknown' }
   /** The caller lacks a permission. That is READ_PROCESS_INSTANCE, unless `missing` names another. */
   | { readonly kind: 'forbidden'; readonly missing?: Permission }
-  /** The fingerprints name all running instances, whatever the caller may read, so they must not leave the server. */
+  /**
+   * No step has been reached yet. The fingerprints identify all running instances, including those that the caller may not read,
+   * so they must not be sent to the client.
+   */
   | { readonly kind: 'pending'; readonly fingerprints: Readonly<Record<string, string>> }
   | {
       readonly kind: 'step';
@@ -76,8 +82,8 @@ const ELEMENTS = `${TREE} SELECT e.key FROM tree
 const IS_NAMED =
   '(SELECT m.elementId FROM elements m WHERE m.id = element) IN (SELECT value FROM json_each(?))';
 /**
- * The condition for elements that are not user tasks. A multi-instance body is excluded too, because it has the id of its
- * activity and is reached before its first user task opens.
+ * The condition for elements that are neither user tasks nor multi-instance bodies. A body has the same element id as its user
+ * task, and would otherwise count as reached before the first task opens.
  */
 const IS_NO_TASK = `e.type NOT IN (${BPMN_ELEMENT_TYPES.indexOf('USER_TASK')}, ${BPMN_ELEMENT_TYPES.indexOf('MULTI_INSTANCE_BODY')})`;
 /**
@@ -119,8 +125,8 @@ function nextStep(
   const readsTasks =
     isPermittedAnywhere(access.permissions, 'USER_TASK.READ') ||
     isVisible(database, processInstanceKey, narrowedToProcessesWith(access, READ_TASKS));
-  // The task list shows requesters whether their request is delayed or has ended (ADR 205). A starter who may not read tasks does
-  // not count as a requester.
+  // The user who started the instance may learn its state, as the task list also shows it to them (ADR 205). This applies only if
+  // that user has a permission to read tasks.
   const isRequester =
     readsTasks && access.sender?.kind === 'user' && access.sender.name === instance.username;
   const knowsState = isReader || isRequester;
@@ -202,7 +208,8 @@ function scopesOf(
   const [first] = status === 'INCIDENT' ? incidents : status === 'ELEMENT' ? elements : [];
   if (first === undefined) return [...root, ...userTasks.slice(0, 1)];
   const owner = scopeOf(first.processInstanceKey);
-  // The copies in a called instance that has ended may be older than the values of its caller.
+  // Later scopes override earlier ones. A running called instance overrides the root instance. An ended one does not, because its
+  // copies of the variables may be stale.
   const isRunning =
     database.prepare<InstanceRow>(INSTANCE).get(keyOf(owner.processInstanceKey))?.state === ACTIVE;
   return isRunning ? [...root, owner] : [owner, ...root];

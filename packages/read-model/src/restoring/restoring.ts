@@ -13,7 +13,10 @@ export interface Restoring<Rows> {
   readonly olderRows: MergeRules<Rows>;
   /** Ends or removes the open rows of the older file that the current file lacks. The current file is attached as `newer`. */
   readonly trimOlderFile?: (older: Database, nowMs: number) => void;
-  /** Removes the rows of the current file whose end is a guess, if the file that is attached as `older` has the real end. */
+  /**
+   * Removes the rows of the current file whose end was only guessed, if the older file (attached as `older`) knows how they
+   * really ended.
+   */
   readonly removeGuesses?: (database: Database) => void;
   /** Completes the rows of the current file after the missing rows were added. The older file is still attached. */
   readonly completeRows?: (database: Database, nowMs: number) => void;
@@ -27,8 +30,8 @@ export type MergeRule<Column extends string = string> =
   | HistoryTable<Column>
   | NumberedTable<Column>
   /**
-   * A table of sums, which outlive the rows that they count. The current file takes the maximum of its own sum and the lower
-   * bounds.
+   * A table of sums that are kept after the counted rows are removed. The query `lowerBounds` returns minimum values, and each
+   * sum of the current file is raised to its minimum.
    */
   | { readonly kind: 'sums'; readonly lowerBounds?: string }
   /** The counters are replaced with the result of the query `rows`. */
@@ -43,7 +46,10 @@ interface HistoryTable<Column extends string> {
   readonly only?: string;
   /** Whether the current file assigns a new `key`. Nothing may refer to that key, and the rows need another unique key. */
   readonly hasOwnKey?: true;
-  /** The numbered table that a column refers to. The columns `process`, `element` and `actor` need no entry. */
+  /**
+   * For each column that holds an id from another table, the name of that table, so that the id can be translated between files.
+   * The columns `process`, `element` and `actor` need no entry.
+   */
   readonly references?: Readonly<Partial<Record<Column, string>>>;
 }
 

@@ -29,8 +29,8 @@ export function removeFromTable(
 }
 
 /**
- * Checks the next part of a table for expired rows. They are left over from a removal and are usually adjacent, so a round
- * continues as long as it finds some. The next round continues after them.
+ * Removes the expired rows from the next part of a table, and remembers where to continue. Expired rows are usually adjacent, so
+ * the current cleanup round goes on to the following part only if this one had some.
  */
 function removeFromNextPart(
   { statements, nextCheckedKeys }: Tables,

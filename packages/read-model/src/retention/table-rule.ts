@@ -36,8 +36,8 @@ interface RuleOptions {
   /** The tables whose rows are removed with an expired row, each with the column that refers to that row. */
   readonly expiredDetails?: Readonly<Record<string, string>>;
   /**
-   * A condition for the rows of the running process instance `?1` that have ended before the time `?2`. For the audit log, that
-   * time is `?3`.
+   * An SQL condition for the old rows that are removed while their process instance `?1` still runs: those that ended before the
+   * time `?2`. Audit entries use the time `?3` instead.
    */
   readonly trimmed?: string;
   readonly unused?: UnusedRule;
@@ -52,7 +52,10 @@ interface RuleOptions {
   readonly deletedWith?: Readonly<
     Partial<Record<HistoryDeletionValue['resourceType' | 'messageType'], string>>
   >;
-  /** The column with the key of a deployed resource. Such rows are written at once, before a partition can notice a purge. */
+  /**
+   * The column with the key of the deployed resource that a row describes. A purge deletes only the rows with older keys, because
+   * resources that were deployed after the purge may already have been written.
+   */
   readonly resourceKey?: string;
   /** The column with the key of the resource that the row is removed with. The default is `resourceKey`. */
   readonly ownerKey?: string;
@@ -108,8 +111,8 @@ export function isInNoneOf(value: string, ...columns: readonly `${string}.${stri
 }
 
 /**
- * Returns the rule for a deployed resource. A deleted resource whose file is gone is not shown (ADR 125), but its rows stay until
- * no history refers to them.
+ * Returns the retention rule for a deployed resource. Once a resource is deleted and its file is gone, searches hide it (ADR
+ * 125), but its rows are removed only when no history refers to them any more.
  */
 export function deletableResource(
   table: string,
@@ -123,8 +126,8 @@ export function deletableResource(
 }
 
 /**
- * SQL for the `trimmed` rules: the keys of the old element instances. A multi-instance body keeps its children, which show its
- * progress.
+ * SQL for the `trimmed` rules that selects the element instances of instance `?1` that ended before `?2`. The children of a
+ * multi-instance body are left out until the body is that old too, because they show its progress.
  */
 export const TRIMMED_ELEMENTS = `SELECT key FROM elementInstances old WHERE instance = ?1 AND endedMs < ?2 AND NOT EXISTS (
   SELECT 1 FROM elementInstances body WHERE body.key = old.scope AND coalesce(body.endedMs, ?2) >= ?2

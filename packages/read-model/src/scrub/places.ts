@@ -2,7 +2,8 @@
 import type { Database, SqlRow, SqlValue } from '../storage/sqlite.js';
 
 /**
- * The values of an entry. Texts are in hexadecimal, because the drivers change some texts, such as those with a NUL character.
+ * The column values of the last entry that was read. Strings are in hexadecimal, because the SQLite drivers alter some strings,
+ * such as those with a NUL character.
  */
 export type Place = readonly (null | number | string)[];
 

@@ -8,7 +8,7 @@ export function countOf(database: Database, { sql, parameters }: Condition): num
   return database.prepare<{ n: number }>(`SELECT count(*) AS n FROM (${sql})`).get(...parameters)?.n ?? 0;
 }
 
-/** Whether finding all rows that meet a condition takes reading only a few rows. */
+/** Whether all rows that meet a condition can be found by reading at most `rows` rows. */
 export function areFew(
   database: Database,
   table: string,

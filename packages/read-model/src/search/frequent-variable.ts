@@ -56,8 +56,8 @@ function partsOf(filter: Filter): readonly Filter[] {
 }
 
 /**
- * Finds the keys of a page that is sorted by key or by newest start, using the instance keys in the index of values. Keys grow
- * with time unless the clock was set back, and `partitions` has a bound for that difference.
+ * Finds the instance keys of a page from the index of variable values, if the page is sorted by key or by newest start. Key order
+ * approximates start order: it differs only if the clock was set back, by at most `partitions.startsBackMs`.
  * @returns undefined if the list has another order, or if the found instances may not be the first ones
  */
 export function keysByVariable(
@@ -93,7 +93,7 @@ export function keysByVariable(
   return undefined;
 }
 
-/** Whether a criterion sorts by the key. A caller may request that, and every order ends with the key. */
+/** Whether a sort criterion is the instance key, either because the caller requested it or as the final tie-breaker. */
 function isKey({ value }: Criterion): boolean {
   return value === 'key' || value === 'processInstances.key';
 }
@@ -146,8 +146,9 @@ function ownersWithin(list: InstanceList, range: KeyRange, count: number): Condi
   if (variable.isWholeValue === true) return { sql, parameters: [...variable.parameters, ...range] };
   const bound = boundOf(list, range, count);
   const narrowed = bound === undefined ? range : isDescending ? [bound, range[1]] : [range[0], bound];
-  // With a key bound, few entries have to be sorted, so the index is read forwards, which is faster from a disk. Without one,
-  // start at the end that has the wanted instances if values grow with time, so that the sorter can drop later entries at once.
+  // With a key bound, few entries need sorting, so the index is read forwards, which is faster on disk. Without a bound, it is
+  // read in the direction of the requested order. If values grow with time, the wanted instances then come first, and the sort
+  // can discard the others at once.
   const way = bound === undefined && isDescending ? 'DESC' : 'ASC';
   return {
     sql: `${sql} ORDER BY ${indexOrder(database, way)} LIMIT -1`,
@@ -214,14 +215,15 @@ function newest(
     .all()
     .map(({ id, startsBackMs: backMs }) => {
       const range = [makeKey(id, 0), makeKey(id, MAX_KEY_COUNTER)] as [number, number];
-      // Skip the higher keys, whose instances have all started later than the last instance of the previous page.
+      // Skip the range of high keys in which every instance started later than the last instance of the previous page.
       if (startMs !== undefined) {
         const end = later.get(Number(startMs) + backMs, ...range)?.key;
         if (end !== undefined) range[1] = end;
       }
       const part = read(list, range, count);
       const oldestMs = Math.min(...part.instances.map(({ startedMs }) => startedMs));
-      // The instances that were not read have lower keys, which limits how late they can have started.
+      // The unread instances have lower keys than those that were read. They can therefore have started at most `backMs` later
+      // than the oldest instance that was read.
       return { ...part, othersUntilMs: part.isWhole ? -Infinity : oldestMs + backMs };
     });
   const found = parts

@@ -55,8 +55,8 @@ function excludedBy({ operator, value }: Comparison): Comparison | undefined {
 }
 
 /**
- * Looks up the related rows first if they are few, as active rows and rows with an incident always are. Otherwise each candidate
- * is checked.
+ * Builds the SQL condition on related rows. If few related rows match, which is assumed for active rows and rows with an
+ * incident, they are looked up first. Otherwise the related rows of each candidate are checked.
  */
 function relatedCondition(
   database: Database,
@@ -94,7 +94,8 @@ export function paysToLookUp(
 ): boolean {
   if (areFew(database, table, condition, FEW_LOOKED_UP_ROWS)) return true;
   const { fewCount } = candidates;
-  // Each row that is looked up may be on another page, whereas the rows of neighbouring candidates share theirs.
+  // Looking up a row may cost a disk page each, whereas the related rows of neighbouring candidates share pages. So a lookup pays
+  // only if it finds at most half as many rows as there are candidates.
   if (fewCount !== undefined) return areFew(database, table, condition, fewCount / 2);
   return isLookingUp || areFew(database, table, condition);
 }

@@ -84,8 +84,8 @@ function* ownersOfValue(
 }
 
 /**
- * Yields the queries for a broad condition. Short values are checked in the index alone. The rows of long values are read in file
- * order, unless there are too many.
+ * Yields the queries for the instances that meet a variable condition with many matches. Short values can be tested in the index
+ * alone. Long values need their rows, which are read in file order unless there are too many.
  */
 function* ownersOfBroad(database: Database, variable: Condition): Generator<Condition | undefined> {
   expectScan();
@@ -94,7 +94,8 @@ function* ownersOfBroad(database: Database, variable: Condition): Generator<Cond
     const listLong = () => ({
       keys: listedVariables(database, join([IS_LONG_VALUE, variable], 'AND'), MAX_TRIED_ROWS),
     });
-    // If most values are long, the first entries reveal that, and the pass for the short values is skipped.
+    // Try the long values first, within a small row limit. If that already finds too many, the listing cannot succeed, and the
+    // pass over the short values is skipped.
     const early = withinRows(MAX_TRIED_ROWS / 4, listLong);
     if (early === undefined || early.keys !== undefined)
       yield ownersInIndexOrder(join([not(IS_LONG_VALUE), variable], 'AND'));

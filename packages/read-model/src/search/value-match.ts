@@ -12,7 +12,10 @@ export interface ValueMatch {
   /** The fields that lead to the value, through any item of a list; null for a value at any depth. */
   readonly fields: readonly string[] | null;
   readonly comparison: ValueFilter['comparison'];
-  /** Whether the text is masked. A string with a hidden part then meets no range and no negation. */
+  /**
+   * Whether the searched text has masked values. If so, a string with a hidden part never matches a range comparison or a
+   * negation.
+   */
   readonly isMasked?: boolean;
 }
 
@@ -98,7 +101,8 @@ function scalarTest(comparison: Comparison): (value: unknown) => boolean {
     default: {
       const signs = { $gt: [1], $gte: [0, 1], $lt: [-1], $lte: [-1, 0] }[comparison.operator];
       const signAt = orderOf(String(comparison.value), comparison.timeZone);
-      // Booleans and null have no order. As text, null would come after most words.
+      // Booleans and null never match an ordering comparison. If they were compared as text, `null` would be greater than most
+      // words.
       return (value) =>
         (typeof value === 'string' || typeof value === 'number') && signs.includes(signAt(String(value)));
     }
@@ -141,8 +145,8 @@ function orderOf(bound: string, timeZone: string | undefined): (text: string) =>
   return (text) => {
     const time = writtenTimeOf(text);
     if (time !== undefined) return position(time);
-    // An ID such as `2026-12-24-001` begins like the bound, so it is compared alphabetically, which is also its chronological
-    // order.
+    // A text that is not a date but begins like one, such as the ID `2026-12-24-001`, is compared with the date operand
+    // alphabetically. For such texts, that is also the chronological order.
     const isAlike = /^\d{4}\D\d\d/.test(text) && text[4] === bound[4] && !NUMBER.test(text);
     return isAlike ? signOf(text.slice(0, bound.length), bound) : NaN;
   };

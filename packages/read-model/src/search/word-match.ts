@@ -31,8 +31,8 @@ export function addWordMatching(database: Database): void {
 }
 
 /**
- * Whether the text has the word outside of its masked fields. SQLite rules out most texts itself, because `LIKE` ignores letter
- * case in ASCII. Texts with other characters are all compared in JavaScript.
+ * Returns an SQL condition that a JSON text contains the word outside of its masked fields. A `LIKE` filter rules out most ASCII
+ * texts cheaply. It cannot ignore the case of other characters, so texts with those are always checked in JavaScript.
  */
 export function hasWord(
   { value, isCut, whole }: SearchedJson,
@@ -70,8 +70,8 @@ export function matchIn(
 }
 
 /**
- * Finds the first scalar that contains the word. The placeholder of a masked value never matches, or a search for its letters
- * would reveal that the value has them too.
+ * Finds the first scalar that contains the word. The placeholder text of a masked value is not searched: a match in it would
+ * reveal that the hidden value contains the word too.
  */
 function partWith(
   json: string,

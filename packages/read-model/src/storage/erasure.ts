@@ -16,8 +16,8 @@ import { connect, type Database } from './sqlite.js';
 import { inTransaction } from './transaction.js';
 
 /**
- * The highest page that remains to be erased, or 0 at the end. The steps go backwards, because a shrinking file moves pages to
- * the front.
+ * The highest page that remains to be erased, or 0 when all are done. Pages are erased from last to first, so that none is missed
+ * when SQLite shrinks the file by moving pages towards the front.
  */
 export type ErasureCursor = 'start' | number;
 
@@ -75,8 +75,8 @@ export class FileErasure {
   }
 
   /**
-   * Whether the pages may contain remains. It reads without the lock, so that writers do not wait for the check of clean pages or
-   * for the disk.
+   * Whether the pages may still contain bytes of deleted data. It reads them without the write lock, so that writers are not
+   * blocked while clean pages are read from the disk.
    */
   #mayHaveRemains(first: number, last: number): boolean {
     try {
@@ -93,7 +93,8 @@ export class FileErasure {
     const zeros = Buffer.alloc(this.#pageBytes);
     for (const { offset, length } of this.#remainsIn(first, last))
       writeSync(this.descriptor, zeros, 0, length, offset);
-    // A commit makes the other connections drop their cached pages, from which they would write the remains back.
+    // This empty write makes the other connections drop their cached pages. They would otherwise write the erased bytes back from
+    // their caches.
     this.#database.exec(`PRAGMA user_version = ${pragma(this.#database, 'user_version')}`);
     return true;
   }

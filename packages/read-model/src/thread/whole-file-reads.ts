@@ -1,4 +1,7 @@
-/** Images, scrubs and erasure passes over the file of a read model. They run on other threads than the searches. */
+/**
+ * Runs the tasks that read the whole file of a read model: taking a copy (image), checking for damage (scrub), and erasing
+ * deleted data. They use other threads than the searches.
+ */
 import { closeSync, openSync } from 'node:fs';
 import { messageOf } from '@grevy/protocol/message-of';
 import type { Pace, Work } from '@grevy/runtime';
@@ -75,7 +78,7 @@ export class WholeFileReads {
       const descriptor = this.#openDescriptor();
       for (let cursor: ErasureCursor = 'start'; cursor !== 0;) {
         cursor = await thread.ask<ErasureCursor>(this.file, { kind: 'erase', descriptor, cursor });
-        // The next step is charged in advance, because its size follows from the cursor.
+        // Wait for the rate limit before the next step. The cursor tells how many pages that step will erase.
         await pace({ pages: Math.min(cursor === 'start' ? Infinity : cursor, ERASED_PAGES_PER_STEP) });
       }
     });

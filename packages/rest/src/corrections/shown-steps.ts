@@ -20,7 +20,7 @@ const CREDENTIAL =
 const URL_OR_SECRET = /^"(?:[a-z][a-z\d+.:-]*:\/\/|.*(?:camunda\.secrets\.|\{\{\s*secrets\.))/is;
 
 /**
- * Builds the inputs, fields and copies of one failed step, as the caller may see them.
+ * Builds the caller's view of one failed step: its inputs, the fields that it reads, and its copies of variables.
  * @param hidesEquality whether a masked input counts as changed whenever the request touches it, even if its value stays equal
  */
 export function shownStep(
@@ -136,7 +136,8 @@ function* inputPaths(
   if (skipsUnchanged && !reached.some((part) => isWithin(path, part) || isWithin(part, path))) return;
   const [old, next] = [before.shown?.at(path), after.shown?.at(path)];
   const isParentOpen = path.length === 0 || isOpen(before.shown?.at(path.slice(0, -1)));
-  // A path may lead into a list, whose items all have the field, or into a value that is hidden or missing.
+  // The caller cannot see a value at this path. It may be hidden or missing, or the path may name a field of all items of a list.
+  // An existing hidden value keeps its path; otherwise the parent path is used.
   if (
     old === undefined &&
     !(isParentOpen && fits(before.shown?.at(path.slice(0, -1)), path.at(-1))) &&
@@ -185,7 +186,7 @@ function inputAt(leaf: Leaf, hidesEquality: boolean): StepInput {
 }
 
 /**
- * Returns the paths of the lists from which the step reads one row as its loop item. The other rows of such a list are not
+ * Returns the paths of the lists from which the failed step takes its multi-instance item. The other items of such a list are not
  * offered for editing, although the step can see them.
  */
 function listsWithRow(fields: readonly ReportedField[], field: ReportedField): readonly Path[] {
@@ -196,7 +197,10 @@ function listsWithRow(fields: readonly ReportedField[], field: ReportedField): r
   });
 }
 
-/** Follows the path that the step reads through the stored value, up to the first part that is missing. */
+/**
+ * Yields the paths within the stored variable that a failed step reads for this field. A path stops at the first part that is
+ * missing.
+ */
 function* fieldPaths(
   variable: ShownVariable,
   field: ReportedField,

@@ -173,7 +173,10 @@ export function metadataOf(file: ReceivedFile): DocumentMetadata {
   };
 }
 
-/** The Java client puts the metadata of a batch into a header of each part. */
+/**
+ * Returns the metadata that the client gave for a file, either in the form or in a header of the file's part. The Java client
+ * uses the header when it uploads several files.
+ */
 function givenMetadata({ part, metadata }: ReceivedFile): Read<typeof documentMetadata> | undefined {
   const header = part.headers['x-document-metadata'] ?? '';
   const json = metadata ?? parseJson(Buffer.from(header), 'The header X-Document-Metadata');

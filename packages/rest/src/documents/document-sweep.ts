@@ -45,7 +45,8 @@ export async function removeAbandonedUploads(
   await storage.removeUnfinished?.(beforeMs);
   const keys = new Set(await storage.list('entries'));
   for (const name of await storage.list('expiries')) {
-    // Old markers without a document are removed, because their charge would count against the owner's quota for ever.
+    // Remove old expiry markers whose document is missing. A marker counts towards its owner's storage quota, and would otherwise
+    // do so for ever.
     const isOld = ((chargeOfName(name) ?? instanceOfName(name))?.uploadedMs ?? Infinity) < beforeMs;
     if (isOld && !keys.has(partsOfName(name).key)) await storage.remove('expiries', name);
   }
@@ -58,7 +59,8 @@ export async function removeAbandonedUploads(
   }
   for (const [key, names] of chunksByKey) {
     if (stopped.aborted) return;
-    // Nearly all documents have an entry and the chunks of a single upload, which the listings show without reading the entry.
+    // A document that has an entry and the chunks of only one upload has nothing to clean up. This is the usual case, and it is
+    // detected without reading the entry.
     if (keys.has(key) && new Set(names.map((name) => partsOfName(name).uploadName)).size === 1) continue;
     const entry = await readEntry(storage, key).catch(asDamaged);
     if (entry === 'damaged') continue;

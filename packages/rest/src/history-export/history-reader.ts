@@ -45,8 +45,8 @@ export class HistoryReader {
         newestDate = (await search('DESC', { kind: 'offset', from: 0, limit: 1 })).items[0]?.[field] ?? '';
       yield items;
       if (last === undefined || endCursor === null) return;
-      // Do not end the export at an instance whose real start is unknown, because it reports a later start date than the one that
-      // it is sorted by.
+      // The export ends once it has passed `newestDate`. An instance with an unknown start cannot show that, because the start
+      // date that it reports is later than the date by which it is sorted.
       if (hasKnownStart(last) && (last[field] ?? '') > (newestDate ?? '')) return;
       page = { kind: 'after', cursor: endCursor, limit };
     }
@@ -54,7 +54,8 @@ export class HistoryReader {
 
   /**
    * Yields the rows of the given instances, grouped by instance and ordered by `sort` and then by key.
-   * @param conditions must have no index of their own, or each search would read the rows of all other instances
+   * @param conditions further filters. They must be on unindexed fields, because SQLite might otherwise use that index and read
+   * the rows of all other instances.
    */
   async *partsOf<Kind extends InstancePart>(
     kind: Kind,

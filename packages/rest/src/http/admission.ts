@@ -87,8 +87,8 @@ export class Admission {
   }
 
   /**
-   * Checks that the caller may open the page. The page's claim of its own name is trusted, because a page shows only what the API
-   * gives its user anyway.
+   * Checks that the caller may open a web page. The page's name comes from the request and could be forged. That is harmless,
+   * because a page shows only data that the API gives the user anyway.
    */
   async #checkPage(
     page: string,

@@ -76,7 +76,7 @@ function withKnownProblems({ items, totals, unchecked }: ProblemList, kinds: rea
   const isKept = ({ kind }: Pick<ListedProblem, 'kind'>) => kind !== 'server' && kinds.includes(kind);
   const asServerProblem = (problem: ListedProblem): ListedProblem => {
     const { title, describe } = problemWordsOf(problem.kind);
-    // These two fields are removed, because the command line matches jobs with problems by them.
+    // `jobType` and `errorType` are removed, because an older command line would use them to attach this problem to jobs.
     const { jobType, errorType: _, ...rest } = problem;
     const subject = jobType === undefined ? title : `${title} (${jobType})`;
     return { ...rest, kind: 'server', errorMessage: `${subject}: ${describe(problem)}` };

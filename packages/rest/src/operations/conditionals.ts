@@ -1,4 +1,4 @@
-/** Conditional start events. */
+/** The operations for conditional start events. */
 import { conditionalEvaluationInstruction, evaluateConditionalResult } from '@grevy/api';
 import { givenKey } from '@grevy/gateway';
 import { evaluateConditional } from '@grevy/gateway/commands/evaluate-conditional';

@@ -23,7 +23,10 @@ export async function linksOf(key: string, call: Call): Promise<RestartLinks> {
   };
 }
 
-/** The other instances in the chains of restarts that these instances belong to. Some may have left the history. */
+/**
+ * Returns the keys of all other instances that are linked to these instances by restarts, directly or indirectly. The history of
+ * some of them may have been deleted.
+ */
 export async function linkedKeysOf(
   keys: readonly string[],
   readModel: ReadModel,

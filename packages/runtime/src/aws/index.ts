@@ -62,7 +62,8 @@ export function defaultAwsCredentials(region: string): AwsCredentialProvider {
 async function openChain(region: string): Promise<Chain> {
   const { defaultProvider } = await import('@aws-sdk/credential-provider-node');
   const { agentOf } = await import('../outgoing/agents.js');
-  // Only the token service is called with these settings. The metadata services are never reached through a proxy.
+  // These agents, which may use a proxy, apply only to calls of the AWS token service. The metadata services are always called
+  // directly.
   const requestHandler = {
     httpAgent: agentOf('http:'),
     httpsAgent: agentOf('https:'),

@@ -30,8 +30,8 @@ interface Route {
   readonly origin: URL;
   readonly proxy: HttpProxy | undefined;
   /**
-   * Whether the proxy gets the request itself instead of a tunnel. Proxies seldom allow tunnels for plain HTTP, so such a request
-   * is forwarded if the guard lets the proxy see its host.
+   * Whether the request is sent to the proxy as plain HTTP instead of through a CONNECT tunnel. Proxies seldom allow tunnels for
+   * plain HTTP, so such requests are sent this way if the address guard permits it.
    */
   readonly isForwarded: boolean;
 }

@@ -40,8 +40,8 @@ const LONGEST_ESCAPE = 6;
 const WHOLE_BASE64 = /^[\w+/=%-]+$/;
 const BASIC_CREDENTIALS = /(Basic(?: +|\+|%20))([\w+/%-]+(?:\\\/[\w+%-]*){0,99}={0,2})/gi;
 /**
- * The most Base64 text that one character of a secret can take. A character has up to three bytes, and each may be URL-encoded
- * before and after the Base64 encoding.
+ * The maximum length of the Base64 text for one character of a secret. A character has up to 3 bytes, URL encoding before Base64
+ * makes them 9, Base64 makes those 12, and URL encoding afterwards makes them 36.
  */
 const MAX_BASE64_PER_CHARACTER = 36;
 
@@ -68,7 +68,10 @@ export function withoutCredentials(text: string, secrets: readonly MaskedSecret[
   return whole?.replacement ?? withoutEchoes(text, secrets);
 }
 
-/** Works like `withoutCredentials`, but applies the rules for substrings even if the credential is the whole string. */
+/**
+ * Masks the credentials that occur within a string. Unlike `withoutCredentials`, it has no special rule for a string that
+ * consists of nothing but a credential.
+ */
 export function withoutEchoes(text: string, secrets: readonly MaskedSecret[]): string {
   const echoes = secrets
     .filter(({ isSetting }) => isSetting !== true)
@@ -95,7 +98,7 @@ export function isOrdinary(value: string): boolean {
 }
 
 function isEcho(text: string, { from, until, isComplete }: Occurrence, credential: string): boolean {
-  // A partial match is not enough, because two tokens of one issuer have the same prefix.
+  // A long credential counts as found only if the whole of it occurs in the text, because two tokens of one issuer begin alike.
   if (credential.length >= MIN_UNIQUE_CHARACTERS) return isComplete;
   const before = text.slice(Math.max(0, from - LONGEST_ESCAPE), from).replace(ENDING_ESCAPE, ' ');
   if (WORD_CHARACTER.test(before.slice(-1) + (text[until] ?? ''))) return false;

@@ -140,8 +140,8 @@ export class StepAttempt {
         this.#edit(withReplica(partition, { brokerId, state: 'JOINING', priority }))
       );
     }
-    // This check repeats after the streams have begun to move, since the replica may have restarted and is about to become
-    // electable.
+    // Check that the new replica has caught up on every attempt, even after the streams have begun to move. It may have restarted
+    // since, and it is about to become eligible as leader.
     return (
       this.#awaitCaughtUp(partitionId, [brokerId]) ??
       this.#moveTo(partition, brokersAfterJoin(partition, step))
@@ -195,8 +195,8 @@ export class StepAttempt {
         ? undefined
         : waiting(`a leader of partition ${partitionId}`);
     }
-    // The placement can differ if an earlier change, which this one has replaced, began to create the partition on a broker that
-    // is now lost.
+    // The partition may already be placed on other brokers than planned. That happens if this change has replaced an earlier one,
+    // which began to create the partition on a broker that is now lost.
     if (!isPlacedOn(partition, brokers)) {
       return this.#edit(
         withPlacement({ ...partition, replicas: created.replicas }, brokers, this.configuration),
@@ -225,8 +225,8 @@ export class StepAttempt {
   }
 
   /**
-   * Finishes an earlier move. This is skipped with an external NATS, which may have too few servers for that placement and does
-   * not need its tags.
+   * Finishes a move of the partition's streams that an earlier step began. This is skipped with an external NATS, which may have
+   * too few servers for that move's target, and does not need placement tags.
    */
   async #finishEarlierMove(partition: PartitionConfiguration): Promise<Next> {
     return this.actions.streams.isExternal === true ? undefined : this.finishMove(partition);

@@ -1,6 +1,6 @@
 /**
- * Chooses the data directory. Earlier builds ignored the unified setting names and knew only one image layout, so existing data
- * may be elsewhere than the settings say. A server never starts empty next to such data (ADR 250).
+ * Chooses the data directory. Earlier builds ignored some setting names and assumed a single container image layout, so their
+ * data may not be where the settings now point. The server never starts with an empty directory while such data exists (ADR 250).
  */
 import { existsSync, readdirSync, statSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';

@@ -1,6 +1,6 @@
 /**
- * Declares how each part of a server behaves in a restored copy, which changes nothing outside its data directories (ADR 76).
- * Each part gets its targets from an option, so the compiler demands a row for each new option.
+ * Declares how each part of a server behaves in a restored copy, which must change nothing outside its own data directories (ADR
+ * 76). The table has one entry for each server option, so a new option does not compile until it is classified.
  */
 import { ConfigurationFile } from '@grevy/broker';
 import { type ConfigurationSource, isCopy } from '@grevy/scaling';
@@ -8,31 +8,42 @@ import type { EmbeddedOptions } from '../embedded-options.js';
 import type { ServerOptions } from '../server-options.js';
 
 /**
- * - `kept`: the part only responds to callers, reads, or writes the installation's own data.
- * - `off`: the server starts without the option.
- * - `guarded`: the part also runs in gateways, which learn of a copy from the topology, so it checks each effect itself.
+ * How a part of the server behaves in a restored copy.
+ * - `kept`: it runs as usual, because it has no effect outside the installation.
+ * - `off`: the server starts without it.
+ * - `guarded`: it runs, but checks before each outside effect whether this is a copy. It also runs in gateways, which learn that
+ * from the topology.
  */
 type InCopy = 'kept' | 'off' | 'guarded';
 
 const IN_COPY: Readonly<Record<keyof ServerOptions | keyof EmbeddedOptions, InCopy>> = {
-  /** The exporters include the ones for traces and for the webhooks of alarms. */
+  /** A restored copy runs no exporters, which also turns off traces and the webhooks for alarms. */
   exporters: 'off',
   recordsFile: 'off',
   postgresql: 'off',
-  /** The notifications include alerts. */
+  /** A restored copy sends neither notifications nor alerts. */
   notifications: 'off',
   /**
    * Backups are off, including their schedule and retention. Even listing the store would mark the original's running backups
    * with the same node ID as failed.
    */
   backups: 'off',
-  /** A copy only reads shared document stores: see `documents/shared-storage.ts`. */
+  /** A restored copy only reads the document stores that it shares with the original: see `documents/shared-storage.ts`. */
   documents: 'guarded',
-  /** The gateway gives connectors no jobs, and its topology stops their listeners: see `gateway/src/restored-copy.ts`. */
+  /**
+   * In a restored copy, the gateway gives connectors no jobs, and its topology response tells them to stop their inbound
+   * listeners (`gateway/src/restored-copy.ts`).
+   */
   gateway: 'guarded',
-  /** The REST API makes outgoing calls only for sign-ins, and only for sessions that began in the copy. */
+  /**
+   * The REST API stays enabled in a restored copy. Its only outgoing calls are for sign-ins, and only for sessions that began in
+   * the copy.
+   */
   rest: 'kept',
-  /** A copy has its own brokers, because a restore rejects streams that hold other records. */
+  /**
+   * A restored copy cannot affect the original's cluster. It always has its own brokers, because a restore rejects streams that
+   * already hold other records.
+   */
   cluster: 'kept',
   broker: 'kept',
   readModel: 'kept',

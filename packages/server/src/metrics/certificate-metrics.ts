@@ -1,4 +1,4 @@
-/** The certificates of the ports that use TLS. */
+/** The metrics for the certificates of the ports that use TLS. */
 import { groupBy } from '@grevy/protocol/group-by';
 import type { Registry } from 'prom-client';
 import type { ServedCertificate, ServedCertificates } from '../served-certificates.js';

@@ -1,4 +1,4 @@
-/** The `nats-server` beside a broker or a standalone gateway, or the connection to an external NATS. */
+/** The metrics of the `nats-server` beside a broker or a standalone gateway, or of the connection to an external NATS. */
 import type { NatsReport } from '@grevy/cluster/gateway';
 import type { Registry } from 'prom-client';
 import { registerScrapedMetrics, resultInTime, type ScrapedMetric } from './scraped-metrics.js';

@@ -1,4 +1,4 @@
-/** Damage to the streams of a cluster. */
+/** The metrics for damage to the streams of a cluster. */
 import type { JoinedCluster, StoreReport } from '@grevy/cluster';
 import { Registry } from 'prom-client';
 import { registerScrapedMetrics, type ScrapedMetric } from './scraped-metrics.js';

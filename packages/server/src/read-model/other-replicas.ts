@@ -49,8 +49,8 @@ export function completenessOf({ completeSinceMs = 0, gaps = [] }: Progress): Co
 }
 
 /**
- * Returns a negative number if the first read model is more complete. Missing records are compared first, because a backup
- * narrows a gap without moving its end.
+ * Returns a negative number if the first read model is more complete. The number of missing records counts more than the end of
+ * the last gap, because a gap that a backup has partly filled still has the same end.
  */
 export function compareCompleteness(one: Completeness, other: Completeness): number {
   return one.missingRecords - other.missingRecords || one.completeSinceMs - other.completeSinceMs;
@@ -105,7 +105,8 @@ export class OtherReplicas {
     try {
       if (interrupted !== undefined) return await this.#receive(interrupted, stopped, report);
     } catch (error) {
-      // Any other error means that the image is gone, so a new one is needed.
+      // Any error other than these means that the other broker no longer has the copy that was being transferred, so a new
+      // transfer starts below.
       if (stopped.aborted || isUnreachable(error) || error instanceof InsufficientSpaceError) throw error;
     }
     this.#fetches += 1;

@@ -48,7 +48,8 @@ export class ApplicationWork {
   /** Wraps a transport so that its calls are tracked. */
   follow(transport: Transport): Transport {
     return {
-      // The calls that gRPC lacks are not counted: a change may wait for a task listener that the test has yet to complete.
+      // Calls that exist only in the REST API are passed on untracked. Such a call may wait for a task listener that the test has
+      // yet to complete, so the test must not wait for it.
       ...transport,
       unary: (name, request) => {
         const call = transport.unary(name, request);

@@ -84,7 +84,8 @@ function currentStep(partitions: MemoryPartitions, request: NextStepRequest, acc
     scopes.has(key) ? [...around(scopes.get(key)?.flowScopeKey), key] : [];
   const [first] = status === 'INCIDENT' ? incidents : status === 'ELEMENT' ? elements : [];
   const owner = keyOf(first?.processInstanceKey);
-  // Later scopes override earlier ones. If the called instance has ended, its copies may be stale, so the root's values win.
+  // Later scopes in this list override earlier ones. A running called instance overrides the root instance. An ended one does
+  // not, because its copies of the variables may be stale.
   const instances = state.elementInstances.has(owner) ? [root, owner] : [owner, root];
   const variables = [...instances, ...around(keyOf(userTasks[0]?.elementInstanceKey))].flatMap((key) =>
     writes.filter(({ scopeKey, name }) => scopeKey === key && request.fetchVariables.includes(name)),

@@ -1,4 +1,7 @@
-/** The overlapping conditions that `grevy check` finds. A simulated path cannot show them, because it takes a flow without an incident. */
+/**
+ * Reports the overlapping gateway conditions that `grevy check` finds. Simulating paths cannot reveal them, because the gateway
+ * simply takes one of the flows without an incident.
+ */
 import { findOverlappingConditions, readModelData } from '@grevy/bpmn/data-flow';
 import type { Finding, PossibleOverlap } from './finding.js';
 import type { SimulatedModel } from './simulated-model.js';

@@ -37,7 +37,7 @@ const TIME_STEP = '@"PT1H"';
 
 /** The sample values to try for one variable. Each list begins with the simplest values. */
 export interface Candidates {
-  /** The values of the compared types. */
+  /** The sample values of the types that the conditions compare the variable with. */
   readonly usual: readonly Candidate[];
   /** The `usual` values, plus null and an object. The object represents all other types. */
   readonly all: readonly Candidate[];
@@ -64,7 +64,8 @@ export function candidatesOf(
   const others = [{ value: null, text: `${path} = null` }, ...(hasEntries ? [] : [object])].filter(
     isPossible,
   );
-  // If the contract allows none of the compared values, the only candidate besides null is "any value".
+  // If the contract allows neither an object nor any value that the conditions compare with, one unspecified non-null value is
+  // tried instead.
   const some =
     usual.length === 0 && !isPossible(object) ? [{ value: undefined, text: `${path} != null` }] : [];
   const all = [...usual, ...others, ...some];

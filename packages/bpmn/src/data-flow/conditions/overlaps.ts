@@ -135,16 +135,16 @@ export class Overlaps {
     const shared = new Set([...one.paths].filter((path) => other.paths.has(path)));
     if (both.some(({ comparisons }) => comparisons.comparesVariables) && shared.size > 0)
       return evidence(both.every(({ paths }) => paths.size === shared.size));
-    // The overlap is proven if the shared variables alone make one condition true, because it then needs no combination of
-    // unrelated variables.
+    // Look for values for which the variables that both conditions read are enough to make one condition true. Such an example
+    // proves the overlap, because it does not depend on a combination of unrelated variables that may never occur.
     const isExample: Predicate = (resultOf) => both.some((each) => resultOf(each, shared) === true);
     const proof = this.#find(both, isExample);
     return proof === undefined ? evidence(false) : { isProven: true, example: proof, isExample };
   }
 
   /**
-   * Finds an example of the overlap and the flow that the engine takes for it. It prefers an example for which one of the pair is
-   * taken.
+   * Finds variable values for which both conditions of the pair are true, and the flow that the engine then takes. It prefers
+   * values for which that flow is one of the pair, and not an earlier flow of the gateway.
    */
   #outcomeOf(pair: readonly Branch[], evidence: Evidence): Pick<Overlap, 'example' | 'taken'> {
     const undecided = { example: evidence.example, taken: undefined };
@@ -182,8 +182,8 @@ export class Overlaps {
     );
     if (rest === 'none' && all.every(({ comparisons }) => comparisons.isExact)) return null;
     if (excluded.some(({ text }) => isSameExpression(text, own.text))) return null;
-    // An excluded condition that can be null needs special care: `not(null)` is null, which would turn a taken flow into an
-    // incident.
+    // The suggested condition negates the excluded conditions. If one of them can be null, it needs a null-safe negation, because
+    // `not(null)` is null and would raise an incident at the gateway.
     const mayBeNull = (other: Condition): boolean =>
       [...other.paths].some((path) => !own.paths.has(path)) ||
       new CaseSearch([own, other], this.budget).find([own], (resultOf) => resultOf(other) === null) !==

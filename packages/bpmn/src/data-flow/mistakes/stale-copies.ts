@@ -20,14 +20,17 @@ interface Conflict {
   readonly isCertain: boolean;
 }
 
-/** For each element that can run during a call, whether the two are started together without a condition. */
+/**
+ * The elements that can run while a call activity is active. The value is true if the element and the call activity are always
+ * started together.
+ */
 type Rivals = ReadonlyMap<ProcessElement, boolean>;
 
 const REMEDY =
   'Return only its results with output mappings, or set propagateAllChildVariables="false" if it has no results.';
 
 export function* staleCopies(flow: DataFlow): Generator<Mistake> {
-  // This search has its own budget, because exhausting the models' budget would make a strict check fail.
+  // This search has its own work limit. If it used up the limit that the other analyses share, a strict check would fail.
   const budget = new Budget();
   const calls = flow.models.elements.filter((data): data is Call => returnsAll(data.element));
   for (const [process, own] of groupBy(calls, (call) => call.process)) {
@@ -97,7 +100,8 @@ function* knownConflicts(call: Call, rivals: Rivals, flow: DataFlow, budget: Bud
     const scope = outer.nearest(name);
     const variable = scope.fields.get(name);
     if (variable === undefined || !budget.spend(variable.writes.length)) continue;
-    // Each item of a loop has its own local variables, so only a parallel branch can write them meanwhile.
+    // A variable that is local to an item of a parallel loop cannot be written by the other items. Only a parallel branch can
+    // then overwrite it during the call.
     const isOfItem = parallelLoopsAround(scope.owner ?? call.process).length > 0;
     const writers = variable.writes
       .flatMap((write) => writerOf(write) ?? [])

@@ -33,8 +33,8 @@ export function* changedValues({ release, before, after }: Comparison): Generato
     const sources = sourcesOf(wrong, before, after);
     const input = after.needs.find((need) => need.input && need.by === by && need.name === variable);
     const isOld = wrongValuesOf(before.flow).has(key);
-    // A mistake that existed before the release is reported only if the new contract causes it and the new version does not have
-    // it.
+    // A wrong value that the running version already has without the release is usually skipped. It is reported only if it
+    // involves the contract and the released version does not have it too.
     if (isOld && (wrongValuesOf(release.flow).has(key) || !(input || sources.some(isDeclared)))) continue;
     if (
       read?.kind === 'comparison' &&
@@ -63,12 +63,13 @@ export function* changedValues({ release, before, after }: Comparison): Generato
 }
 
 /**
- * Finds reads of fields that a new form has dropped. Other checks accept such a read, because a form writes single fields into an
- * object that may have others.
+ * Finds reads of an object field that the new version of a form no longer writes. The other checks miss this, because they assume
+ * that the object may have more fields than the form writes.
  */
 export function* droppedFields({ release, before, after }: Comparison): Generator<Hazard> {
   if (after === before) return;
-  // If the new version still reads the field here, the field's earlier value is the intended one.
+  // Skip the reads whose field was already unlisted before the release, or is unlisted in the new version too. If the new version
+  // still reads a dropped field, it is meant to get the field's earlier value.
   const expected = new Set([before.flow, release.flow].flatMap((flow) => [...unlistedFieldsOf(flow).keys()]));
   for (const [key, placed] of unlistedFieldsOf(after.flow)) {
     const { by, place, read } = placed;
@@ -101,8 +102,8 @@ function unlistedFieldsOf({ reads }: ContractFlow): ReadonlyMap<string, PlacedRe
 }
 
 /**
- * Finds values that instances got from the old version of a writer, and that no longer fit because the release changes both the
- * writer and the reader.
+ * Finds values that running instances have already got from the old version of a writing element, and that the reading element no
+ * longer accepts because the release changes both.
  */
 export function* outdatedValues(comparison: Comparison): Generator<Hazard> {
   const { release, before, after } = comparison;
@@ -111,8 +112,8 @@ export function* outdatedValues(comparison: Comparison): Generator<Hazard> {
     const [old] = before.needsByKey.get(need.key) ?? [];
     if (old === undefined || !(input || release.files.has(need.place.file))) continue;
     const matters = ({ name: path, option, isUnproven }: Misfit): boolean => {
-      // Only mismatched options matter for a worker's input here, because its fields and types are compared with the stored
-      // values instead.
+      // For a worker's input, only a mismatch in the allowed options is reported here. Its fields and types are checked
+      // elsewhere, against the values that the instances have stored.
       if (option === undefined) return !input && !isUnproven && feel.includes(path);
       if (input) return misfits(name, need.shape, input.shape, true).next().done === true;
       const isTestedIn = ({ flow }: RunningFlow): boolean =>
@@ -169,7 +170,8 @@ function sourcesOf(
 ): readonly Write[] {
   const operand =
     read && ('owner' in read ? read.owner.name : 'operand' in read ? read.operand.name : undefined);
-  // Each test narrows down the variables that the element reads. A test that would leave no variable is skipped.
+  // To find the variables that the wrong value comes from, each test narrows down those that the element reads. A test that would
+  // leave none is skipped.
   const tests: readonly ((need: Need) => boolean)[] = [
     (need) => need.place.xml === place.xml,
     ({ name, shape }) => name === operand || hasField(shape, operand),
@@ -204,9 +206,9 @@ function testsOf({ reads }: ContractFlow, { process }: ElementData) {
 }
 
 /**
- * Whether a removed string value has a replacement that fails the comparison. A comparison with a removed value is harmless
- * otherwise.
- * @param other the version that tests for the replacement, or that does not have it yet
+ * Whether a comparison with a string value that a release has removed can send instances the wrong way. That is so only if the
+ * value has a replacement, which fails the comparison.
+ * @param other the version that already tests for the replacement, or that does not have the replacement yet
  */
 function divertsOption({ by, read }: WrongValue, other: ContractFlow, flow: ContractFlow): boolean {
   if (read?.kind !== 'comparison') return false;

@@ -21,7 +21,7 @@ export class Outlook {
   readonly #interrupted: ReadonlySet<ProcessElement>;
 
   /**
-   * Computes the outlook of an instance in a process version.
+   * Computes which points of a process version an instance has passed, and which it can still reach.
    * @param hasNewLinks whether the version's forms and called processes are newer than those that the open tasks and calls use
    */
   constructor(
@@ -69,15 +69,15 @@ export class Outlook {
   }
 
   /**
-   * Whether a write is still ahead of the instance. A form's write counts only if its task has not been created yet, because the
-   * form's version is chosen then.
+   * Whether the instance may still reach a variable write. For a form, this means that its task has not been created yet, because
+   * a task's form version is chosen when the task is created.
    */
   willMeet({ by, point, source }: Write): boolean {
     return this.ahead.has(by.form && !source ? this.version.flow.positionOf(by, 'active').point : point);
   }
 
   /**
-   * Whether the instance can reach a need without having its variable.
+   * Whether the instance can reach an element that needs a variable without having that variable.
    * @param isBarred whether a point is impassable for an instance without the variable
    */
   lacks(need: Need, isBarred?: (point: Point) => boolean): boolean {
@@ -85,7 +85,9 @@ export class Outlook {
     return !isPresent && this.arrivesUnwritten(need, isBarred);
   }
 
-  /** Whether the instance can reach a need before anything writes its variable in the root scope. */
+  /**
+   * Whether the instance can reach the element that needs a variable before anything has written that variable in the root scope.
+   */
   arrivesUnwritten(need: Need, isBarred?: (point: Point) => boolean): boolean {
     if (!this.reaches(need)) return false;
     const { name, by, point, input, presence } = need;
@@ -93,7 +95,8 @@ export class Outlook {
     const writes = need.writes.filter(
       (write) => !(isDemanded && write.isDeclaredOptional) && !(this.hasNewLinks && this.isFixed(write)),
     );
-    // A write that is still to come may be on a parallel branch, so it need not lie on every path to the read.
+    // A write that is still to come counts as supplying the variable even if some paths to the read bypass it, because it may be
+    // on a parallel branch.
     const isSupplied = writes.some(
       (write) =>
         this.ahead.has(write.point) &&
@@ -117,12 +120,18 @@ export class Outlook {
     );
   }
 
-  /** Whether a write belongs to the form of an open task, or to a called process that has started. */
+  /**
+   * Whether a new deployment can no longer change this variable write, because it belongs to the form of an open task or to a
+   * called process that has already started.
+   */
   isFixed({ by, source }: Write): boolean {
     return (source === undefined || by.process !== this.version.process) && this.isUnderWay(by);
   }
 
-  /** Whether the instance will pass a program that may send any variable before it reaches the read. */
+  /**
+   * Whether, before the instance reaches the read, it may still get variables from a program that does not declare which ones it
+   * sends.
+   */
   meetsUnknownWriter({ point, origins }: Need): boolean {
     const { flow } = this.version;
     return (
@@ -206,8 +215,8 @@ export class Outlook {
   }
 
   /**
-   * Returns the successors of a point that can still run. An active sub-process has passed its start event, so only the tokens
-   * inside it determine what follows there. No event sub-process starts in a scope that another one has interrupted.
+   * Returns the successors of a point that can still run. Start events are excluded, because an active sub-process has already
+   * passed its start. Event sub-processes are excluded if their scope has been interrupted.
    */
   #pendingPoints({ successors }: Point): readonly Point[] {
     return successors.filter(
@@ -221,8 +230,8 @@ export class Outlook {
 }
 
 /**
- * Returns the scopes that an event sub-process has interrupted. A scope does not count if it has another token, because that
- * token belongs to another instance of the scope, or was moved there, and so continues.
+ * Returns the scopes in which an interrupting event sub-process is the only active element. If a scope has another active
+ * element, that one belongs to another instance of the scope or was moved there, so the scope does not count as interrupted.
  */
 function interruptedScopes(
   process: ExecutableProcess,

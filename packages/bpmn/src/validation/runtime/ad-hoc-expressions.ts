@@ -7,7 +7,8 @@ import { checkExpression } from './expression-rules.js';
 export function adHocExpressionsRule(compiler: ExpressionCompiler): Rule {
   return function* (subProcess) {
     const { activeElementsCollection, outputElement, completionCondition } = adHocSettingsOf(subProcess);
-    // Only a static completion condition is checked here, because the rule for all completion conditions parses a FEEL one.
+    // A completion condition in FEEL is checked by the general rule for completion conditions, so only a static one is checked
+    // here.
     const staticCondition = isFeel(completionCondition ?? '') ? undefined : completionCondition;
     for (const text of [activeElementsCollection, outputElement, staticCondition]) {
       yield* checkExpression(compiler, text, { feel: true });

@@ -61,7 +61,10 @@ export interface Change<Row> {
   readonly apply: Send<Row>;
   /** Replaces `apply` in a dry run. If it is set, the dry run prints the report too, and fails if a row is rejected. */
   readonly dryRun?: Send<Row>;
-  /** Finds the rows whose change was accepted but has not helped. They count as failed. */
+  /**
+   * Checks the changed rows afterwards, and returns those for which the accepted change did not have the intended effect. They
+   * count as failed.
+   */
   readonly verify?: (changed: readonly Row[]) => Promise<readonly Failed[]>;
   /** Prints the result of a dry run if the plain list of rows is not enough. `notes` names the rows that are left out. */
   readonly preview?: (rows: readonly Row[], notes: readonly string[]) => Promise<void>;

@@ -150,7 +150,7 @@ async function formatView(view: InstanceView, rest: RestClient): Promise<string>
   const { processInstanceKey: key, parentProcessInstanceKey: parent, endDate } = instance;
   const { processDefinitionVersionTag: versionTag, businessId, tags } = instance;
   const context = await waitContextOf(waitsFor, rest);
-  // An older server cannot report near misses, so the rest of the view is shown without them.
+  // An older server cannot report the messages that almost matched a subscription, so the rest of the view is shown without them.
   const messages = waitsFor.some(({ reason }) => reason.kind === 'MESSAGE')
     ? await searchMessages(rest, { processInstanceKey: key }).catch(() => undefined)
     : undefined;

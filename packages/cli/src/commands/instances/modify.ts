@@ -13,7 +13,7 @@ interface ModifyOptions extends OutputOptions {
 
 /**
  * Activates and terminates elements of a process instance in one modification.
- * @throws CommandFailure if fewer tokens were terminated than `--terminate` names elements
+ * @throws CommandFailure if the number of terminated tokens is lower than the number of elements given with `--terminate`
  */
 export async function modify(key: string, rest: RestClient, options: ModifyOptions): Promise<void> {
   const processInstanceKey = keyArgument(key);

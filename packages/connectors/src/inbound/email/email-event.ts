@@ -18,7 +18,7 @@ export interface ReceivedEmail {
 }
 
 /**
- * Converts an e-mail to an event, which has only drafts of the attachments.
+ * Converts an e-mail to an event. The attachments are not stored yet, so the event has only draft references to them.
  * @throws ConnectorInputError if the e-mail cannot be read
  */
 export async function eventOfEmail({

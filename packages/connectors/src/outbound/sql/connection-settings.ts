@@ -113,7 +113,8 @@ export const readConnection: Input<ConnectionSettings> = (value, path) => {
 
 const readUri: Input<Address> = (value, path) => {
   const { uri, uriProperties } = input.object({ uri: input.text, uriProperties: entries })(value, path);
-  // A JDBC URL has no fragment, so `#` may be a part of a password.
+  // `#` is escaped so that the URL parser does not read it as a fragment. A JDBC URL has no fragment, and a password may contain
+  // `#`.
   const plain = uri
     .trim()
     .replace(/^jdbc:/i, '')

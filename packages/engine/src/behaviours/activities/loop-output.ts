@@ -111,7 +111,8 @@ export function withoutOutputCollections(
   let kept = result;
   for (let key: Key | undefined = callActivityKey; key !== undefined; key = state.parentScopeOf(key)) {
     const collection = protectedCollectionOf(state.modelElement(state.instanceOf(key).value));
-    // The variable need not be removed if an inner scope has one of the same name, because propagation stops at that scope.
+    // The collection stays in the result if a scope further inside has a variable of the same name. Propagation stops at that
+    // scope, so the real collection is not overwritten.
     if (collection !== undefined && passedKeys.every((passed) => !state.localVariable(passed, collection))) {
       kept = documentFromEntries(documentEntries(kept).filter(([name]) => name !== collection));
     }

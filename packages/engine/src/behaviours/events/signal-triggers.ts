@@ -76,8 +76,9 @@ export function triggerInFurtherBatches(
 }
 
 /**
- * Returns the number of TRIGGER_BATCH commands, which is at least two so that the splitting terminates. The commands take at most
- * half of the free batch space; the rest is left for the broadcast's other records.
+ * Returns the number of TRIGGER_BATCH commands among which the subscriptions are divided. It is at least two, so that repeated
+ * splitting ends. Beyond that minimum, the commands take at most half of the free batch space, which leaves room for the
+ * broadcast's other records.
  */
 function partCount({ batch }: Processing, signal: Signal, subscriptionCount: number): number {
   const commandBytes = measureRecordSize({ valueType: 'SIGNAL', value: signal, rejectionReason: '' });

@@ -49,8 +49,8 @@ export function deferIfStopped(
 }
 
 /**
- * Returns the exhausted budget that stops this element, if any. A process element is never stopped, because its variables and its
- * trigger are already stored.
+ * Returns the loop budget if it is exhausted and this element must therefore be stopped. The activation of a process is never
+ * stopped, because its variables and its start trigger are already stored.
  */
 function usedUpBudgetOf({ chain, state }: Processing, element: ProcessInstanceValue): LoopBudget | undefined {
   const budget = chain.loops?.budgetOf(element.processInstanceKey, state);

@@ -40,8 +40,8 @@ export function startNextListener(context: ElementContext, phase: Phase): boolea
 }
 
 /**
- * Whether a process instance waits for the job or incident of a `cancel` listener. Termination closes its other jobs and
- * incidents.
+ * Whether a terminating process instance waits for a `cancel` listener. Any job or incident that the process still has belongs to
+ * that listener, because termination closes all others.
  */
 export function waitsForCancelListener(state: EngineState, instance: ElementInstance): boolean {
   if (!isTerminating(instance) || instance.value.bpmnElementType !== 'PROCESS') return false;

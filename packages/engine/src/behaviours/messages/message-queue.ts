@@ -1,8 +1,8 @@
 /**
- * Messages with one correlation key take effect one after the other, even if their receivers are on other partitions (ADR 106).
- *
- * Invariant: for the first message of each queue, a FLUSH or a DELIVER is under way. A queued message is never taken from the
- * buffer.
+ * Queues messages so that those with the same correlation key take effect in order, even if their receivers are on other
+ * partitions (ADR 106).
+ * Invariants: a FLUSH or DELIVER command is always in flight for the first message of each queue. A subscription never takes a
+ * queued message from the message buffer.
  */
 import {
   type Key,
@@ -43,7 +43,7 @@ export function deliveredCopiesOf(
   const reopening = state.messageSubscriptions
     .inFlight(message)
     .filter(({ value }) => !value.interrupting && value.messageName === message.name);
-  // Interrupting subscriptions count only for the first queued message, because an earlier message may close them.
+  // Interrupting subscriptions count only if no other message is queued ahead of this one, because that message may close them.
   const isFirst = state.messageQueues.headOf(message) === undefined;
   const remaining = waiting.filter(({ value }) => isFirst || !value.interrupting);
   return remaining.length + reopening.length + 2 * starting.length;

@@ -70,8 +70,8 @@ export function deleteVariable(
 }
 
 /**
- * Sets a variable to a list that differs from its value in one item. For a long list only that item is written, except for the
- * first write in each window of the log (ADR 244).
+ * Sets a list variable of which only one item has changed. For a long list, only that item is written to the log. The whole list
+ * is still written at intervals, as the base from which readers rebuild it (ADR 244).
  */
 export function setListItem(
   processing: Processing,
@@ -99,8 +99,8 @@ export function setListItem(
 }
 
 /**
- * Whether a change of the list is logged as a single item. A list that exceeds the batch size is logged whole, so that the write
- * fails.
+ * Whether a change of this list is logged as just the changed item. A list that exceeds the batch size is deliberately logged
+ * whole, so that the write fails and the list cannot grow beyond that size.
  */
 function isWrittenByItem({ state, environment }: Processing, { textLength }: JsonList): boolean {
   return (

@@ -5,8 +5,8 @@ import type { Processing } from '../../kernel/processing.js';
 import { NO_MESSAGE } from '../message-batch/expire.js';
 
 /**
- * The resource fields of a message's deletion record. They name no existing resource, so a consumer that acts on them deletes
- * nothing.
+ * Dummy values for the resource fields in the deletion record of a message. They match no existing resource, so a consumer that
+ * reads only these fields deletes nothing.
  */
 const NO_RESOURCE = { resourceType: 'DECISION_INSTANCE', decisionNumber: -1 } as const;
 
@@ -32,8 +32,8 @@ export function eraseMessage(
 }
 
 /**
- * Erases the remaining messages of a canceled erasure, which are its first items. They could not be found again later, because a
- * message is found through its receiver, which another partition may already have erased.
+ * Erases the remaining messages of an erasure that is being canceled. Messages are its first items. A later erasure could not
+ * find them again, because it finds a message through its receiver, which another partition may already have erased.
  * @returns false if the batch has no capacity for all of the messages
  */
 export function eraseRemainingMessages(processing: Processing, key: Key): boolean {

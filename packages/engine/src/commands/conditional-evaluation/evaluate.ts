@@ -33,7 +33,8 @@ export const evaluateConditional = guarded<'CONDITIONAL_EVALUATION', Candidates>
         return started;
       });
     });
-    // Reject only if every candidate exceeded the budget, so that one costly model does not fail requests for other processes.
+    // Reject the request only if the conditions of every candidate process exceeded the expression budget. One costly model must
+    // not make requests fail for other processes.
     if (undecided > 0 && undecided === candidates.size)
       return processing.rejectAndRespond(
         'INVALID_ARGUMENT',

@@ -1,6 +1,6 @@
 /**
- * Predicts the key of a deployment. Every new version records that key, but it is generated only after the keys of those versions
- * and of their start timers (spec 14 §2.2), so their number is counted beforehand.
+ * Predicts the key of a deployment. Each new resource version stores that key, but the engine generates it last, after the keys
+ * of the versions and of their start timers (spec 14 §2.2). This file counts those keys in advance.
  */
 import { NO_KEY, type Key } from '@grevy/protocol';
 import { planStartTimers } from '../../behaviours/events/start-timers.js';

@@ -24,8 +24,9 @@ export function trackDeletion(processing: Processing, entity: IdentityEntity): v
 }
 
 /**
- * Rejects a new user who would inherit the tasks or requests of a deleted user with the same name. Tasks count only if the
- * deletion was recorded, because a task can be assigned before its user exists. Requests always prove an earlier user.
+ * Rejects a new user who would inherit the tasks or requests of a deleted user with the same name. A request under that name
+ * proves that such a user existed. A task does not, because it can be assigned before its user is created, so it counts only if
+ * the deletion was recorded.
  */
 export function inheritanceOf(
   { initialEntries }: EngineState,
@@ -50,8 +51,8 @@ export function rememberEntries(processing: Processing, ids: readonly string[]):
 }
 
 /**
- * Whether a missing entry was deleted. A new membership or authorization of a deleted entry counts too, because a new entry with
- * the same name would inherit it.
+ * Whether an identity entry is missing because it was deleted. This is also true for a membership or an authorization that refers
+ * to a deleted entry: if it were created, a later entry with the same name would inherit it.
  */
 export function wasDeleted({ initialEntries, identities }: EngineState, entity: IdentityEntity): boolean {
   if (initialEntries.has(initialIdOf(entity))) return true;

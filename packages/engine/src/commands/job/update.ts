@@ -23,7 +23,8 @@ export const updateJob = guarded<'JOB', KeyedJob>({
     const changesRetries = changedAttributes.includes('retries');
     const changesTimeout = changedAttributes.includes('timeout');
     const changesPriority = changedAttributes.includes('priority');
-    // The feature level must be checked here, because a command that sets priority 0 contains no field that marks it as new.
+    // The feature level is checked explicitly. A command that sets the priority to the default 0 has no new field, so it would
+    // not be recognized as a new feature.
     if (changesPriority && !processing.state.featureLevel.has('ENGINE_OF_8_10'))
       return processing.rejectAndRespond('INVALID_STATE', upgradeNotFinishedMessage('The priority of a job'));
     if (!checkLeaseIfSent(processing, job, 'update', value)) return;

@@ -1,8 +1,7 @@
 /**
  * PROCESS_INSTANCE_MIGRATION CHECK: a dry run. The instance is migrated and the batch is rolled back, so the client gets exactly
- * the outcome of MIGRATE, and no state changes (ADR 135).
- *
- * The instance is named by the command's key, not by its value.
+ * the outcome of MIGRATE, and no state changes (ADR 135). The record's key identifies the process instance; the
+ * `processInstanceKey` in its value is ignored.
  */
 import type { MigrationReport, RecordOf } from '@grevy/protocol';
 import type { Processing } from '../../kernel/processing.js';

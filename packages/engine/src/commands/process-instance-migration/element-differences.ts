@@ -97,8 +97,8 @@ function remediesAtStage(
     case 'ELEMENT_ACTIVATED':
       return { variables: restart, activation: restart, ...remediesOfWork(mapped, context, job) };
     case 'ELEMENT_COMPLETING':
-      // A completing element has done its work, and only a script or a decision can be repeated without harm. Its output mappings
-      // have already been applied if an end listener's job is running.
+      // A completing element has done its work, so changes to that work have no remedy. Only the result of a script or a decision
+      // can safely be computed again. If an end listener's job is running, the output mappings have already been applied too.
       return { variables: 'NONE', work: 'NONE', activation: 'NONE', result: restart, outputs: job && 'NONE' };
     case 'ELEMENT_TERMINATING':
       return {};
@@ -118,7 +118,8 @@ function remediesOfWork(
     return { variables: 'UPDATE_TASK', work: 'UPDATE_TASK', scheduling: 'UPDATE_TASK', form: 'REPLACE_FORM' };
   }
   if (ownJobOf(source) === undefined || ownJobOf(target) === undefined) return {};
-  // An ad-hoc sub-process has no job while its elements run. Its next job is that of the target.
+  // An ad-hoc sub-process has no job while its elements run. Its next job will follow the target's definition anyway, so only its
+  // variables need a remedy.
   if (job === undefined) return { variables: 'RECREATE_JOB' };
   return {
     variables: 'RECREATE_JOB',
@@ -141,7 +142,10 @@ function storedOfElement(
   };
 }
 
-/** The properties that a job-based task gives up, or gets from the target, when it becomes a native one (spec 31 §9). */
+/**
+ * The properties that are not reported as kept when a migration converts a job-based user task to a native one, because the task
+ * either loses them or gets them from the target (spec 31 §9).
+ */
 const SETTLED_BY_CONVERSION: readonly KeptPropertyName[] = [
   'IMPLEMENTATION',
   'JOB_TYPE',

@@ -101,8 +101,8 @@ export function migrateSubscriptions(
 }
 
 /**
- * Returns how a subscription differs from its mapped event, or undefined if it is replaced at the client's request (spec 30
- * §8.6).
+ * Returns the differences between a subscription and its mapped event if the subscription is kept. Returns undefined if it is
+ * replaced at the client's request (spec 30 §8.6).
  */
 function changesIfKept(
   migration: Migration,
@@ -117,7 +117,8 @@ function changesIfKept(
   if (event?.eventType !== target.eventType || !waitsForEvents(migration, instance)) return [];
   const changes = eventDifferences(instance, context, subscription, { source: event, target });
   if (!migration.resubscribedIds.has(target.id)) return changes;
-  // A timer is always replaced, because a migration by an earlier release may have kept an outdated timer without recording that.
+  // A timer that the client asks to resubscribe is replaced even if no difference was found. A migration by an earlier release
+  // may have kept an outdated timer without recording that.
   if (subscription.kind === 'timer') return undefined;
   if (changes.length === 0) return changes;
   if (changes.some(({ remedy }) => remedy === 'RESUBSCRIBE')) return undefined;
@@ -146,8 +147,8 @@ function eventsToOpen(
 }
 
 /**
- * Whether the element has already subscribed to its events. It does so at the end of its activation; a scope, when its start
- * event completes.
+ * Whether the element has already subscribed to its events. Most elements subscribe at the end of their activation, but a process
+ * or sub-process does so when its start event completes.
  */
 function waitsForEvents({ processing, isUpgraded }: Migration, instance: ElementInstance): boolean {
   if (!isUpgraded) return instance.state !== 'ELEMENT_ACTIVATING';

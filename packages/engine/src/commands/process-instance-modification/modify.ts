@@ -114,8 +114,8 @@ export const modifyProcessInstance: CommandHandler<'PROCESS_INSTANCE_MODIFICATIO
       return true;
     }
     const valueType = 'PROCESS_INSTANCE_MODIFICATION';
-    // MODIFIED is written now, because the audit log reads a command's outcome from its own batch. Each part writes another
-    // MODIFIED with its instructions.
+    // The modification is applied in parts later, but one MODIFIED event is written now, because the audit log looks for a
+    // command's outcome in the command's own batch. Each part writes a further MODIFIED event with its instructions.
     processing.event(valueType, 'MODIFIED', key, {
       ...value,
       activateInstructions: [],
@@ -212,8 +212,9 @@ export function applyModification(
 }
 
 /**
- * Finds an activation that was lost with its terminated scope. Zeebe silently drops it. Grevy tolerates that only for an activate
- * instruction, and only if no scope is left without a token, because such a scope would never end.
+ * Finds an activation whose scope the same modification has terminated, and which must therefore fail the command. Zeebe silently
+ * drops such activations. Grevy drops one only if it comes from an activate instruction and every remaining scope still has a
+ * token, because a scope without a token would never end.
  */
 function findLostActivation(
   { state }: Processing,

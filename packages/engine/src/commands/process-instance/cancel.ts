@@ -23,7 +23,8 @@ export const cancel = guarded<'PROCESS_INSTANCE', ElementInstance>({
   needs: ({ value }) => [onProcess('CANCEL_PROCESS_INSTANCE', value)],
   process(processing, instance, command) {
     const { key, value } = instance;
-    // A called instance may be canceled only if it is already terminating, because its call activity then waits for its end.
+    // A called instance cannot be canceled on its own, unless it is already terminating. In that case its call activity is
+    // waiting for it to end anyway.
     if (value.parentProcessInstanceKey > 0 && !isTerminating(instance)) {
       const root = keyToText(processing.state.rootOf(value.parentProcessInstanceKey));
       processing.rejectAndRespond(
@@ -36,7 +37,8 @@ export const cancel = guarded<'PROCESS_INSTANCE', ElementInstance>({
     if (command.value.skipsListeners) {
       forceTermination(processing, instance);
     } else if (!isTerminating(instance) || !skipStuckListeners(processing, instance)) {
-      // Write this even for a terminating instance, which rejects it, because every processed command must write a record.
+      // This command is written even if the instance is already terminating and will reject it, because processing a command must
+      // write at least one record.
       processing.followUp('PROCESS_INSTANCE', 'TERMINATE_ELEMENT', key, value);
       continueBannedTerminations(processing, instance);
     }

@@ -38,7 +38,8 @@ export function deleteProcess(
           definition,
         )
       : [];
-  // Up to 1.0.0, a deletion gave start timers to every partition, so even an older version may have some.
+  // Start timers are cancelled even if this is not the latest version. In releases up to 1.0.0, a deletion created start timers
+  // on every partition, so an older version may still have some.
   cancelStartTimers(processing, processDefinitionKey);
   if (wasLatest) {
     closeStartEventSubscriptions(processing, [processDefinitionKey]);

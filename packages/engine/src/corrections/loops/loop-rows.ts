@@ -1,4 +1,7 @@
-/** Lists the rows that a loop has finished, is running and will still take (spec 13 §9.7). */
+/**
+ * Lists the items that a multi-instance loop has finished, is running and has yet to start (spec 13 §9.7). A `Row` is such an
+ * item together with its place in an input list.
+ */
 import type { LoopCharacteristics, MultiInstanceBody } from '@grevy/bpmn';
 import { FeelContext, type FeelValue, isList, type Lookup } from '@grevy/feel';
 import { type Node, readExpression } from '@grevy/feel/syntax';
@@ -18,27 +21,27 @@ export type Body = ElementContext<MultiInstanceBody>;
 export interface Row {
   readonly text: JsonText;
   /**
-   * The path of the list that contains the row. It is undefined if the collection computes the item, or if the list no longer
-   * contains it.
+   * The variable path of the list that contains the item. It is undefined if the loop's collection expression computes the item,
+   * or if the list no longer contains it.
    */
   readonly list: VariablePath | undefined;
-  /** The row's position in `list`, or else in the collection, counted from 1. */
+  /** The item's position in `list`, counted from 1. Without a `list`, it is the position in the loop's collection. */
   readonly position: number;
 }
 
 export interface Listing {
   /**
-   * The rows of each list that the input collection reads. The last entry holds the items that the collection's expression
-   * computes.
+   * The items of each list that the input collection reads. The last entry holds the items that the collection's expression
+   * computes itself.
    */
   readonly lists: readonly (readonly Row[])[];
-  /** The rows that the collection selects, in its order. */
+  /** The list items that the input collection selects, in the collection's order. */
   readonly selected: readonly Row[];
 }
 
 /**
- * The item that a loop processes at one position. If the collection is stored, the item's text may be older than its row in the
- * list.
+ * The item that a multi-instance loop processes at one position. `row` is the item's entry in the current input list. If the loop
+ * has stored its collection, `text` may be an older value of that entry.
  */
 export interface Item<OfRow = Row> {
   readonly row: OfRow;
@@ -47,19 +50,22 @@ export interface Item<OfRow = Row> {
 
 export interface LoopRows extends Listing {
   readonly items: readonly Item[];
-  /** The row of each instance that has not ended, by instance key. */
+  /** The list item that each unfinished inner instance of the loop processes, by element instance key. */
   readonly instances: ReadonlyMap<Key, Row>;
   readonly finished: readonly Row[];
-  /** The rows of running instances and of stored items that are no longer in any list. */
+  /** The list items that are still running or stored in the loop, but that the input lists no longer contain. */
   readonly lost: ReadonlySet<Row>;
 }
 
-/** The FEEL functions that return unchanged rows of their first argument. */
+/** The FEEL functions whose result consists of unchanged items from their first argument. */
 const SELECTING_FUNCTIONS = new Set(['assert', 'distinct values', 'remove', 'reverse', 'sort', 'sublist']);
-/** The FEEL functions that return unchanged rows of all their arguments. */
+/** The FEEL functions whose result consists of unchanged items from any of their list arguments. */
 const JOINING_FUNCTIONS = new Set(['concatenate', 'get or else', 'union']);
 
-/** Returns the paths of the lists from which an expression selects rows. An undefined entry stands for items that it computes. */
+/**
+ * Returns the variable paths of the lists from which an expression takes unchanged items. An undefined entry means that the
+ * expression also computes items of its own.
+ */
 function listsIn(node: Node): readonly (VariablePath | undefined)[] {
   if (node.kind === 'variable') return [[node.name]];
   if (node.kind === 'list' && node.items.length === 0) return [];
@@ -103,7 +109,10 @@ export function listingOf(body: Body, variables: Lookup): Listing {
   return { lists: [...lists, selected.filter(({ list }) => list === undefined)], selected };
 }
 
-/** Caches the rows of each loop for one command. All items share them, and they are listed before anything is written. */
+/**
+ * Caches the item list of each loop while one command is processed. It is computed once for all items of the loop, before the
+ * command writes anything.
+ */
 const rowsByBody = memoize((_processing: Processing) => new Map<Key, LoopRows>());
 
 export function loopRowsOf(body: Body): LoopRows {
@@ -114,8 +123,8 @@ export function loopRowsOf(body: Body): LoopRows {
 }
 
 /**
- * Lists a loop's rows. Each item is searched for among the current rows, because the variables may have changed since it was
- * taken.
+ * Lists the items of a multi-instance loop with their places in the input lists. The lists may have changed since the loop took
+ * an item, so each item is looked up in their current values.
  */
 function listRows(body: Body): LoopRows {
   const { processing, element, key } = body;
@@ -157,8 +166,8 @@ function listRows(body: Body): LoopRows {
   const running = new Set(
     children.flatMap((child) => (child.state === 'ELEMENT_COMPLETING' ? [] : instances.get(child.key))),
   );
-  // An earlier change may have moved the running row of a sequential loop forward. Rows after it have not run, whatever the loop
-  // counter says.
+  // In a sequential loop, an earlier correction may have moved the running item towards the front of the list. The items after it
+  // count as not yet run, even if the loop counter is higher.
   const current = isSequential ? items.findIndex(({ row }) => running.has(row)) : -1;
   const passed = items.slice(0, current < 0 ? loopCounter : Math.min(current, loopCounter - 1));
   const finished = passed.map(({ row }) => row).filter((row) => !running.has(row));
@@ -173,7 +182,7 @@ function storedItemsOf(body: Body): readonly JsonText[] | undefined {
   return texts.map((text) => (isFailure(text) ? JSON_NULL : text));
 }
 
-/** Returns the variable path of the row that an instance of the loop processes. */
+/** Returns the variable path of the list item that an inner instance of a multi-instance loop processes. */
 export function rowPathOf(body: ElementContext | undefined, key: Key): VariablePath | undefined {
   if (body?.element.elementType !== 'MULTI_INSTANCE_BODY') return undefined;
   const row = loopRowsOf({ ...body, element: body.element }).instances.get(key);

@@ -1,6 +1,7 @@
 /**
- * Follows changed variables down through the running scopes and the called processes, and plans the writes of the copies that they
- * reach. Nothing is written here. Corrections and edits without an incident share this one plan (spec 13 §9.7, ADR 312).
+ * Plans which variables a correction or an edit writes, without writing anything (spec 13 §9.7, ADR 312). Starting from the
+ * changed variables, it walks down through the running scopes and called processes to find the values that were copied from them,
+ * such as mapped inputs and loop items.
  */
 import { JSON_NULL, type JsonText, type Key, patternOfMaskedNames } from '@grevy/protocol';
 import type { ElementContext } from '../../elements/element.js';
@@ -29,9 +30,14 @@ import { resizedOutput } from './resized-output.js';
 
 export interface ChangeRequest {
   readonly given: readonly GivenVariable[];
-  /** The selected incidents. The copies around them are always refreshed. */
+  /**
+   * The selected incidents. In the scopes that enclose them, copies of the changed variables (mapped inputs and loop items) are
+   * always recomputed.
+   */
   readonly steps: readonly FailedStep[];
-  /** Selects the other scopes whose copies are also refreshed. */
+  /**
+   * Selects the further scopes in which copies of the changed variables, such as mapped inputs and loop items, are recomputed.
+   */
   readonly refreshes: 'NONE' | 'FAILED_STEPS' | 'ALL';
   readonly maskedVariables: readonly string[];
   /** Whether the sender has asked to recompute this copy (a mapped input or loop item), regardless of its current value. */
@@ -42,7 +48,10 @@ export interface Write {
   readonly scope: ElementContext;
   readonly name: string;
   readonly value: JsonText;
-  /** Whether the request gives the value. It is false for a copy that was computed again. */
+  /**
+   * Whether the request supplies the value. It is false if the value was recomputed from a changed variable, as for a mapped
+   * input.
+   */
   readonly isGiven: boolean;
   /** Whether the variable is deleted after it has been set to `value`. */
   readonly isRemoved: boolean;
@@ -67,18 +76,24 @@ export class ChangePlan {
   /** The planned scopes by key. A scope comes before the scopes inside it. */
   readonly scopes = new Map<Key, PlannedScope>();
   readonly writes = new Map<Key, ReadonlyMap<string, Write>>();
-  /** The variables that the request sets and the copies that are recomputed, including those whose values do not change. */
+  /**
+   * The variables that the request sets and their recomputed copies (mapped inputs and loop items), including those whose values
+   * do not change.
+   */
   readonly applied: ReachedVariable[] = [];
   /** The running loops whose collections read a variable that the plan writes, by the keys of their bodies. */
   readonly loops = new Map<Key, ChangedLoop>();
-  /** Whether the search for copies stopped early, because it reached the scope limit or spent the expression budget. */
+  /**
+   * Whether the search for scopes that hold copies of the changed variables stopped early, because it reached the scope limit or
+   * used up the expression budget.
+   */
   hasUnvisitedScopes = false;
   readonly #maskedNames: RegExp | undefined;
   readonly #given = new Map<Key, Map<string, GivenVariable>>();
   readonly #steps: ReadonlyMap<Key, FailedStep>;
   #estimatedBytes = 0;
 
-  /** Plans only the scopes around the selected steps and the given variables. */
+  /** Plans only the scopes that enclose the selected failed steps and the variables that the request sets. */
   constructor(
     private readonly processing: Processing,
     readonly request: ChangeRequest,
@@ -94,7 +109,7 @@ export class ChangePlan {
     for (const key of this.#given.keys()) this.#visit(key, refreshes === 'ALL');
   }
 
-  /** Also plans all other scopes that the request reaches. */
+  /** Creates a full plan, which unlike the constructor also covers all other scopes that the request affects. */
   static of(processing: Processing, request: ChangeRequest): ChangePlan | Rejection {
     const { expressionBudget } = processing;
     const plan = new ChangePlan(processing, request);
@@ -116,10 +131,7 @@ export class ChangePlan {
     );
   }
 
-  /**
-   * Rejects a request to refresh all copies if the sender may not update a called process, which can be neither skipped nor
-   * reported.
-   */
+  /** Returns a rejection if the plan changes variables in a process, such as a called one, that the sender may not update. */
   #missingPermission(): Rejection | undefined {
     const permittedIds = this.processing.permittedProcessIds('UPDATE_PROCESS_INSTANCE');
     const denied = [...this.scopes.values()].find(
@@ -129,8 +141,8 @@ export class ChangePlan {
   }
 
   /**
-   * Plans the remaining scopes that the change affects. This cannot wait, because a later correction could not tell their
-   * outdated copies from values that a worker has changed.
+   * Plans the remaining scopes that the change affects, because they hold copies of the changed variables. They must be handled
+   * by this correction: a later one could not tell an outdated copy from a value that a worker has changed.
    */
   #visitOthers(): void {
     const { state, environment } = this.processing;
@@ -184,7 +196,8 @@ export class ChangePlan {
       const isRefreshed = refreshes && followsParent && bytes <= maxBytes;
       const loop = this.#loopOf(changed, isRefreshed);
       const changedLoop = this.#changesCollection(changed) ? loop?.() : undefined;
-      // Without a budget every evaluation fails, which would look like a stale copy or an empty list.
+      // Stop once the expression budget is spent. Every further evaluation would fail, and the failure would be mistaken for an
+      // outdated value or an empty list.
       if (processing.expressionBudget.isSpent) return void (this.hasUnvisitedScopes = true);
       if (isRefreshed) this.#estimatedBytes = bytes;
       if (changedLoop !== undefined) this.loops.set(scope.key, changedLoop);
@@ -204,7 +217,10 @@ export class ChangePlan {
     return once(() => new ChangedLoop({ ...changed.scope, element }, changed, { refreshes, givenItem }));
   }
 
-  /** Whether the plan writes a variable that the loop's input collection reads. Copies that are not refreshed do not count. */
+  /**
+   * Whether the plan writes a variable that the loop's input collection reads. A mapped copy of a changed variable counts only if
+   * the plan recomputes it.
+   */
   #changesCollection({ scope: { element }, reached }: ChangedScope): boolean {
     if (element.elementType !== 'MULTI_INSTANCE_BODY') return false;
     const written = [...reached].filter(

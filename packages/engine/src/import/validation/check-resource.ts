@@ -106,8 +106,8 @@ function completedFile(processing: Processing, entry: FileEntry): FileEntry {
 }
 
 /**
- * Checks that a resource's keys are unused keys of partition 1, because added partitions copy resources in the order of those
- * keys (ADR 165).
+ * Checks that a resource's key and deployment key belong to partition 1, and that the resource's key is unused. Partitions that
+ * are added later copy the resources in the order of these keys (ADR 165).
  */
 function checkKey(state: EngineState, key: Key, deploymentKey: Key): void {
   for (const each of deploymentKey === NO_KEY ? [key] : [key, deploymentKey]) {
@@ -129,8 +129,8 @@ function readFile({ state, environment, feelRuntime }: Processing, entry: FileEn
       allowsStraightThroughLoops: environment.allowsStraightThroughLoops === true,
     })[0];
   const read = readWith({ variables: clusterVariablesOf(state, tenantId) });
-  // A rejection is ignored if the file itself was read. It only reports `deployment` bindings, which fail because the file is
-  // read alone.
+  // If the file could be read, any rejection is about `deployment` bindings and is ignored. Those bindings always fail here,
+  // because the file is read without the rest of its deployment.
   if (read?.resource !== undefined) return read.resource;
   const problem = read?.rejection?.block.trim();
   // Read the file again without cluster variables, which skips the expressions that use them. If that succeeds, a variable is

@@ -238,9 +238,9 @@ export class SortedTuples implements IndexPart {
   }
 
   /**
-   * Splits a full chunk and returns the size of its left part. Keys mostly ascend, so an insertion at the end of a chunk leaves
-   * the left part full if it is the last chunk, and nearly full otherwise. In the middle, a tiny right part could be emptied by
-   * the next removal, and deleting it among thousands of chunks would cost more than the memory saved.
+   * Splits a full chunk and returns the size of its left part. Keys mostly ascend, so an insertion at the end leaves the left
+   * part as full as possible. Unless the chunk is the last one, a few tuples still move to the right part: the next removal could
+   * empty a tiny chunk, and deleting one from the middle of the list is expensive.
    */
   #split(chunkIndex: number, insertAt: number): number {
     const chunk = this.#chunkAt(chunkIndex);

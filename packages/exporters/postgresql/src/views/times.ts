@@ -11,8 +11,8 @@ export const TIME_COLUMNS = {
 };
 
 /**
- * The `TIME_COLUMNS` of the array `g.times`, as a lateral subquery. `percentile_cont` in the grouping query would make PostgreSQL
- * sort all rows by their ids, which takes several times as long as hashing them and sorting the times of each group.
+ * A lateral subquery that computes the `TIME_COLUMNS` (mean and percentiles) from the array `g.times`. Calling `percentile_cont`
+ * directly in the grouping query would make PostgreSQL group by sorting instead of hashing, which is several times slower.
  */
 export const TIME_STATISTICS = `
   CROSS JOIN LATERAL (

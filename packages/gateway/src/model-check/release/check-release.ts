@@ -36,8 +36,8 @@ export async function checkRelease(
   server: RunningServer,
 ): Promise<readonly ReleaseFinding[]> {
   const release = new Release(modelDataOf(files, contract));
-  // A process that the release omits counts as removed only if there is a contract. Otherwise it may just not have been passed to
-  // this command.
+  // A process that was deployed together with the release's processes, but is missing from the release, counts as removed only if
+  // there is a contract. Without one, its file may just not have been passed to this command.
   const removed = versions
     .filter(({ deployedWith }) => contract && deployedWith.some((id) => release.hasProcess(id)))
     .flatMap(({ deployedWith }) => deployedWith);

@@ -191,7 +191,8 @@ export function foldRecord(state: FoldedState, record: AnyRecord): void {
   // ERROR records are ignored here, because their key is copied from the failed command and may never have been issued.
   if (key > partition.highestKey && partitionOfKey(key) === partitionId && valueType !== 'ERROR')
     partition.highestKey = key;
-  // The highest version of all partitions is kept, because an idle partition may have no record from the newest version.
+  // The highest broker version across all partitions is kept, because an idle partition may have no record from the newest
+  // version.
   if (
     record.brokerVersion !== global.brokerVersion &&
     record.brokerVersion.localeCompare(global.brokerVersion, 'en', { numeric: true }) > 0

@@ -1,6 +1,7 @@
 /**
- * Derives the state that a restart gives the elements of its new instance: the listeners that they skip, and the interruption of
- * a scope (spec 30 §7.6). No exporter shows ELEMENT_RESTORED, so a restart is recognized by the order of the other events.
+ * Recognizes instances that were created by a restart, and derives which listeners their elements skip and which scopes are
+ * interrupted (spec 30 §7.6). The event ELEMENT_RESTORED is never exported, so a restart is recognized by the order of the other
+ * events.
  */
 import type { Key } from '@grevy/protocol';
 import { changeElement, type RunningElement } from '../running-instances.js';
@@ -9,15 +10,15 @@ import type { EventOf, FoldedState } from './folded-state.js';
 type ElementEvent = EventOf<'PROCESS_INSTANCE'>;
 
 /**
- * The number of unexported records (ELEMENT_RESTORED and RESTARTED) between a restored process's activation and its listener's
- * job.
+ * The number of records that lie between the activation of a restarted process and the job of its listener, but are not exported:
+ * ELEMENT_RESTORED and RESTARTED.
  */
 const HIDDEN_RECORDS = 2;
 
 /**
- * Marks the elements that a restart may have activated. A restart activates all of them in the batch of the creation, before any
- * token moves or any element ends, whereas an ordinary start activates only the process and its start event. Call it after the
- * event has been folded.
+ * Marks the elements that may have been activated by the restart of an instance. Call it after the event has been applied. A
+ * restart activates them all in the batch that creates the instance, before any token moves. An ordinary start activates only the
+ * process and its start event.
  */
 export function foldRestoration(state: FoldedState, event: ElementEvent): void {
   const { key, intent, value, position } = event;
@@ -50,7 +51,7 @@ function activating(
     // A restart reruns multi-instance bodies and ad-hoc sub-processes from their beginning.
     const isRerun = scopeType === 'MULTI_INSTANCE_BODY' || scopeType === 'AD_HOC_SUB_PROCESS';
     if (scope.restored === undefined || isRerun) return;
-    // A restart interrupts a scope whose only child is an interrupting event sub-process.
+    // After a restart, a scope counts as interrupted if its only child is an interrupting event sub-process.
     const child = state.resources.element(value);
     const interrupts = child?.elementType === 'EVENT_SUB_PROCESS' && child.startEvent.interrupting;
     changeElement(scope, { interruptingElementId: interrupts && !scope.restored.hasChild ? child.id : '' });

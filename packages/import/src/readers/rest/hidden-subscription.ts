@@ -7,7 +7,10 @@ import { feelRuntimeAt } from '../feel-runtime.js';
 import { entriesOfType } from '../running-instances.js';
 import { type Derivation, nameOf, type SearchedElement } from './searched-element.js';
 
-/** Derives a subscription. Returns undefined if that is impossible, or if the visible subscription has replaced it. */
+/**
+ * Derives the message subscription of a catch event that searches do not show. Returns undefined if that is impossible, or if the
+ * element's visible subscription has the same message name and so has replaced it.
+ */
 export function hiddenSubscription(
   searched: SearchedElement,
   event: CatchEvent,

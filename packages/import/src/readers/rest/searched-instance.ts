@@ -49,8 +49,8 @@ export class SearchedInstance {
   }
 
   /**
-   * Adds the instance's elements and their state. Until this is called, the instance has only its root element, which is enough
-   * to report it as rejected.
+   * Adds the instance's elements and their state. Before this call, the instance has only its root element, which suffices for
+   * reporting an instance that cannot be imported.
    */
   async derive(derivation: Derivation, rootProcessInstanceKey: Key): Promise<void> {
     const { instance, elements, variables } = this.rows;
@@ -162,7 +162,10 @@ export class SearchedInstance {
   }
 }
 
-/** The inner instances of a multi-instance body are numbered in the order of their keys. */
+/**
+ * Derives the counters and flags that a multi-instance body or an ad-hoc sub-process keeps about its children. The inner
+ * instances of a body are numbered in the order of their keys.
+ */
 async function countChildren(scope: SearchedElement, { history, report }: Derivation): Promise<void> {
   const { element, keyText, children, running } = scope;
   if (element.elementType === 'MULTI_INSTANCE_BODY') {

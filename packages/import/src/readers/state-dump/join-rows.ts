@@ -160,8 +160,8 @@ function countListeners(running: RunningElement, dumped: DumpedInstances): void 
 }
 
 /**
- * Derives the number of started listeners from the job's type. No recorded dump shows whether Zeebe's index counts a listener
- * when its job begins or when it ends.
+ * Derives the number of started listeners by matching the job's type. Zeebe's `index` alone is not enough, because it is unknown
+ * whether it counts a listener when its job begins or when it ends.
  */
 function startedListeners(
   listeners: readonly JobDefinition[],

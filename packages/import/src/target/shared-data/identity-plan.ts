@@ -105,8 +105,8 @@ export function planIdentity(
 }
 
 /**
- * Returns a mapping rule's id if the server has a rule of that id with another claim. Its memberships and permissions would go to
- * other people, so they are omitted with it.
+ * Returns a mapping rule's id if the server already has a rule with that id but another claim. The imported rule is then skipped
+ * with its memberships and permissions, because the server's rule would give them to other people.
  */
 function ruleWithOtherClaim(
   { type, value }: IdentityEntity,

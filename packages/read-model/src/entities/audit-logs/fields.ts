@@ -70,8 +70,8 @@ const ofToolCall = (value: string): string =>
   `(SELECT ${value} FROM auditedToolCalls WHERE entry = auditLog.key)`;
 
 /**
- * Returns a field for the key of an audited entity. It also searches the entries without an instance, because the entry of a
- * rejected command may lack it.
+ * Returns a search field for the key of an audited entity. A search covers the entries of the entity's process instance and also
+ * the entries without an instance, because the entry of a rejected command may not name one.
  */
 const ofEntity = (source: string, owner: string): Field =>
   referringKey(source, {
@@ -110,7 +110,7 @@ export const AUDIT_LOG_FIELDS = searchableOf('audit-logs', {
       'elementInstance',
       `${ownerIn('elementInstances')} UNION ALL SELECT key FROM processInstances WHERE key = ?1`,
     ),
-    // An entry about many jobs has their type as its entity key.
+    // An entry about many jobs has their job type as its entity key, so textual entity keys are not job keys.
     jobKey: ofEntity(
       `(CASE WHEN ${isAbout('JOB')} AND typeof(entityKey) <> 'text' THEN entityKey END)`,
       ownerIn('jobs'),

@@ -45,8 +45,8 @@ interface OpenEntry {
 const USER_TASK = AUDITED_ENTITIES.indexOf('USER_TASK');
 
 /**
- * The events that begin a client's change of a user task. The next set has the records that can precede the outcome of that
- * change.
+ * The events with which a client's change of a user task begins. `CONTINUES_TASK_CHANGE` lists the records that may come between
+ * such an event and the outcome of the change.
  */
 const BEGINS_TASK_CHANGE: ReadonlySet<string> = new Set(['ASSIGNING', 'CLAIMING', 'UPDATING', 'COMPLETING']);
 const CONTINUES_TASK_CHANGE: ReadonlySet<string> = new Set([
@@ -94,10 +94,10 @@ export class AuditLog {
     }
   }
 
-  /** Must be called for every record, before the record is applied to the other tables. */
+  /** Updates the audit log for a record. It must be called for every record, before the record is applied to the other tables. */
   apply(record: AnyRecord): void {
     const { recordType, sourceRecordPosition } = record;
-    // A follow-up command has the position of another command as its source.
+    // Only a command without a source position can begin an entry. Commands with one are the engine's own follow-up commands.
     if (recordType === 'COMMAND' && sourceRecordPosition <= 0) return this.#begin(record);
     if (this.#routine.size > 0) this.#endRoutine(record);
     if (record.valueType === 'USER_TASK' && recordType !== 'COMMAND_REJECTION') this.#resume(record);
@@ -129,8 +129,8 @@ export class AuditLog {
   }
 
   /**
-   * Forgets the routine worker commands that the log has passed, and audits one that was rejected for naming another tenant's
-   * entity.
+   * Forgets the routine commands of workers once their results have appeared in the log. Such a command gets an audit entry only
+   * if it was rejected for naming an entity of another tenant.
    */
   #endRoutine(record: AnyRecord): void {
     for (const [position, command] of this.#routine) {

@@ -29,8 +29,8 @@ export type Subject = Partial<AuditRow>;
 const DECISION = AUDITED_ENTITIES.indexOf('DECISION');
 
 /**
- * Returns the subject of a command's audit entry. It runs while the tables still show the entity that the command changes, and it
- * names nothing that belongs to another tenant.
+ * Returns the fields of a command's audit entry that say what the command concerns. Call it before the command's effects are
+ * projected, while the tables still have the entity. The result names nothing of another tenant.
  */
 export function subjectOfCommand(tables: Tables, command: AnyRecord): Subject {
   const { valueType, value, key, authorizedTenants } = command;

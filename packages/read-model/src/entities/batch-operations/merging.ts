@@ -31,8 +31,8 @@ export async function findBatchOperation(
 }
 
 /**
- * Searches batch operations across shards. A filter by state may match an operation in only one shard. The operation is returned
- * if its state in that shard is also its merged state.
+ * Searches batch operations across shards. Each shard has its own state for an operation, so a filter by state may match in some
+ * shards only. Such an operation is returned only if the state that matched is also its overall state.
  */
 export async function searchBatchOperations(shards: Shards, query: Query, access: Access): Promise<Page> {
   const matching = await Promise.all(shards.all.map((shard) => everyRow(shard, query.filter, access)));

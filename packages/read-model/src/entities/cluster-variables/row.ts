@@ -15,9 +15,9 @@ export interface ClusterVariableRow {
   readonly refersToSecrets: number;
 }
 
-/** A variable without metadata has no row. */
+/** The metadata of a cluster variable. A variable without metadata has no row. */
 export interface ClusterVariableMetadataRow {
   readonly key: number;
-  /** A JSON object. */
+  /** The variable's metadata, as a JSON object. */
   readonly metadata: string;
 }

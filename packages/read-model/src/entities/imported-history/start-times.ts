@@ -17,7 +17,7 @@ export function fillInStart(
   // An earlier time replaces the stored one, because release 1.0.0 stored the time of the import if the start was unknown.
   const replaces = (storedMs: number): boolean => startedMs > 0 && (storedMs === 0 || startedMs < storedMs);
   tables.changes.touch(instance.key, instance.definition);
-  // Start times are fixed columns, which an update does not write, so the whole row is put again.
+  // An ordinary update does not write the start time, so the whole row is stored again.
   if (key === instance.key && replaces(instance.startedMs)) {
     changeInstance(tables, instance, { startedMs });
     tables.processInstances.put(instance);

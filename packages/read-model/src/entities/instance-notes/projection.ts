@@ -9,7 +9,8 @@ import { type InstanceNoteRow, NoteKind } from './row.js';
 export function projectInstanceNotes(tables: Tables): Projector<never> {
   const signals = new Signals(tables);
   return {
-    // A timeout has to be noted before its event changes the row of the job.
+    // This hook runs before the other projections, because noting a timeout needs the job's row as it was before the TIMED_OUT
+    // event.
     everyRecord: (record) => {
       signals.apply(record);
       if (record.recordType !== 'EVENT') return;
@@ -20,9 +21,9 @@ export function projectInstanceNotes(tables: Tables): Projector<never> {
 }
 
 /**
- * Attributes event triggers to signals, because a PROCESS_EVENT record does not name its cause. A signal writes its triggers
- * consecutively, with only boundary events between them. Every trigger up to the next other element or message therefore belongs
- * to the signal.
+ * Determines which event triggers a signal has caused, because a PROCESS_EVENT record does not name its cause. A signal writes
+ * its triggers one after the other, with only records of boundary events between them. So all triggers belong to the signal until
+ * a record of another element or of a message appears.
  */
 class Signals {
   readonly #senders = new CommandSenders();
@@ -33,8 +34,8 @@ class Signals {
   readonly #commands = new Map<number, RecordOf<'SIGNAL'>>();
   #current: RecordOf<'SIGNAL'> | undefined;
   /**
-   * The triggers at the start of a batch whose command is unknown. If the projection has restarted after the command of a
-   * distributed signal, only the event that follows these triggers names the signal.
+   * The triggers at the start of a batch whose command the projection has not seen, because it restarted in between. They are
+   * kept until the next event shows whether a distributed signal caused them.
    */
   #firstTriggers: RecordOf<'PROCESS_EVENT'>[] | undefined;
   #source = 0;

@@ -6,7 +6,7 @@ export interface MessageTables {
   readonly messages: MessageRow;
 }
 
-/** Only a message with a business id has this row. */
+/** The business id of a message. A message without a business id has no row. */
 export interface MessageBusinessIdRow {
   readonly message: number;
   readonly businessId: string;
@@ -40,6 +40,7 @@ export const MESSAGES_TABLE: TableDescription<MessageRow> = {
     'publisher',
   ],
   changing: ['receivers'],
-  // A row with receivers is not cached, because the deletion of an instance changes the receivers directly in the file.
+  // A row is dropped from the cache once it has receivers. Deleting an instance changes the receivers directly in the database,
+  // so a cached row would become stale.
   isFinished: ({ receivers }) => receivers !== null,
 };

@@ -1,4 +1,7 @@
-/** The one rule for how a completed process instance has ended. Its events, the lists and "My requests" all apply it. */
+/**
+ * Determines the outcome of a completed process instance, which is the end event that it reached. The instance's events, the
+ * instance lists and "My requests" all use this rule.
+ */
 import { BPMN_ELEMENT_TYPES } from '@grevy/protocol';
 import { MAX_ELEMENTS_AFTER_OUTCOME } from '../../limits.js';
 import { COMPLETED } from '../../storage/states.js';
@@ -6,15 +9,18 @@ import { COMPLETED } from '../../storage/states.js';
 const typeOf = (name: (typeof BPMN_ELEMENT_TYPES)[number]) => BPMN_ELEMENT_TYPES.indexOf(name);
 const IS_REACHED_END = `type = ${typeOf('END_EVENT')} AND state = ${COMPLETED}`;
 
-/** Returns SQL for the last children of a scope. The index has them in key order, so SQLite can stop at the first match. */
+/**
+ * Returns SQL for the most recently created children of a scope, newest first. The index has that order, so SQLite can stop at
+ * the first match.
+ */
 const lastChildren = (instance: string, scope: string) => `
   SELECT key, type, state FROM elementInstances INDEXED BY elementInstancesByScope
   WHERE instance = ${instance} AND scope IS ${scope} ORDER BY key DESC LIMIT ${MAX_ELEMENTS_AFTER_OUTCOME}`;
 
 /**
- * Returns SQL for the key of the last end event of the process itself. The end event of an event sub-process is ordered by the
- * start of that sub-process. It therefore wins if the sub-process interrupted the main flow, and loses if the main flow went on
- * to its own end.
+ * Returns SQL for the key of the end event that is an instance's outcome: the last one reached at the top level of the process.
+ * An end event inside an event sub-process counts as reached when that sub-process started. It is thus the outcome if the
+ * sub-process interrupted the main flow, but not if the main flow ended later.
  */
 export const outcomeElement = (instance: string): string => `(
   SELECT outcome FROM (

@@ -1,6 +1,6 @@
 /**
- * The state SUSPENDED of process instances (ADR 221). The column `state` does not have it, so that the partial indexes of running
- * instances, retention and restoring treat a suspended instance like any other that runs.
+ * Derives the state SUSPENDED of process instances from a separate table (ADR 221). The column `state` stays ACTIVE, so that
+ * indexes, retention and restoring treat a suspended instance like any other running instance.
  */
 import type { Comparison } from '@grevy/api';
 import { PROCESS_INSTANCE_STATES } from '@grevy/api';
@@ -85,7 +85,10 @@ export const SUSPENDED_DATE = date(
   '(SELECT suspendedMs FROM suspendedInstances WHERE instance = processInstances.key)',
 );
 
-/** Restricts the search to the few suspended instances, unless an instance without a suspension date can meet the comparison. */
+/**
+ * Builds the condition for a filter on the suspension date, which needs to search only the few suspended instances. Returns
+ * undefined if the filter also matches instances that have no suspension date.
+ */
 export const suspendedDateCondition: LookUp = (database, comparison) => {
   if (matchesConstant(null, comparison)) return undefined;
   const { sql, parameters } = compare(database, date('suspendedMs'), 'suspendedDate', comparison);

@@ -18,7 +18,7 @@ export interface RestartLinkRow {
 }
 
 export interface InstanceRestartRow {
-  /** The position of the restart. All values that were written before it are copies from the source. */
+  /** The log position of the restart. Variable values that were written before it are copies from the original instance. */
   readonly since: number;
   readonly hasFirstVariables: number;
   /** A JSON list of `WrittenValue`; see `queries/restarts/repeated-values.ts`. */

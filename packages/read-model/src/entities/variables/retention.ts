@@ -47,7 +47,8 @@ export const VARIABLE_RETENTION: TableRules<VariableTables> = {
     isCheckedInParts: true,
     retentionMs: 0,
   },
-  // The row of a removed caller stays until the last of its called instances is removed.
+  // A row stands for a calling instance whose history was removed. It stays until the last instance that it has called is removed
+  // too.
   removedCallers: {
     partition: partitionOf('instance'),
     expired: `NOT EXISTS (SELECT 1 FROM processInstances i WHERE i.root = removedCallers.root)

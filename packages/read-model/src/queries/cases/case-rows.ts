@@ -26,7 +26,10 @@ interface SubjectRow {
 }
 
 export interface CaseRow extends SubjectRow, CaseSources {
-  /** The local variable with the display name: the user task's own, or the first one in a process instance. */
+  /**
+   * The local variable that may give the case its display name. For a user task it is the task's own variable, and for a process
+   * instance the first such local variable.
+   */
   readonly localVariables: readonly CaseVariable[];
 }
 

@@ -58,10 +58,12 @@ export function variablesOf(database: Database, events: readonly WritesOfEvent[]
       }));
       if (last === undefined) continue;
       const current = isRemoved ? { name: last.name, value: JSON_NULL, isTruncated: false } : last;
-      // The former value is the second-newest row. For a removal that wrote no value, it is the newest row.
+      // The former value is the second-newest row, because the newest is the value that this event wrote. If a removal wrote no
+      // row, the newest row is the former value.
       const earlier = rows[0]?.since === since ? beforeLast : last;
       omitted -= 1;
-      // A BPMN event keeps a local copy of each value that it propagates. That copy is not listed a second time.
+      // A catch event stores each value of its payload twice: as a local variable, and in an enclosing scope. The local copy is
+      // not listed.
       const isSame = ({ name, value }: FoundVariable) => name === current.name && value === current.value;
       if (!isByHand && !isRemoved && scope !== null && listed.some(isSame)) continue;
       const former = isByHand ? (earlier ?? null) : null;

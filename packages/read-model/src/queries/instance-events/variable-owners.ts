@@ -64,15 +64,15 @@ const WORK = `SELECT elementInstance, state = ${JOB_STATES.indexOf('ERROR_THROWN
   UNION ALL SELECT elementInstance, 0 FROM userTasks WHERE key = ?1`;
 
 /**
- * Selects the audit entries that own values. A variable's entry has the position of its value, and a modification's entry
- * precedes its values.
+ * Selects the audit entries of the operations that wrote variable values. The entry for setting a variable has the same log
+ * position as the value. The entry for a process instance modification comes before the values that it wrote.
  */
 const ENTRIES = `SELECT key, instance, ${IS_VARIABLE_ENTRY} AS isVariable FROM audit
   WHERE ${SUCCEEDED} AND (${IS_VARIABLE_ENTRY} OR ${isOperation('MODIFY')} AND description IS NULL) ORDER BY key`;
 
 /**
- * Selects the catch event that ended next after a write. Before 1.6, values did not name their writer, so a signal's values are
- * assigned to that event.
+ * Selects the first catch event to end among those that were active when a value was written. Before 1.6, values did not record
+ * their writer, so this event is taken as the writer of a signal's values.
  */
 const CATCH_EVENT = `SELECT key FROM elementInstances WHERE instance = ?1 AND since < ?2 AND until > ?2
   AND ${isType('START_EVENT', 'BOUNDARY_EVENT', 'INTERMEDIATE_CATCH_EVENT')} ORDER BY until LIMIT 1`;
@@ -135,8 +135,8 @@ export class VariableOwners {
   }
 
   /**
-   * Returns a function that assigns a restart's copied values to their event, and must be called in the order of the values. The
-   * start event gets the values that the instance continues with.
+   * Returns a function that finds the event for a value that a restart has copied into the instance. Values that the restart
+   * replaced at once share a separate event, and the others belong to the instance's start. Call the function in log order.
    */
   #copiesOf({ key: instance }: TreeInstance): (write: WriteRow) => Owner | undefined {
     const restart = restartOf(this.database, instance);
@@ -168,7 +168,8 @@ export class VariableOwners {
         ? undefined
         : this.database.prepare<{ elementInstance: number; hasThrown: number }>(WORK).get(job);
     const task = this.#element(work?.elementInstance);
-    // The catch event writes the variables of a worker's error.
+    // If a worker has thrown a BPMN error, its variables are written by the catch event, but they are attributed to the worker's
+    // task.
     const isOfError = work?.hasThrown === 1 && isOfType(writer, 'BOUNDARY_EVENT', 'START_EVENT');
     const element = task?.instance === instance.key && (writer === undefined || isOfError) ? task : writer;
 
@@ -196,8 +197,8 @@ export class VariableOwners {
   }
 
   /**
-   * Returns the element that has written a value, unless it ended before the write. That can happen because an older release
-   * overwrites a value without updating its writer.
+   * Returns the element that has written a value. Returns undefined if the recorded writer had already ended by then, which
+   * happens when an older release overwrites a value without updating its writer.
    */
   #writerOf(write: WriteRow, instance: number): Element | undefined {
     const { writer, since } = write;
@@ -235,8 +236,8 @@ export class VariableOwners {
   }
 
   /**
-   * Returns the first audit entry of the command that wrote a value, which represents the event. The entries of one command's
-   * variables have consecutive keys.
+   * Returns the key of the audit entry that stands for the command which wrote a value. If the command has one entry per
+   * variable, these have consecutive keys, and the first is returned.
    */
   #entryOf(position: number, instance: number): number | undefined {
     const { sql, parameters } = this.tree.tables;

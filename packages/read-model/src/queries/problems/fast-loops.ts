@@ -39,8 +39,8 @@ const CANDIDATES = `SELECT DISTINCT instance, scope, element FROM (
     SELECT 1 FROM elementInstances s WHERE s.key = n.scope AND s.type IN (${typesOf('MULTI_INSTANCE_BODY', 'AD_HOC_SUB_PROCESS')}))`;
 
 /**
- * Selects the element instance with which the candidate `c` began its last `FAST_LOOP.rounds` rounds, or null if it has had
- * fewer.
+ * Selects the element instance with which the loop candidate `c` began its last `FAST_LOOP.rounds` iterations, or null if it has
+ * had fewer iterations.
  */
 const FIRST_ROUND = `SELECT key FROM (
     SELECT key, element FROM elementInstances INDEXED BY elementInstancesByScope WHERE instance = c.instance AND scope IS c.scope
@@ -48,8 +48,8 @@ const FIRST_ROUND = `SELECT key FROM (
   WHERE element = c.element ORDER BY key DESC LIMIT 1 OFFSET ${FAST_LOOP.rounds - 1}`;
 
 /**
- * Counts the waits in the scopes. Elements that took no time are left out, because a link event has the same element type as a
- * timer.
+ * Returns SQL that counts the catch events, event-based gateways and user tasks that have waited in the scopes. Elements that
+ * took no time are left out, because a link event is a catch event too but never waits.
  */
 const waitsIn = (scopes: string) => `(SELECT count(*) FROM elementInstances INDEXED BY elementInstancesByScope
   WHERE instance = f.instance AND ${scopes} AND type IN (${typesOf('INTERMEDIATE_CATCH_EVENT', 'EVENT_BASED_GATEWAY', 'USER_TASK')})

@@ -14,7 +14,9 @@ export interface LateJobsQuery extends Pick<ProblemGroupsQuery, 'limit'> {
  */
 export interface LateJobs extends JobGroup {
   readonly newestMs: number;
-  /** An upper bound of the worker's timeout, from the jobs that were activated again. */
+  /**
+   * An upper bound for the job timeout that the worker requests, derived from the jobs that were activated again after a timeout.
+   */
   readonly timeoutMs: number | null;
   /** When the last of the late jobs was completed. */
   readonly lastEndedMs: number;

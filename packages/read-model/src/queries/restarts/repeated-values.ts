@@ -1,7 +1,7 @@
 /**
- * Masking recognizes a copy by the value that it repeats (ADR 149), but a restarted instance lacks the former values and ended
- * scopes of its source. The instance is therefore given the strings and numbers that its copies repeat, each with its variable
- * and field names. This happens regardless of the masks, because they differ between callers and can change later.
+ * Keeps masking effective after a restart. Masking hides a text if it repeats a value that a masked variable of the instance has
+ * had (ADR 149), but a restarted instance lacks the earlier values of the original. So it is given the strings and numbers that
+ * occur again in its own variables. This is done for all variables, because masks can differ and change.
  */
 import { append, groupBy } from '@grevy/protocol/group-by';
 import { type WrittenValue, writtenValuesOf } from '../../entities/variables/written-values.js';
@@ -13,7 +13,8 @@ import { TERMINATED } from '../../storage/states.js';
 type Copy = Pick<WrittenValue, 'name' | 'value'>;
 
 /**
- * Returns the source's values that the new instance repeats, as a JSON list of `WrittenValue`.
+ * For a restart, returns the earlier variable values of the original instance that occur again in the new instance, so that
+ * masking still recognizes them. The result is a JSON list of `WrittenValue`.
  * @param texts the texts that the new instance gets besides its variables
  */
 export function repeatedValuesOf(
@@ -38,7 +39,8 @@ export function repeatedValuesOf(
     for (const prefix of finder.prefixesIn(text)) repeated.add(prefix);
 
   const partsOf = ({ value }: Copy) => [
-    // Keep a copied object or list whole too, because masking recognizes it even if its values are too short.
+    // A copied object or list is also kept as a whole, because masking can recognize the whole even if each value in it is too
+    // short to be masked.
     ...(isStructure(value) && copied.has(value) ? [value] : []),
     ...leavesOf(value, (scalar) => repeated.has(prefixOf(scalar))),
   ];
@@ -60,8 +62,8 @@ export function repeatedValuesOf(
 }
 
 /**
- * Yields each wanted string or number, wrapped in the objects and lists that lead to it. The many versions of a variable share
- * most of these leaves.
+ * Yields each wanted string or number as its own JSON text, inside the objects and lists that lead to it. For example,
+ * `{"a":1,"b":[2]}` gives `{"a":1}` and `{"b":[2]}`. The versions of a variable have most of these texts in common.
  */
 function* leavesOf(json: string, isWanted: (scalar: string) => boolean): Generator<string> {
   const fields: (string | undefined)[] = [];

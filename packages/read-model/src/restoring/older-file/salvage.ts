@@ -130,7 +130,8 @@ function copyTable(damaged: Database, database: Database, table: string): boolea
   if (forReadableRows(damaged, table, insert)) return true;
   const numbered = NUMBERED_TABLES[table];
   if (numbered === undefined) return false;
-  // Losing one page of a dictionary would lose all rows that refer to it. The unique index has a second copy of the ids.
+  // Other tables refer to this table's ids, so one lost page would make many rows unusable. Recover the ids from the unique
+  // index, which has a second copy.
   const uniqueKey = numbered.uniqueKey.join(', ');
   try {
     insert(

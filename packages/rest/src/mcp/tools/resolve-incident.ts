@@ -1,4 +1,7 @@
-/** The tool `resolveIncident`, which first corrects variables, and gives a job without retries a new one (spec 33 §4). */
+/**
+ * The MCP tool `resolveIncident` (spec 33 §4). Before it resolves the incident, it applies any variable corrections, and gives
+ * the job one retry if it has none left.
+ */
 import type { CorrectionPreview, Incident } from '@grevy/api';
 import { isOutOfRetries } from '@grevy/api/plain-words';
 import { jsonString, type JsonText } from '@grevy/protocol';
@@ -52,8 +55,8 @@ export const resolveIncident: RunTool = async (resolution, all, call) => {
 };
 
 /**
- * Applies the correction. Only edits request a report, because a cluster that is being upgraded to 1.6 cannot give one for the
- * older arguments.
+ * Applies the correction. A report of the changes is requested only if the argument `edits` is given. The other arguments must
+ * also work during an upgrade to 1.6, when the cluster cannot provide reports yet.
  */
 async function correct(given: ToolArguments, call: Call): Promise<object | undefined> {
   if (!given.has('edits')) {

@@ -45,7 +45,8 @@ export function answersOperation(operations: readonly Operation[]): Operation {
         questions.map((query) => responseTo(query, router, batched)),
         runtime,
       );
-      // A late query keeps running only as long as the page's separate request could take its result from the cache.
+      // The page repeats a query that was too slow as a separate request, which can take the result from the response cache. The
+      // query therefore keeps running for the cache's lifetime, and is aborted after that.
       if (answers.includes(ASK_ALONE)) runtime.after(RESPONSE_CACHE_MS, () => wanted.abort());
       return { answers };
     },
@@ -83,7 +84,7 @@ async function responseTo(
     return response === undefined ? ASK_ALONE : { status: 200, answer: new JsonPart(textOf(response)) };
   } catch (error) {
     const { status, message } = problemOf(error);
-    // A server error is reported and logged when the client repeats the query separately.
+    // After a server error, the client is told to repeat this query as a separate request, which then reports and logs the error.
     return status >= 500 ? ASK_ALONE : { status, detail: message };
   }
 }

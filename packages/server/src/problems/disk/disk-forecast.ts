@@ -17,7 +17,8 @@ const TRENDS = [
 ] as const;
 
 /**
- * The number of periods in which growth must occur to count as lasting. A bulk load shorter than a period shows in at most two.
+ * The number of periods in which the data must have grown for the growth to count as lasting. A one-time bulk load that is
+ * shorter than a period affects at most two.
  */
 const LASTING_PERIODS = 3;
 
@@ -55,8 +56,8 @@ function growthsOf(bytes: Series, end: number, periodHours: number, periods: num
 }
 
 /**
- * Returns the growth rate that at least `LASTING_PERIODS` periods have reached. It is capped at the mean of all periods, so that
- * quiet weekends and freed space count too.
+ * Returns the highest growth rate that at least `LASTING_PERIODS` periods have reached. It is capped at the mean of all periods,
+ * so that quiet weekends and freed space lower the forecast.
  */
 function lastingRate(growths: readonly number[]): number {
   const repeated = growths.toSorted((one, other) => other - one)[LASTING_PERIODS - 1] ?? 0;

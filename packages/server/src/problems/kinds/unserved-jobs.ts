@@ -35,8 +35,8 @@ function unservedAmong(queues: readonly JobQueue[], known: readonly SurveyedWork
   const present = [
     ...new Set([...known.filter(({ isPolling, isStream }) => isStream ?? isPolling), ...holders.flat()]),
   ];
-  // The result is uncertain if a worker that holds jobs is unknown. A restarted gateway does not know the tenants and permissions
-  // of a worker that has been too busy to poll since.
+  // The finding is uncertain if jobs are held by a worker that no gateway knows. This happens after a gateway's restart, until
+  // the busy worker polls again and so reveals its tenants and permissions.
   const isUncertain = holders.some((candidates) => candidates.length === 0);
   const busyProcesses = new Set(held.map(processOf));
   const waiting = queues.filter((jobs) => !busyProcesses.has(processOf(jobs)));

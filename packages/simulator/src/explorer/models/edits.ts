@@ -66,8 +66,8 @@ function addWaitingTask(drawing: Drawing, scope: ModelElement, attributes: Attri
 }
 
 /**
- * Adds a path from `first` through a task to an end. If the path can run repeatedly, the task is a brake: a service task that
- * keeps it from looping on its own.
+ * Adds a path from `first` through a task to an end. If the path can run repeatedly, the task is always a service task, so that
+ * the process cannot loop without a worker.
  */
 export function addPath(drawing: Drawing, first: ModelElement, isRepeatable = false): void {
   const { graph } = drawing;

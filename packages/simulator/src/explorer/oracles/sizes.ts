@@ -9,7 +9,10 @@ import { FAILURES } from './errors.js';
 
 export function sizesOracle(product: Product): Oracle {
   let checkedRecords = 0;
-  /** Checks the new records. `failed` has the records of the current request if its client got an error. */
+  /**
+   * Checks the records that were written since the last check. `failed` holds the records of the current request if its client
+   * got an error, and is empty otherwise.
+   */
   const check = (failed: readonly AnyRecord[]): void => {
     const records = product.records.slice(checkedRecords);
     checkedRecords = product.records.length;

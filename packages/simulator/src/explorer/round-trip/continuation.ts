@@ -1,6 +1,6 @@
 /**
- * Continues a partition and its imported twin side by side. Both process the commands that the source's log has after the import,
- * with the same times and key counter, so no race between partitions can make their records differ.
+ * Runs a partition and the partition that was imported from it side by side, to compare their records. Both process the source's
+ * later commands with the same times and key counter, so timing cannot cause a difference.
  */
 import { Engine, type EngineEnvironment, type EngineState, NO_JOB_STREAMS } from '@grevy/engine';
 import { type AnyRecord, LATEST_RECORD_FORMAT, recordToJsonIn } from '@grevy/protocol';
@@ -9,8 +9,8 @@ import { Violation } from '../oracle.js';
 import { compareStates } from './compared-tables.js';
 
 /**
- * The value types whose commands are skipped: a later export, and the copy for an added partition, which contains the keys of
- * cluster variables.
+ * The value types whose commands are not replayed on both sides: IMPORT, for a later export, and SCALE, whose copy for an added
+ * partition contains the keys of cluster variables.
  */
 const UNFOLLOWED: readonly string[] = ['IMPORT', 'SCALE'];
 

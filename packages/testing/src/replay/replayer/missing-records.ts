@@ -55,8 +55,8 @@ export function checkMigration({ events }: RecordedBatch): void {
 }
 
 /**
- * Returns the value types of the inputs that could have started a batch with this event, and that no other record of the instance
- * would reveal.
+ * For a batch that begins with this event, returns the value types of the client requests that could have caused it. If the
+ * source does not export those types, no other record reveals such a request.
  */
 export function hiddenCausesOf({ valueType }: AnyRecord): readonly ValueType[] {
   return valueType === 'VARIABLE'

@@ -15,7 +15,7 @@ import { Domain } from './domain.js';
 import { ExpressionReader } from './expression-reader.js';
 import { sampleOf, sampleText } from './sample.js';
 
-/** form-js gives these names a meaning of its own. */
+/** The names that form-js predefines in expressions. */
 const CONTEXT_NAMES: ReadonlySet<string> = new Set(['this', 'parent', 'i', '_this_', '_parent_', '_i_']);
 const TEMPLATES = ['label', 'description', 'text', 'content', 'alt', 'dateLabel', 'timeLabel'];
 const LIMITS = ['validate.min', 'validate.max', 'validate.minLength', 'validate.maxLength'];

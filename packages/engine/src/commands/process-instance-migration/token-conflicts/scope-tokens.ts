@@ -1,4 +1,7 @@
-/** The tokens of each scope instance of a migration, as nodes of the source and of the target. */
+/**
+ * Groups the tokens of a migrated instance by scope instance, and locates them in the graphs of the source and the target
+ * process.
+ */
 import type { Key } from '@grevy/protocol';
 import type { ExecutableElement } from '../../../elements/element.js';
 import type { ElementPlan } from '../element-plan.js';

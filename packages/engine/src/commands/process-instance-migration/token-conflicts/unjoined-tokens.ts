@@ -3,7 +3,7 @@ import { isInFlow, type ScopeTokens, waitsAtJoin } from './scope-tokens.js';
 import { closure, type TokenNode } from './token-node.js';
 
 export interface UnjoinedTokens {
-  /** The two tokens. If one lies ahead on the other's path, it comes second. */
+  /** The two tokens. If the sequence flows lead from one token to the other, the upstream token is first. */
   readonly pair: readonly [TokenNode, TokenNode];
   readonly isInARow: boolean;
   /** The steps that both tokens would run, the nearest first. */
@@ -26,8 +26,8 @@ export function* unjoinedTokens({ source, target, sourceIds }: ScopeTokens): Gen
 }
 
 /**
- * Whether both tokens can exist in the target although their nodes are not concurrent. That is so if an event triggers twice, or
- * if a modification has left a token at a join (spec 10 §2.5).
+ * Whether the target process could have both tokens at once although they are not on parallel branches. That is so if an event
+ * can trigger twice, or if a modification has left a token at a join (spec 10 §2.5).
  */
 function mayMeetAnyway(one: TokenNode, other: TokenNode): boolean {
   return (one.isRepeatable && other.isRepeatable) || waitsAtJoin(one) || waitsAtJoin(other);

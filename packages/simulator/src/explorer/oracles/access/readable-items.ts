@@ -68,8 +68,8 @@ function readsPartOfInstance(field: string): ItemRule {
   return (item, rights, entities) => {
     const entity = entities.get(textOf(item['processInstanceKey'])) ?? entities.get(textOf(item[field]));
     if (entity !== undefined && !rights.hasTenant(entity.tenantId)) return false;
-    // The result of a look-up by key names no process, but follows the rule of searches: an item that ended before a migration
-    // stays with the former process.
+    // An item that was looked up by key names no process. As in searches, it belongs to the instance's former process if it ended
+    // before a migration.
     const former = 'kind' in item ? entities.formerProcessOf(textOf(item['key'])) : undefined;
     return rights.onProcess(READ, textOf(item['processDefinitionId'] ?? former ?? entity?.resourceId));
   };
@@ -124,8 +124,8 @@ function peopleOf({ assignee, candidateUsers, candidateGroups }: JsonObject): Ta
 }
 
 /**
- * Whether the caller may read a group of audit entries. The group names neither a category nor tasks, so any permission that
- * could show one of its entries is enough.
+ * Whether the caller may read a group of audit entries. The response does not say which categories or tasks the entries concern,
+ * so the oracle accepts any permission that could make one of the entries readable.
  */
 function readsAuditGroup(group: JsonObject, rights: Rights): boolean {
   const processId = textOf(group['processDefinitionId']);

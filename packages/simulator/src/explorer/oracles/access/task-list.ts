@@ -25,8 +25,8 @@ const START: Allowed = [
 const COMPLETION: Allowed = [/^(userTaskKey|jobKey|variables|keptValues|result)$/, onPeople(completes)];
 
 /**
- * The fields and the further check of each task list operation. A start may not have variables, because no generated model has a
- * start form.
+ * For each operation of the task list, the request fields that it may have, and an additional check. Starting a process with
+ * variables is not allowed, because no generated model has a start form.
  */
 const ALLOWED: Readonly<Record<string, Allowed>> = {
   'POST /process-instances': START,
@@ -90,8 +90,8 @@ function onPeople(judge: (people: TaskPeople, context: Context) => Verdict): Jud
 }
 
 /**
- * Whether the task list could send this completion. It is undecided if there are variables or a result, or if the task is
- * unassigned, because that depends on the form and the listeners.
+ * Whether the task list could have sent this completion. Returns undefined if the task is unassigned or the request has variables
+ * or a result, because the answer then depends on the form and the listeners.
  */
 function completes({ assignee }: TaskPeople, { rights, fields }: Context): Verdict {
   if (![rights.username, ''].includes(assignee)) return false;

@@ -1,6 +1,7 @@
 /**
- * Checks that after an unforced correction, a loop processes each row of the corrected list exactly once, except for new rows
- * that the report names. Different ways of expressing the same change must have the same outcome (spec 13 §9.7).
+ * Checks corrections of the list over which a multi-instance loop runs (spec 13 §9.7). Unless the correction is forced, the loop
+ * must process each item of the corrected list exactly once, except for new items that the correction's report names. Different
+ * ways of expressing the same change must have the same outcome.
  */
 import { isDeepStrictEqual } from 'node:util';
 import { deploymentRequest } from '../../deployment-request.js';
@@ -12,7 +13,7 @@ import { type DrawnLoop, drawLoop, type Wording } from './drawn-loop.js';
 
 export interface LoopOutcome {
   readonly isAccepted: boolean;
-  /** The rows that the jobs have got, in the order of their completion. */
+  /** The list items that the jobs have received, in the order in which the jobs were completed. */
   readonly processed: readonly Item[];
   /** The list that the step after the loop gets. Undefined if that step is never reached. */
   readonly list: Json | undefined;
@@ -61,8 +62,8 @@ export function faultIn(
     if (length > 1) return 'no row is processed twice';
     if (length === 0 && (present.some((row) => row.id === id) || !isNamed)) return 'no row is skipped';
   }
-  // Old values are acceptable if the report names them: copies that were not refreshed, and an item whose rank was changed both
-  // earlier and by the request.
+  // An item may be processed with its old values if the correction's report says so. That applies to mapped copies that were not
+  // recomputed, and to an item whose rank was changed both earlier and by this request.
   const keepsValues = kept.some(
     ({ kind, isRefreshable }) =>
       isRefreshable === true || (kind === 'COPY' && drawn.rerankedRows !== undefined),
@@ -142,7 +143,7 @@ class RunningLoop {
   ): Promise<readonly Item[] | undefined> {
     const body = { ...wording, refreshCopies: this.drawn.refreshesCopies };
     const [incidentKey = '', ...otherIncidentKeys] = incidents.map((each) => textIn(each['incidentKey']));
-    // As in `grevy set-variables`, the called instances that a search finds are edited before their caller.
+    // If the loop is in a called process, the called instances are edited before their caller, as `grevy set-variables` does.
     const keys = this.drawn.isLoopCalled ? (await this.#runningInstances()).toReversed() : [caseKey];
     const requests: readonly Pick<RestRequest, 'operation' | 'path' | 'body'>[] = this.drawn.setsVariables
       ? keys.map((elementInstanceKey) => ({
@@ -199,7 +200,9 @@ class RunningLoop {
   }
 }
 
-/** Returns the row that a job has processed. If the task has an input mapping, the IBAN comes from the mapped variable `to`. */
+/**
+ * Returns the list item that a job has processed. If the task has an input mapping, the IBAN comes from the mapped variable `to`.
+ */
 function rowIn({ item, to }: Item): Item {
   return { id: itemIn(item)['id'] ?? null, iban: to ?? itemIn(item)['iban'] ?? null };
 }

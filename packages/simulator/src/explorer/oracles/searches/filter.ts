@@ -36,8 +36,8 @@ export function meetsEach(field: string): Condition {
 }
 
 /**
- * Returns conditions for filter fields that must all be met by a single entity in the item's list `related`. If all comparisons
- * are negations, every entity has to meet them instead (spec 20 §5).
+ * Returns the conditions for filter fields that refer to the entities in an item's list `related`. An item matches if one entity
+ * meets all of these fields. If every comparison is a negation, all entities must meet them (spec 20 §5).
  * @param qualifier a field whose comparisons never count as negations
  */
 export function onOneOf(

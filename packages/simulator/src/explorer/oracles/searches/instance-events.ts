@@ -91,8 +91,8 @@ function isSupported(event: Item, history: History): boolean {
     signalName === null ||
     (scopes.some(({ value }) => value.elementId === elementId && value.bpmnEventType === 'SIGNAL') &&
       history.eventsOf('SIGNAL').some(({ value }) => value.signalName === signalName));
-  // Whether a terminated event has thrown is unknown only if its model was deleted, because the explorer leaves no gaps in the
-  // history.
+  // The product needs the model or an unbroken history to tell whether a terminated throw event has thrown. The explorer leaves
+  // no gaps in the history, so the outcome may be unknown only if the model was deleted.
   const mayHaveThrown = (scope: Scope) =>
     scope.state === 'TERMINATED' &&
     /END_EVENT|THROW_EVENT/.test(scope.value.bpmnElementType) &&
@@ -186,8 +186,8 @@ function wasSent(
 }
 
 /**
- * Checks that the events list each variable change once. Only changes in the root scope are counted exactly, because an event
- * merges a local copy with the value that it propagates.
+ * Checks that the events list each variable change once. Only changes in the root scope are counted exactly, because a local
+ * change is not listed separately if the same value is also written to an enclosing scope.
  */
 function checkVariables(
   query: Query,
@@ -197,7 +197,7 @@ function checkVariables(
   if (events.some(({ omittedVariables }) => omittedVariables !== 0)) return;
   const commandOf = ({ key, sourceRecordPosition }: RecordOf<'VARIABLE'>) => `${key} ${sourceRecordPosition}`;
   const removals = new Set(records.filter(({ intent }) => intent === 'DELETED').map(commandOf));
-  // The update that precedes a variable's removal does not count as a separate change.
+  // Removing a variable may write an update and a deletion for the same command. Only the deletion counts as a change.
   const changes = records.filter(
     (record) =>
       record.intent === 'DELETED' ||
@@ -247,7 +247,8 @@ function checkCounts(query: Query, events: readonly Item[], instance: string, hi
   const steps = recordsOf(history, 'PROCESS_INSTANCE', instance);
   const caught = steps.filter(({ key, intent, value, position }) => {
     if (intent !== 'ELEMENT_COMPLETED' || value.bpmnEventType !== 'SIGNAL') return false;
-    // A trigger activates a start event or a boundary event, so a trigger after the activation belongs to another token.
+    // An intermediate catch event is triggered while it waits. A start or boundary event is triggered before its activation, so
+    // any later trigger belongs to another token.
     const waits = value.bpmnElementType === 'INTERMEDIATE_CATCH_EVENT';
     const before = waits ? position : (steps.find((each) => each.key === key)?.position ?? position);
     return (

@@ -83,8 +83,8 @@ async function checkHistory(request: Item, inspection: Inspection): Promise<void
   expectFields(query, fields, request);
   const { timeline, submitted } = itemIn(shown);
   const endDates = new Set(itemsOf(ELEMENT_INSTANCES, history).map(({ endDate }) => endDate));
-  // Task completion dates are allowed too, because a user task ends before its element if an end listener or an incident
-  // intervenes.
+  // The timeline may also show the completion date of a user task. That is earlier than the end of its element if an end listener
+  // or an incident delays the element.
   for (const { completionDate } of itemsOf(USER_TASKS, history)) endDates.add(completionDate);
   if (shown === null || !itemsIn(timeline).every(({ endDate }) => endDates.has(endDate)))
     throw violation(query, 'has a wrong timeline', shown);

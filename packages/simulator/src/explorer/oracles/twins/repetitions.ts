@@ -73,8 +73,8 @@ function isStuckAtListener(records: readonly AnyRecord[]): boolean {
 }
 
 /**
- * Whether a cancellation is blocked by a listener's incident. That incident may predate the cancellation, if an event has
- * interrupted its element.
+ * Whether a cancellation is blocked by the incident of a listener. The incident may be older than the cancellation, because an
+ * interrupting event can already have begun to terminate the element.
  */
 function cancelsStuckInstance(records: readonly AnyRecord[], product: Product): boolean {
   const cancel = records.find(

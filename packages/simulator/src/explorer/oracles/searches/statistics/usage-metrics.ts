@@ -21,8 +21,8 @@ export const usageMetrics: Check = async (operation, inspection) => {
 };
 
 /**
- * Generates a period. It may begin within an hour only while no history was deleted, because usage is otherwise only known by
- * whole hours.
+ * Generates a period to query. It starts on a whole hour once any history has been deleted, because the product then knows usage
+ * only per hour.
  */
 function drawPeriod(usages: readonly Item[], inspection: Inspection): readonly [number, number] {
   const { from, to } = drawHours(inspection).query;
