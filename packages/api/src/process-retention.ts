@@ -13,8 +13,8 @@ export function longerRetention(oneMs: number | null, otherMs: number | null): n
 }
 
 /**
- * Returns a function that gives the retention of a process. An entry whose ID is spelled differently may not mean that process,
- * so it can lengthen the retention but never shorten it.
+ * Returns a function that gives the retention of a process. An entry also applies if its process ID differs only in case or
+ * punctuation. Such an entry may be meant for another process, so it can only lengthen the retention.
  */
 export function retentionByProcess(
   defaultMs: number | null,

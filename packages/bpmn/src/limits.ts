@@ -1,9 +1,11 @@
 /** Every limit of the BPMN package, with the message that is reported when it is reached. */
 
 export const BPMN_LIMITS = {
-  /** The longest expression that the warnings evaluate as a constant. */
+  /** The check for warnings evaluates constant expressions only up to this length. */
   maxJudgedConstantLength: 1_000,
-  /** The most evaluation steps for each character of an expression that the warnings evaluate as a constant. */
+  /**
+   * The check for warnings evaluates constant expressions. This is its budget of evaluation steps per character of an expression.
+   */
   constantStepsPerCharacter: 100,
   /** The longest FEEL text that the mappings of one element may generate. Nested output targets double the text at each level. */
   maxMappingLength: 1_000_000,
@@ -62,7 +64,7 @@ export const DATA_FLOW_LIMITS = {
   maxShapeDepth: 20,
   /** The longest name for which similar names are searched. */
   maxComparedNameLength: 64,
-  /** The most names under one key of the index of similar names. */
+  /** The most names that one bucket of the index holds, in the search for a similarly spelled name. */
   maxNamesPerKey: 8,
   /**
    * The most combinations of values that one search tries, to prove that a flow is never taken or that two conditions overlap.

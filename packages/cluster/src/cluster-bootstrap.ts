@@ -99,7 +99,8 @@ export function deletePartialImport(
     const withoutNote: number[] = [];
     for (let partitionId = 1; partitionId <= partitionsCount; partitionId++) {
       const { stream, subject } = bootstrapRecordOf(clusterName, partitionId);
-      // A "not found" response is unreliable, so streams are deleted only if one is seen to exist without the bootstrap record.
+      // A "not found" response is unreliable. So a partition's streams are deleted only if its stream is seen to exist, and to
+      // lack the bootstrap record.
       if (!(await exists(stream))) continue;
       if ((await readNote(connection, stream, subject)) !== undefined) throw clusterExistsError(settings);
       withoutNote.push(partitionId);

@@ -51,8 +51,9 @@ export const KAFKA_CONSUMER: InboundConnector<typeof INPUTS> = {
 };
 
 /**
- * Stops the library from resetting an offset that is out of range, for which it has neither a setting nor an event. It logs a
- * line first, so throwing from the logger ends the consumer before the reset. `StartOffsets` decides at the next start.
+ * Stops the Kafka library from resetting an offset that is out of range. The library has no setting or event for that, but it
+ * logs a line just before. Throwing from the logger therefore ends the consumer in time, and `StartOffsets` chooses the offset at
+ * the next start.
  */
 function preventOffsetReset(message: string): void {
   if (message.startsWith('Offset out of range, resetting'))

@@ -44,7 +44,7 @@ export class FilledRow {
     this.scope = scope;
     return [...this.fields.values()].flatMap((field) => {
       const instance = (field.instance = scope.instanceOf(field.opened.binding));
-      // A hidden list keeps the rows of its variable, because changes to a hidden list are not sent.
+      // The rows of a hidden list stay as they are in its variable, because changes to a hidden list are not sent.
       if (field.isHidden) return [field];
       const inner = field.rows.flatMap((row, index) =>
         row.moveTo(instance.rowOf(row.opened.variables, index)),

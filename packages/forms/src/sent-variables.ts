@@ -26,8 +26,9 @@ export class HiddenPartSent extends Error {}
 
 interface Patch {
   /**
-   * Whether the patch is a real change. It is false for untouched fields that are empty or unchanged. Such fields are added to an
-   * existing variable only if it changes anyway, and never replace a value of another kind.
+   * Whether the patch really changes a value. It is false for a field that the person has not touched, and that is empty or
+   * unchanged. Such a field is written into an existing variable only if another field changes that variable too. It never
+   * replaces a value of another type.
    */
   readonly isChange: boolean;
   applyTo(value: Value): FeelValue;

@@ -39,8 +39,8 @@ export interface GatewaySettings {
   /** The timeout for evaluating an expression that a caller sends. It is converted into a step budget, as in the engine. */
   readonly expressionTimeoutMs?: number | undefined;
   /**
-   * The variable names that the REST API masks. gRPC does not mask them, but also treats the value `"(hidden)"` as a placeholder
-   * that keeps the stored value or is rejected.
+   * The names of the variables whose values the REST API masks as `"(hidden)"`. gRPC returns their real values. If a gRPC client
+   * sends `"(hidden)"` for one of them, the stored value is kept or the request is rejected, as over REST.
    */
   readonly hiddenNames?: readonly string[] | undefined;
   /** Whether any variable may be masked. It is for an embedding program that does not supply `hiddenNames`. */

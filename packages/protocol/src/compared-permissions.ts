@@ -72,8 +72,8 @@ const COMPARED_PERMISSIONS: Readonly<Partial<Record<ValueType, Compared>>> = {
 };
 
 /**
- * Caches the last senders for each permissions object. That object is a stable key, because a gateway resolves a caller's
- * permissions once for each version of the identity data.
+ * Caches the sender objects that were last built for each permissions object. The cache is effective because a gateway reuses a
+ * caller's permissions object until the identity data changes.
  */
 const lastSendersOf = memoize<
   GrantedPermissions,

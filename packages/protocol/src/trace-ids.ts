@@ -39,8 +39,8 @@ export class TraceIds {
 
   /** Returns the span ID of a single record, for events that can happen several times to the same key. */
   spanIdOfRecord(partitionId: number, position: number): string {
-    // The partition is included, because positions repeat across partitions. `spanId` adds its key while this subtracts, which
-    // keeps the two kinds of IDs apart.
+    // The partition is included, because positions repeat across partitions. The value is subtracted from the seed, whereas
+    // `spanId` adds its key, so that a record and a key with the same number get different IDs.
     return hex(scramble(scramble(this.#seed - keyToInt64(makeKey(partitionId, position)))));
   }
 

@@ -281,7 +281,10 @@ export class Call implements Caller {
     await now.shownBy(readModel, FOLLOW_UP_TIMEOUT_MS);
   }
 
-  /** Returns the hold that the partition leaders have last reported, or undefined if the server is not on hold. */
+  /**
+   * Returns the import hold (the pause of a server during an import) that the partition leaders have last reported, or undefined
+   * if there is none.
+   */
   async hold(): Promise<PartitionState['hold']> {
     return (await this.#partitionsInTime(false)).find(({ hold }) => hold !== undefined)?.hold;
   }

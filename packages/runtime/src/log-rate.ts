@@ -56,8 +56,8 @@ interface Kind {
 const OTHER_KINDS = '';
 
 /**
- * A `LogWindow` for each kind of line. Lines are of one kind if they differ only in words with digits, such as keys and
- * positions. When a period ends, the last line that was left out is written with the number of the others.
+ * Limits the rate of log lines, separately for each kind of line. Lines are of one kind if they differ only in words with digits,
+ * such as keys. When a period ends, the last suppressed line is written, with a count of the other suppressed lines.
  */
 export class SimilarLines {
   readonly #kinds = new Map<string, Kind>();

@@ -51,7 +51,8 @@ async function createLock(directory: string): Promise<FileHandle> {
   try {
     if (await tryLock(lock)) await rename(unnamed, join(directory, LOCK));
   } catch {
-    // If locking is not supported, the file keeps its temporary name, so no other process removes the directory.
+    // If locking is not supported, the lock file keeps its temporary name. Other processes never remove a directory that has no
+    // lock file.
   }
   return lock;
 }

@@ -11,8 +11,8 @@ import { type Environment, statisticsOf } from './environment.js';
 import { FREE_LIST_PROBE_PAGES } from './limits.js';
 
 /**
- * Adds a record to an empty free list by rewriting the header. Snapshots and backups have an empty list, in which LMDB's backward
- * search does not stop. Every later commit adds a record, so one call per opening is enough.
+ * Adds a record to LMDB's list of free pages if that list is empty, as it is in snapshots and backups. With an empty list, LMDB's
+ * faulty backward search does not stop. Every later commit adds a record, so one call after opening is enough.
  */
 export function seedFreeList(environment: Environment): void {
   environment.transactionSync(() => {
@@ -25,8 +25,8 @@ export function seedFreeList(environment: Environment): void {
 }
 
 /**
- * Makes LMDB load its whole free list before the commit, by storing and removing large values under the header's key. The search
- * for contiguous pages stops early if it finds a fitting run, so several sizes are tried.
+ * Makes LMDB load its whole list of free pages before the commit. It does so by storing and removing large values, which makes
+ * LMDB search that list for contiguous pages. The search stops at the first fit, so several sizes are tried.
  */
 export function loadFreeList(environment: Environment): void {
   const { pageSize } = statisticsOf(environment);

@@ -42,7 +42,9 @@ const requestStep = object({
   /** Candidates are listed only while the task has no assignee. */
   candidateUsers: listOf(text),
   candidateGroups: listOf(text),
-  /** The key of the step's user task. It is null unless the task is assigned to the caller, or the caller has not signed in. */
+  /**
+   * The key of the step's user task. A signed-in caller gets it only if the task is assigned to them, and gets null otherwise.
+   */
   userTaskKey: nullable(key),
 });
 
@@ -78,7 +80,9 @@ const pastStep = object({
   assignee: nullable(text),
   /** The signed-in user who has completed the task, if the audit log has that entry. */
   completedBy: nullable(text),
-  /** The key of the step's user task. It is null unless the task was assigned to the caller, or the caller has not signed in. */
+  /**
+   * The key of the step's user task. A signed-in caller gets it only if the task was assigned to them, and gets null otherwise.
+   */
   userTaskKey: nullable(key),
 });
 

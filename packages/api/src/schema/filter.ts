@@ -151,9 +151,9 @@ export function alternatives(schema: Schema<Filter>): Schema<unknown> {
 }
 
 /**
- * Wraps the filter of an operation that changes what it matches. A search ignores a null value, but here every comparison and
- * alternative must have a value, and only `{}` may match everything. A whole field may still be null or an empty list, since
- * generated clients send unset fields that way.
+ * Wraps a filter that selects the targets of a change, so that it cannot match too much by accident. Only `{}` may match
+ * everything, and a comparison or an alternative without a value is rejected, although a search would ignore it. A whole field
+ * may still be null or an empty list, because generated clients send unset fields that way.
  */
 export function targets(filter: Schema<Filter>): Schema<Filter> {
   const checked = narrowing(filter, 'send {} if that is meant');

@@ -2,7 +2,10 @@
  * The web pages search unindexed rows in growing steps, newest rows first. This file defines the sizes of those steps (ADR 189).
  */
 
-/** The number of rows that the first step reads, by kind of search. Each keeps that step below 3,000 reads from a cold disk. */
+/**
+ * The number of rows that the first step of a search covers, by kind of search. Each number is chosen so that the step needs
+ * fewer than 3,000 disk reads when nothing is cached.
+ */
 export const FIRST_SEARCH_DEPTHS = {
   decisions: 10_000,
   doneTasks: 300,

@@ -50,7 +50,7 @@ export const userTaskCompletionRequest = named(
   object({
     variables: optional(document),
     action: optional(text),
-    /** Grevy's own: the masked values that the placeholders of a submitted form stand for. */
+    /** A Grevy extension: the masked values that the submitted form has left unchanged, and for which it sends placeholders. */
     keptValues: optional(document),
   }),
 );

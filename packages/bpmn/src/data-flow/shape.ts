@@ -26,7 +26,7 @@ export interface Shape {
   readonly format?: unknown;
   readonly object?: ObjectShape;
   readonly item?: Shape;
-  /** Whether a filter may have removed some alternatives from the shape of the list's items. */
+  /** Whether the list is the result of a FEEL filter, so that some of the possible types of its items may no longer occur. */
   readonly isFiltered?: boolean;
   /** The number of fields and strings at all levels. */
   readonly size: number;
@@ -52,8 +52,8 @@ export interface Field {
   readonly shape: Shape;
   readonly isOptional?: boolean;
   /**
-   * Whether a contract lets writers omit the field. A field that is optional for another reason may still be present at every
-   * read.
+   * Whether a contract declares the field as optional. In contrast, a field that is only inferred to be optional may still be
+   * present at every read.
    */
   readonly isDeclaredOptional?: boolean;
 }

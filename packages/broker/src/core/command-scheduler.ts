@@ -129,8 +129,8 @@ export class CommandScheduler {
   /** Accounts for the cost of the command that `next` has returned. @param turnMs the time since the turn began */
   processed(chain: Chain, steps: number, turnMs: number, monotonicMs: number): void {
     this.#leadSteps = this.#isPostponedRunning ? steps * STEPS_PER_POSTPONED_STEP : this.#leadSteps - steps;
-    // Large chains pause after a full turn. Otherwise a request, which needs several rounds of the event loop, would wait for a
-    // full turn in each round.
+    // After a large chain of commands has used up a whole turn, postponed commands pause briefly. A client's request needs
+    // several rounds of the event loop, and would otherwise wait for a whole turn in each round.
     if (chain.isLarge && turnMs > TURN_MS)
       this.#restsUntilMs = monotonicMs + Math.min(turnMs * POSTPONED_REST_SHARE, MAX_POSTPONED_REST_MS);
   }

@@ -1,8 +1,7 @@
 /**
- * Paces the release of expired idempotency keys. Each released key takes memory until the next checkpoint, and after a long
- * outage millions have expired at once. An expired key no longer counts, so a late release changes no result.
- *
- * The pace limits how fast the table shrinks, and not the number of releases, so the releases keep up with any rate of starts.
+ * Paces the deletion of expired idempotency keys. Each deletion takes memory until the next checkpoint, and millions of keys are
+ * due at once after a long outage. A delay is harmless, because expired keys are ignored anyway. Only the rate at which the table
+ * shrinks is limited, so the deletions keep up however fast new keys are added.
  */
 import { KEY_RELEASE_PAUSE_MS, KEYS_RELEASED_BETWEEN_PAUSES } from '../limits.js';
 import type { Moment } from './moment.js';

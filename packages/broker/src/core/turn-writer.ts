@@ -24,7 +24,7 @@ export class TurnWriter {
     return length >= TURN_BYTES || length + sharedBytes + omittedLength >= TURN_WHOLE_BYTES;
   }
 
-  /** Whether further records may follow those that `end` has returned. */
+  /** Whether more records may be added to the batch after `end` has returned its bytes, which requires that it is not full. */
   get canContinue(): boolean {
     return this.#batch.length > 0 && !this.isFull;
   }

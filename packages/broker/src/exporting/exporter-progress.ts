@@ -50,7 +50,7 @@ export class ExporterProgress {
    */
   countUnresolved(change: number): void {
     this.#unresolvedRecords = Math.max(0, this.#unresolvedRecords + change);
-    // The position object is copied, because a position is written to the store only if its object has changed.
+    // The store writes a position only if it gets a different object. Passing a copy therefore makes it write the new count.
     this.#count({ ...this.#effective });
   }
 
@@ -83,7 +83,10 @@ export class ExporterProgress {
     this.#count({ ...this.#effective, isGivenUp: true });
   }
 
-  /** Remembers a position beyond the log until the exporter has made progress. See `StoredPosition.rejectedPosition`. */
+  /**
+   * Remembers a position that was rejected because it lies beyond the end of the log. It is kept until the exporter has made
+   * progress. See `StoredPosition.rejectedPosition`.
+   */
   reject(rejectedPosition: number | undefined): void {
     if (rejectedPosition === undefined) return;
     this.#acknowledged = { ...this.#acknowledged, rejectedPosition };
@@ -107,8 +110,8 @@ export class ExporterProgress {
   acknowledge(position: number, metadata: Uint8Array | undefined): void {
     const { deliveredPosition } = this.#acknowledged;
     this.#acknowledge(position, metadata, deliveredPosition);
-    // Once all received records are acknowledged, the position also skips the records that were filtered out after them. On an
-    // idle partition, no later record would do that.
+    // If the exporter has acknowledged every record that it received, also advance past the records that were filtered out since.
+    // On an idle partition, no later record would advance the position.
     if (this.#acknowledged.position >= this.#passedPosition)
       this.#acknowledge(this.#exportedPosition, undefined, deliveredPosition);
   }

@@ -43,8 +43,8 @@ export interface LogExtent {
   readonly firstPosition: number;
   readonly committedPosition: number;
   /**
-   * The end of the last range of positions that the log has skipped. The lag of an exporter that is behind this position is
-   * counted from this position.
+   * The position at which the log continued after it last skipped a range of positions. The lag of an exporter is counted from
+   * here at the earliest, because the skipped positions have no records.
    */
   readonly unskippedSince?: number;
   /**

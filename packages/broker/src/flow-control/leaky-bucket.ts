@@ -1,6 +1,6 @@
 /**
- * A leaky bucket that measures whether a rate is exceeded. It tolerates the amount that leaks in `MAX_START_PAUSE_MS`, and its
- * level is capped at one burst.
+ * A leaky bucket that measures whether a rate is exceeded. The rate counts as exceeded when the bucket holds more than leaks out
+ * in `MAX_START_PAUSE_MS`. The bucket never holds more than leaks out during one burst.
  */
 import { BURST, MAX_START_PAUSE_MS } from '../limits.js';
 

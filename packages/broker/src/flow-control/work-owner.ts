@@ -1,4 +1,7 @@
-/** The process that new work or a batch of records belongs to. Only deployed processes are named, so clients cannot invent owners. */
+/**
+ * Finds the process that a command for new work, or a batch of records, belongs to. Only a deployed process counts, so that
+ * clients cannot create owners by sending made-up process ids.
+ */
 import type { DueCommand, EngineState } from '@grevy/engine';
 import type { AnyRecord } from '@grevy/protocol';
 

@@ -9,7 +9,7 @@ export interface LoopStatus {
   readonly appendsInFlight: number;
   /** Commands that are not on the log yet. */
   readonly incomingCommands: number;
-  /** Commands of the checks that are on the log and not yet processed, by intent. */
+  /** The number of commands that the scheduled checks have written to the log and that are not yet processed, by intent. */
   readonly scheduledCommands: Readonly<Record<string, number>>;
 }
 

@@ -40,9 +40,15 @@ export interface PartitionListener {
   distributionTimedOut?(receiverId: number): void;
   /** Called when the partition stops, and responds to its committed changes without waiting for the other partitions. */
   distributionInterrupted?(): void;
-  /** Called when the partition accepts starts, decisions and messages although it could not catch up with partition 1. */
+  /**
+   * Called when the partition has timed out while catching up with partition 1, and accepts instance starts, decisions and
+   * messages anyway.
+   */
   catchUpTimedOut?(): void;
-  /** Called for each rejected command. The list is empty unless starts have been shed for some time. */
+  /**
+   * Called for each command that load shedding rejects. The list has the processes whose starts have been rejected for some time,
+   * and may be empty.
+   */
   startsShed?(processes: readonly ShedStartsStatus[]): void;
   clockChanged?(): void;
   loopStopped?(rootProcessInstanceKey: Key, errorMessage: string): void;

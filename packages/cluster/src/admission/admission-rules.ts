@@ -57,7 +57,8 @@ export function admissionVerdict(own: Candidate, observations: Observations): Ve
   const isOutside = own.nodeId >= (createdWith ?? own.shape).clusterSize;
   if (isOutside || hasClusterChanged(observations)) return verdictByConfiguration(own, observations);
   if (createdWith !== undefined && !hasSameDimensions(createdWith, own.shape)) {
-    // The broker keeps listening, because the members' heartbeats may still show that the cluster has changed.
+    // The broker waits before it refuses these settings, because the members' heartbeats may still show that the cluster has been
+    // scaled since it was created.
     if (observations.storedVersion === undefined && sinceContactMs < ADMISSION_LISTEN_MS) {
       return { kind: 'wait', reason: 'the other brokers have not been heard yet' };
     }
@@ -94,8 +95,8 @@ function hasClusterChanged({ peers, storedVersion = 1, hasSeenChange = false }: 
 }
 
 /**
- * Decides for a broker whose own settings cannot define the cluster. Such a broker never bootstraps a cluster, and waits until it
- * has the newest configuration.
+ * Decides on the admission of a broker that is being added to a cluster, or whose cluster has been scaled. Its own settings do
+ * not describe that cluster, so it never bootstraps one, and waits until it has the newest configuration.
  */
 function verdictByConfiguration(own: Candidate, observations: Observations): Verdict {
   const { peers, createdWith, storedVersion, sinceContactMs } = observations;

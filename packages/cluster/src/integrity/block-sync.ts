@@ -1,7 +1,7 @@
 /**
- * Syncs the newest block of a stream when the block gets its first message, and when another block is deleted (ADR 267).
- * A purge of `nats-server` can delete all blocks that the server has synced. After a power cut, the stream would then end
- * before its Raft snapshot, and every replica would wait for a leader to catch up from.
+ * Syncs the newest block file of a stream to disk when it gets its first message, and when another block is deleted (ADR 267).
+ * Otherwise a purge could delete all blocks that `nats-server` has synced. After a power cut, the stream would then be behind its
+ * Raft snapshot on every replica, and each replica would wait for a leader to catch up from.
  */
 import { type FSWatcher, watch } from 'node:fs';
 import { open, stat } from 'node:fs/promises';

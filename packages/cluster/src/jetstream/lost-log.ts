@@ -1,6 +1,7 @@
 /**
- * Prevents recreating a log whose state this broker has, because new records would reuse old positions. A log is gone if the
- * directories of all `nats-server`s were lost or replaced, but the brokers' directories were not.
+ * Detects that a partition's log is lost although this broker still has its state. That happens if the directories of all
+ * `nats-server`s are lost, but those of the brokers are not. The log must not be created anew, because its records would reuse
+ * old positions.
  */
 import type { NatsConnection } from '@nats-io/transport-node';
 import { ClusterError } from '../cluster-error.js';

@@ -53,8 +53,9 @@ export class StreamErasure {
     if (absent === 0) return true;
     const seal = await this.#next(`${this.subject}.erasure.seal`, 1);
     if (seal === undefined || seal.sequence !== state['first_seq']) return false;
-    // The seal message contains the sequence that it was expected to get. If its real sequence differs, another message was
-    // published during the padding, and a purged copy of that message may remain in the seal's block.
+    // The seal message contains the sequence number that it was expected to get. If it got another number, some other message was
+    // published between the filler messages before it. That message may share the seal's block, and so stay on disk after a
+    // purge.
     return absent === seal.sequence - 1 && seal.bytes.toString() === String(seal.sequence);
   }
 
@@ -107,8 +108,8 @@ export class StreamErasure {
     ifUnchanged.set('Nats-Expected-Last-Subject-Sequence', String(sequence));
     await this.#publish(subject, bytes, ifUnchanged).catch(async (error: unknown) => {
       const isOutdated = error instanceof JetStreamError && error.code === WRONG_LAST_SEQUENCE;
-      // The conflict is harmless if a newer message has superseded this one. Otherwise the message was purged meanwhile, and the
-      // error causes another attempt, which no longer finds it.
+      // The sequence check fails in two cases. If a newer message has superseded this one, there is nothing to move. If the
+      // message was purged meanwhile, the error is thrown, and the next attempt no longer finds the message.
       if (!isOutdated || (await this.#next(subject, sequence + 1)) === undefined) throw error;
     });
     await this.#request('PURGE', { filter: subject, seq: sequence + 1 });

@@ -29,7 +29,7 @@ export interface NatsServerReport {
 
 export async function reportOfOwnServer(server: NatsServer, system: SystemAccount): Promise<NatsReport> {
   try {
-    // https://docs.nats.io/running-a-nats-service/nats_admin/monitoring
+    // The fields of the VARZ response are documented at https://docs.nats.io/running-a-nats-service/nats_admin/monitoring
     const [variables, problem] = await Promise.all([system.askOwnServer('VARZ'), system.healthProblem()]);
     const { mem = 0, slow_consumers: slowConsumers = 0, remotes = 0, jetstream, cluster } = variables;
     const notAfter = isObject(cluster) ? cluster['tls_cert_not_after'] : undefined;

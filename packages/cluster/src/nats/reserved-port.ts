@@ -1,6 +1,6 @@
 /**
- * A loopback port that the system assigns to no other socket, also while no server listens on it. An open connection to the
- * port keeps it in use, and unlike a listener, does not keep `nats-server` from binding it.
+ * Reserves a loopback port, so that the system assigns it to no other socket even while no server listens on it. The reservation
+ * is an open connection to the port. Unlike a listener, such a connection does not stop `nats-server` from binding the port.
  */
 import { once } from 'node:events';
 import { connect, createServer, type AddressInfo, type Socket } from 'node:net';

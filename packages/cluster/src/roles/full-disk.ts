@@ -36,8 +36,8 @@ export class FullDisk {
     const { membership, hasOthers, keepReplicas, runtime, logger } = this.options;
     if (hasOthers()) {
       membership.setIneligible(true);
-      // Replication stops only after the leaders have stepped down, because the other brokers can learn of that only while the
-      // server runs.
+      // Wait until this broker's leaders have stepped down before replication stops. The other brokers can learn of the step-down
+      // only while the local `nats-server` still runs.
       for (
         let waitedMs = 0;
         membership.leadsAny && waitedMs < REPLICA_STOP_TIMEOUT_MS;

@@ -81,8 +81,8 @@ export class ReplicaRanking {
   }
 
   /**
-   * Whether this machine should lead the log's stream. It should not if another replica has a faster disk, or has a link to a
-   * process that this machine lacks, because a server that cannot reach the leader starts an election.
+   * Whether this machine should lead the log's stream. It should not if another replica has a faster disk. Nor should it if
+   * another replica reaches a process that this machine cannot reach, because that process's server would start an election.
    */
   mayLeadStream(nowMs: number): boolean {
     const isLinked = (member: string) => this.own.fitness?.links.includes(member) === true;

@@ -182,8 +182,8 @@ export class SecretRotation {
   }
 
   /**
-   * Handles another process's announcement. A broker announces its switch just before it reloads, so it is probed until it
-   * accepts the new password, and its route is then updated.
+   * Handles another process's announcement about the rotation. A broker announces its switch to the new password shortly before
+   * the switch takes effect. So this probes the broker until it accepts that password, and then updates the route to it.
    */
   async #hear(announcement: RotationAnnouncement, rotated: RotatedServer): Promise<void> {
     const { runtime, wanted } = this.#options;
@@ -201,8 +201,8 @@ export class SecretRotation {
   }
 
   /**
-   * Loads the current passwords into the server. No route is added before the rotation has begun, because bootstrapping brokers
-   * count their routes.
+   * Loads the current passwords and routes into the `nats-server`. It does nothing before the rotation has begun, because brokers
+   * that are bootstrapping count their routes, and an added route would change that count.
    */
   async #load({ server, system, connection }: RotatedServer): Promise<void> {
     if (!this.#hasBegun || this.#ended.signal.aborted) return;

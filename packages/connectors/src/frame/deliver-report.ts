@@ -39,8 +39,8 @@ export async function deliver(
       throw error;
     const errorMessage = `The engine rejected the result of the connector. The call was made, and is not repeated. ${messageOf(error)}`;
     await client.failJob({ jobKey: job.key, retries: 0, errorMessage }).catch((refusal: unknown) => {
-      // Ignore NOT_FOUND, which here means that the job has ended or was replaced. For the first command it was ambiguous,
-      // because it could also mean that the result names an unknown element.
+      // If failing the job gives NOT_FOUND too, the job has ended or was replaced, so there is nothing left to do. The first
+      // NOT_FOUND did not prove that, because it could also mean that the result names an unknown element.
       if (!(refusal instanceof GatewayError && refusal.code === 'NOT_FOUND')) throw refusal;
     });
   }

@@ -46,8 +46,8 @@ export function groupElements(elements: readonly InboundElement[]): ReadonlyMap<
 }
 
 /**
- * Whether an element may join a group. Within one version, the model decides. Across versions, elements that get their events in
- * the same way share a listener.
+ * Whether an element may share the listener of the group that begins with `first`. Within one process version, the model's
+ * deduplication settings decide. Elements of different versions share a listener if they get their events in the same way.
  */
 function mayJoin(element: InboundElement, first: InboundElement): boolean {
   const isSameIdentity = identityOf(element) === identityOf(first);

@@ -22,7 +22,8 @@ const PLACES = new WeakMap<DeployedElement, readonly SecretPlace[]>();
 /**
  * Replaces the secret placeholders that the model has put into the input variable `name`.
  * @param exempt dotted paths at and below which nothing is replaced
- * @throws ConnectorInputError if a secret does not exist, or if the model's placeholder cannot be told from a variable's
+ * @throws ConnectorInputError if a secret does not exist, or if it is unclear whether a placeholder comes from the model or from
+ * a variable
  */
 export function replaceSecrets(
   element: DeployedElement,
@@ -74,8 +75,8 @@ function markAnchored(candidate: Candidate, places: readonly SecretPlace[]): voi
       pieces.set(0, piece);
     if (position === 'end' && text.endsWith(piece)) pieces.set(text.length - piece.length, piece);
     if (position !== 'static') continue;
-    // A static source is matched by its placeholders and not by its whole text, because the engine interprets its escapes, and an
-    // operator may have corrected the value.
+    // For an input mapping with static text, only its placeholders are compared. The rest of the text may differ, because the
+    // engine interprets escapes, and an operator may have corrected the value.
     const named = new Set(piece.match(PLACEHOLDER));
     for (const match of text.matchAll(PLACEHOLDER))
       if (named.has(match[0])) pieces.set(match.index, match[0]);
@@ -83,8 +84,8 @@ function markAnchored(candidate: Candidate, places: readonly SecretPlace[]): voi
 }
 
 /**
- * Marks the pieces that have no fixed position. Such a piece counts as the model's text only if it occurs no more often than in
- * the model.
+ * Finds the model's pieces of text that may stand anywhere in a string. A match is trusted only if the input has no more matches
+ * than the model, because an additional match must have come from a variable.
  */
 function markFloating(candidates: readonly Candidate[], places: readonly SecretPlace[]): void {
   const floating = places.filter(({ position }) => position === 'inside' || position === 'below');

@@ -25,8 +25,8 @@ export interface PendingSubscription {
 }
 
 /**
- * Yields the commands to resend: for opening or closing subscriptions, then correlating ones, then ones whose opening is in
- * doubt. Message queues, catch-ups and claims on business ids follow (ADR 106). The state may change between two yields.
+ * Yields the unacknowledged commands that have to be resent. Those of message subscriptions come first, then those of message
+ * queues, of catch-ups after a suspension, and of claims on business ids (ADR 106). The state may change between two yields.
  */
 export function* pendingSubscriptions(state: EngineState): Generator<PendingSubscription, void, undefined> {
   for (const { key, state: subscriptionState, value } of state.processMessageSubscriptions.pending()) {

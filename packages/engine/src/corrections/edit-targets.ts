@@ -77,8 +77,8 @@ class TargetFinder {
    */
   readonly #ownValues: ReadonlySet<string>;
   /**
-   * Caches the same-named variables around the steps, by scope and name. Steps with the same variables, such as loop items, share
-   * one entry.
+   * Caches the variables that an edit may refer to, by the edit's scope and variable name. Failed steps that see the same
+   * variables, such as the iterations of a loop, share one entry.
    */
   readonly #cases = new Map<string, readonly (readonly [FailedStep, Namesakes])[] | Rejection>();
 
@@ -150,9 +150,8 @@ class TargetFinder {
 }
 
 /**
- * Selects which of several same-named variables an edit changes, starting from the outermost one that the inner scopes have
- * copied.
- * @param chosen the scope that the sender has named
+ * Selects the variables that an edit changes, if nested scopes have variables of the same name.
+ * @param chosen the scope that the sender has named, if any
  */
 function targetsAmong(
   namesakes: Namesakes,
@@ -181,13 +180,13 @@ function targetsAmong(
 }
 
 /**
- * Returns the variable to edit in the calling processes. It goes up the call hierarchy as long as the value was passed down
- * unchanged, or only a caller has the variable.
+ * Returns the variable that an edit should change, which may be in a calling process. The search moves up to the next caller as
+ * long as that caller has passed the value down unchanged, or the variable has not been found yet.
  */
 function inCallers({ callers, scopes }: FailedStep, own: Namesake, path: VariablePath): Namesake {
   const [name] = path;
   let found = own;
-  /** Whether the scopes around the next call activity are the source of the variable found so far. */
+  /** Whether the variable found so far was passed down from the caller that is examined next. */
   let isPassed = true;
   let isMissedByMapping = scopes.some((scope) => readsOuter(scope, name));
   for (const scope of callers.toReversed()) {

@@ -25,7 +25,10 @@ export interface ElementContext<E extends ExecutableElement = ExecutableElement>
   /** The record value; all events of one element instance share it. */
   readonly value: ProcessInstanceValue;
   readonly elements: ElementRegistry;
-  /** The values that the element had evaluated in the source instance. It is set only while a restart continues the element. */
+  /**
+   * The values that the element had evaluated in the ended process instance that is being restarted. It is set only while the
+   * restart restores the element.
+   */
   readonly restored?: RestoredElement;
 }
 
@@ -33,7 +36,7 @@ export interface ElementContext<E extends ExecutableElement = ExecutableElement>
 export type Continuation =
   /** Wait until a job, an event or the element's children complete or terminate it. */
   | 'wait'
-  /** Complete by a command, which comes after those that are already waiting. */
+  /** Complete through a follow-up command, which is processed after the commands that are already queued. */
   | 'complete'
   /** Complete in the step of the activation. */
   | 'completeAtOnce'
@@ -60,7 +63,7 @@ export interface ElementProcessor<E extends ExecutableElement = ExecutableElemen
 
   /** The first step after ELEMENT_COMPLETING. */
   beforeOutputMappings?(context: ElementContext<E>): void;
-  /** The last step before ELEMENT_COMPLETED, which removes the instance and its variables. */
+  /** Called just before ELEMENT_COMPLETED is written, while the element instance and its variables still exist. */
   beforeCompleted?(context: ElementContext<E>): Departure | Failure | undefined;
 
   /** The element's incident is resolved after ELEMENT_TERMINATED instead of before it (spec 10 §3.5.2). */

@@ -111,8 +111,8 @@ export const elementTerminated: Applier<'PROCESS_INSTANCE'> = (state, key, value
 };
 
 /**
- * Moves an element instance to an element of another process definition. A stored result is renamed to stay with the instance,
- * and the new element decides whether the instance has an event scope.
+ * Moves an element instance to an element of another process definition. Event triggers that target the old element's id, such as
+ * a stored result, get the new id. The new element decides whether the instance has an event scope.
  */
 export const elementMigrated: Applier<'PROCESS_INSTANCE'> = (state, key, logged) => {
   const value = withoutElementPaths(VALUE_TYPES.PROCESS_INSTANCE.value, logged);
@@ -263,8 +263,8 @@ function activeSequenceFlowsAfterCompletion(value: Value, scope: ElementInstance
 }
 
 /**
- * Moves a trigger from the scope around an event sub-process to its start event. There is no trigger if a client has activated
- * the event sub-process.
+ * Moves the trigger of an event sub-process's start event from the enclosing scope into the given event scope. There is no
+ * trigger if a client has activated the event sub-process directly.
  */
 function adoptTrigger(
   state: EngineState,

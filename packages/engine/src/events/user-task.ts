@@ -49,8 +49,8 @@ export const changingTaskMigrated: Applier<'USER_TASK'> = (state, key, value) =>
 };
 
 /**
- * Returns the count of started listeners after a migration. The target may have a different number of listeners, which run
- * between the global listeners, and no global listener may be skipped or repeated.
+ * Returns the count of started task listeners after a migration. The model's listeners run between two groups of global
+ * listeners, and their number may differ in the target. The count is adjusted so that no global listener is skipped or repeated.
  */
 function startedListenersIn(state: EngineState, task: UserTask, migrated: UserTaskValue): number {
   const { globalListeners, startedListeners } = task.change;

@@ -51,8 +51,8 @@ export class QueueView {
   }
 
   /**
-   * Returns the report for a policy, or undefined if the coordinator is up to date. The report returns surplus permits to the
-   * coordinator.
+   * Returns this partition's report on a job policy, or undefined if the coordinator is already up to date. With the report, the
+   * partition gives back the permits that it does not need.
    */
   reportOf(policy: JobPolicyValue, isForced = false): PermitBalance | undefined {
     const { balance, owesReport } = this.#state.jobPolicies.accounts.getOrThrow(policy.limitKey);
@@ -77,8 +77,8 @@ export class QueueView {
   }
 
   /**
-   * Counts the jobs that need a permit of this policy. Jobs acquire narrower policies' permits first, so two partitions cannot
-   * deadlock.
+   * Counts the waiting jobs that need a permit of this policy, and already have the permits of all narrower policies. Because
+   * every partition acquires permits in this order, two partitions cannot deadlock.
    */
   #demandFor(policy: JobPolicyValue, waiting: readonly JobCount[]): number {
     const budget = new PermitBudget(this.#state.jobPolicies);
@@ -109,7 +109,8 @@ export class QueueView {
   #countActive(): readonly JobCount[] {
     const state = this.#state;
     const counts = this.#counted(this.#heads(activatedGroup(this.#id)));
-    // The job of a banned instance never times out, so it stops counting at its deadline.
+    // The job of a banned instance never times out, so it would count as active for ever. Subtract it once its deadline has
+    // passed.
     for (const key of state.bannedInstances.size === 0 ? [] : state.jobDeadlines.dueKeys(this.nowMs - 1)) {
       const { value } = state.jobs.getOrThrow(key);
       if (state.isBanned(value.processInstanceKey))

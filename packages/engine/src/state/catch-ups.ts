@@ -1,4 +1,7 @@
-/** The resumed call hierarchies that are catching up, and the events that they have missed (ADR 106). */
+/**
+ * The call hierarchies that were resumed after a suspension and are still catching up, with the events that they missed while
+ * suspended (ADR 106).
+ */
 import { type Key, NO_KEY } from '@grevy/protocol';
 import { type Infer, object } from '@grevy/protocol/schema';
 import { entityCodec } from './entity-codec.js';

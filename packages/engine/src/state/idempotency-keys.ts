@@ -1,4 +1,7 @@
-/** The starts that this partition remembers, by the key of their TAKEN event (ADR 120). An entry outlasts its instance. */
+/**
+ * The idempotency keys with which this partition has started instances, stored under the key of their TAKEN event (ADR 120). An
+ * entry is kept after its instance has ended.
+ */
 import { type IdempotencyKeyValue, VALUE_TYPES } from '@grevy/protocol';
 import { entityCodec } from './entity-codec.js';
 import { DueIndex } from './table/due-index.js';

@@ -25,8 +25,9 @@ const FIRST_SENT_VALUES = {
 } as const;
 
 /**
- * The values of all commands that are sent between partitions. Append a new value type to `EXCHANGED_VALUES` in
- * protocol/src/values/command-distribution.ts. If it were added here, its stored number would change whenever that list grows.
+ * The value types of all commands that are sent between partitions. Their order determines their stored numbers. So do not add a
+ * new type here, where its number would shift, but append it to `EXCHANGED_VALUES` in
+ * protocol/src/values/command-distribution.ts.
  */
 export const SENT_VALUES = { ...FIRST_SENT_VALUES, ...EXCHANGED_VALUES } as const;
 

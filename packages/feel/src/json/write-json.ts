@@ -17,9 +17,9 @@ export type JsonResult =
   { readonly ok: true; readonly json: string } | { readonly ok: false; readonly failure: string };
 
 export interface WriteOptions {
-  /** The JSON text of a string. */
+  /** Formats a string as JSON text. */
   readonly writeString?: (text: string) => string;
-  /** The JSON text of a number with a fraction, unless it is a long decimal. */
+  /** Formats a number with a fraction as JSON text. It is not called for a decimal that has more digits than a double. */
   readonly writeDouble?: (value: number) => string;
   /** Formats a date, a time or a duration as a string. */
   readonly temporalText?: (value: Temporal) => string;
@@ -74,7 +74,7 @@ function write(value: FeelValue, depth: number, options: Format): string {
   return `{${joinTexts(value.entries(), entryText, ',')}}`;
 }
 
-/** The magnitude from which a double may be too imprecise for the cents of an amount. */
+/** From this magnitude on, a double may be too imprecise to hold the cents of an amount of money. */
 const SMALLEST_COARSE_DOUBLE = 1e13;
 
 /** Formats a number as JSON. A calculated fraction of ordinary size, such as `1 / 3`, is rounded to the nearest double. */

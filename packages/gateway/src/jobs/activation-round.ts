@@ -74,7 +74,8 @@ export class ActivationRounds {
 
   /**
    * Runs one activation round for a poll.
-   * @param holdAlone undefined if the worker may not get a job's last attempt now
+   * @param holdAlone registers that the worker was given a job on its last attempt; undefined if the worker may not get such a
+   * job now
    */
   async run(poll: Poll, table: PartitionTable, holdAlone: HoldAlone | undefined): Promise<RoundResult> {
     const { request } = poll;
@@ -185,8 +186,8 @@ export class ActivationRounds {
   }
 
   /**
-   * Sends an activation. During a rolling upgrade, it falls back first to mixing last attempts with other jobs, then to omitting
-   * business ids.
+   * Sends a job activation to a partition. During a rolling upgrade, the partition may reject newer options. The request is then
+   * retried without special handling of jobs on their last attempt, and if necessary also without business ids.
    */
   async #activate(
     request: PollRequest,

@@ -8,7 +8,10 @@ import { type PollRequest, scopeIdOf } from './poll.js';
 
 export interface OfferListener {
   hasPolls(scope: PollRequest): boolean;
-  /** Handles a partition's offer of a job. Returns whether a waiting poll sends an activation to that partition. */
+  /**
+   * Handles a partition's offer of a job. Returns true if a waiting poll reacts by sending an activation request to that
+   * partition.
+   */
   offered(scope: PollRequest, partitionId: number): boolean;
 }
 

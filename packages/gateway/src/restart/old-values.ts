@@ -6,8 +6,8 @@ import type { RestoredElement } from '@grevy/protocol';
 import type { Step } from './step.js';
 
 /**
- * A fixed clock and random source, which keep the plan deterministic. A correlation key that depends on either is reported as
- * changed, which is correct.
+ * A fixed clock and random source, which keep the restart plan deterministic. A correlation key that depends on the time or on
+ * chance then differs from its old value and is reported as changed, as it would be with real ones.
  */
 const RUNTIME = { nowMs: 0, zone: 'UTC', random: () => 0 };
 

@@ -51,7 +51,10 @@ export class JobSecrets {
     this.#maxMessageBytes = maxMessageBytes;
   }
 
-  /** Remembers that an activated job has no secrets, so that its worker's report needs no query to the partition. */
+  /**
+   * Remembers that an activated job has no secrets. When its worker reports the outcome, the gateway then need not ask the
+   * partition about them.
+   */
   activated(job: PushedJob): void {
     if (!this.#store.isInUse || needsSecrets(job)) return;
     const { newer } = this.#withoutSecrets;

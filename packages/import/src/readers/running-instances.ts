@@ -41,9 +41,12 @@ export interface RunningElement {
    * The batch in which a process instance was created. It is set while a restart may still be activating elements in that batch.
    */
   restoringBatch?: number;
-  /** Is set if a restart may have activated the element. `batch` is removed once the element is known to have progressed. */
+  /**
+   * Set if the element may have been activated by a process instance restart. `batch` is removed once the element is known to
+   * have progressed.
+   */
   restored?: { batch?: number; position: number; hasChild: boolean };
-  /** The possible values of `startedListeners`, while the records are ambiguous. */
+  /** The values that the element's count of started listeners may have, as long as the records do not determine it. */
   possibleListenerCounts?: readonly number[];
 }
 

@@ -19,8 +19,8 @@ export class StreamChain {
   #cursor: LogCursor;
   #nextEntry: number;
   /**
-   * The last entry number at which a late write of a deposed leader may appear. A starting cursor does not show where its epoch
-   * began, so the latest possible start, the cursor itself, is assumed.
+   * The last entry number at which a late write of a deposed leader may appear. Such writes lie just after the start of an epoch.
+   * That start is unknown when reading begins, so the epoch is assumed to start at the initial cursor.
    */
   #lateUntil: number;
 

@@ -203,7 +203,8 @@ export class StreamWriter implements LogWriter {
     if (settled.kind === 'stored') {
       oldest.isStored = true;
       this.#release();
-      // If the probe itself has stored this append, the stream has rejected all later ones, so they can simply be resent.
+      // If this resend is what stored the append, the stream must have rejected all later appends. They can then be resent
+      // without probing each.
       return settled.isNew ? this.#flow() : true;
     }
     const { partitionId } = this.access;

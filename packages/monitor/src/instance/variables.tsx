@@ -10,7 +10,7 @@ import { CopyButton } from '../parts/copy-button.js';
 import { type VariableContext, VariableRow } from './variable-row.js';
 import { documentOf, type ShownVariable } from './whole-values.js';
 
-/** The number of variables from which the filter field is shown. */
+/** The filter field is shown if there are at least this many variables. */
 const MANY = 8;
 
 /**

@@ -16,7 +16,7 @@ import {
   validationErrorOfEntry,
 } from './value-edits.js';
 
-/** The number of fields from which the filter is shown. */
+/** The filter is shown if there are at least this many fields. */
 const MANY = 12;
 
 export interface Entries {

@@ -109,7 +109,8 @@ export class Backlog {
       outbox: this.outbox.entries,
     });
     controller.updateLastExportedRecordPosition(this.queue.takenPosition, metadata);
-    // The metadata is stored separately because the position may be unchanged: a task becomes overdue without a record.
+    // The call above ignores the metadata if the position is unchanged. That is common, because a task becomes overdue without a
+    // record.
     controller.replaceMetadata?.(metadata);
   }
 

@@ -1,8 +1,7 @@
 /**
- * Decides when a task is reported as overdue, with one stored value however many tasks are open (ADR 210).
- *
- * Invariant: the open tasks up to the watermark have been reported, and a query of the read model finds the later ones. A due date
- * that is set behind the watermark would escape that query, so the record that sets it is reported instead.
+ * Decides when a task is reported as overdue. It stores only a watermark, which is a due date, and no state per task (ADR 210).
+ * Open tasks that were due up to the watermark have been reported, and a query of the read model finds the later ones. If a
+ * record sets a due date before the watermark, that query would miss the task, so the record itself causes the report.
  */
 import type { OverdueEvent } from '../tasks/task-event.js';
 import type { DuePlace, DueTask } from '../tasks/task-source.js';

@@ -158,8 +158,8 @@ export class BusClient implements CommandTarget {
   }
 
   /**
-   * Returns how long queued commands may wait for more. A busy server loses nothing by the delay, and then wakes, writes and
-   * syncs once for many commands.
+   * Returns how long to delay the queued commands, so that more commands can join the same packet. A busy server could not
+   * process them at once anyway, and it then needs only one write and one sync for all of them.
    */
   #lingerMs(): number {
     const atWork = this.#commandsAtWork;

@@ -1,4 +1,7 @@
-/** COMPACTION_POINT (ADR 278): no later record refers to a value before this one, so the log can be compacted up to here. */
+/**
+ * COMPACTION_POINT (ADR 278) marks a position up to which the log can be compacted, because no record after it refers to a value
+ * that is stored before it.
+ */
 import { command, event } from '../schema/intents.js';
 import { object } from '../schema/object.js';
 

@@ -13,6 +13,6 @@ export const lowestKey = object((field) => ({
 export const lowestKeyIntents = {
   RAISE: command(0),
   RAISED: event(1),
-  /** Records were lost, so both keys and positions continue above `counter` (ADR 76). */
+  /** Records were lost, so new keys and positions continue above `counter`, and do not repeat the lost ones (ADR 76). */
   SKIPPED: event(2, STORED_ONLY_SINCE_1_1),
 } as const;

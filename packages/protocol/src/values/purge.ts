@@ -23,7 +23,7 @@ export const purgeIntents = {
   /** The state is deleted, so the partition starts nothing more. */
   CLEARED: event(2),
   FLUSH: command(3),
-  /** All commands that the sending partition had sent before it was cleared have arrived. */
+  /** Another partition has been cleared, and all commands that it had sent to this partition before that have arrived. */
   FLUSHED: event(4),
   FINISH: command(5),
   /**

@@ -1,6 +1,6 @@
 /**
- * Keeps a search for open rows from using the index of elements, which has every row that an element has ever had. SQLite has no
- * statistics, and would consider that index as selective as a partial one.
+ * Makes a search for open rows use the partial index of open rows, and not the index by element, which also has all ended rows.
+ * SQLite has no statistics here, so it would consider both indexes equally selective.
  */
 import type { Filter } from '../query.js';
 import { compare } from '../search/field-condition.js';

@@ -1,6 +1,6 @@
 /**
- * Finds the rows that refer to a key, although their column has no index. The row with that key names its process instance, and
- * every large table has an index of process instances.
+ * Searches a column that refers to a key but has no index. It first looks up the process instance that the key belongs to, and
+ * then reads only that instance's rows, because every large table is indexed by process instance.
  */
 import { compare } from '../search/field-condition.js';
 import { type Field, key } from '../search/field.js';
@@ -12,7 +12,10 @@ interface Referral {
   readonly owner: string;
   /** Returns an indexed condition that is true for all rows that refer to a key of this instance. */
   readonly ofInstance: (instance: number) => string;
-  /** Whether the referring rows have their keys from the same partition. A shard that lacks that partition then reads nothing. */
+  /**
+   * Whether a referring row always has a key of the same partition as the key that it refers to. A search can then be limited to
+   * that partition's keys.
+   */
   readonly sharesPartition: boolean;
 }
 

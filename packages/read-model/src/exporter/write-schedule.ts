@@ -83,8 +83,8 @@ export class WriteSchedule {
   }
 
   /**
-   * Schedules the next announcement of changes. Under load it is postponed, because each announcement lets a query trigger a
-   * transaction.
+   * Schedules the next notification to readers that there are unwritten changes. Under load it is postponed, because after each
+   * notification a reader's query can force a write transaction.
    */
   #planAnnouncement(pause: number): void {
     this.#announcement = this.#after(ANNOUNCEMENT_PAUSE_MS, () => {
@@ -92,7 +92,7 @@ export class WriteSchedule {
       this.#pausesSinceRecord += 1;
       const isBusy =
         this.#pausesSinceRecord < IDLE_ANNOUNCEMENT_PAUSES && this.options.file.unwritten > FEW_ROWS;
-      // The highest awaited record may not have arrived yet, but other readers may be waiting for earlier records.
+      // Write even if the highest awaited record has not arrived yet, because other readers may be waiting for earlier records.
       if (this.#isAwaited) this.options.write();
       else if (isBusy && pause < MAX_ANNOUNCEMENT_PAUSES) this.#planAnnouncement(pause + 1);
       else this.options.announce();

@@ -75,8 +75,8 @@ function placeIn(outer: Place, name: string, names: MaskedNames): Place {
 }
 
 /**
- * Whether a string is an error sentence that may be shown. Any other string may be a value that the instance does not know, such
- * as a name or an address from the service's own records.
+ * Whether a string under a masked name is an error sentence, and so may be shown. Other strings stay hidden, because they may be
+ * personal data from the called service, such as a name or an address.
  */
 function isSentence(text: string, { isInBody, isMasked, isBelowErrors, isInList }: Place): boolean {
   if (!isInBody || !isMasked || text.length > MAX_SHOWN_SENTENCE_LENGTH || !/\S\s+\S/.test(text))

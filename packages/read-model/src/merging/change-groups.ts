@@ -66,7 +66,7 @@ export class ChangeGroups {
   }
 }
 
-/** Whether an equal change at that time would belong to the group. */
+/** Whether an equal change at `earlierMs` is close enough to the group's oldest change to join the group. */
 export function canReach({ oldestMs }: Pick<ChangeGroup, 'oldestMs'>, earlierMs: number): boolean {
   return oldestMs - earlierMs <= MAX_PAUSE_MS;
 }

@@ -70,9 +70,9 @@ export function statementsOf({
 }
 
 /**
- * Whether the instance has ended or the decision was evaluated since the last write, as happens when a read model catches up with
- * the log. A deletion reads the file, so it would miss the rows that are only in memory when it corrects the counters and the
- * change feed.
+ * Whether pending rows must be written to the file before this deletion. They must if the instance ended, or the decision was
+ * evaluated, after the last write. A deletion corrects the counters and the change feed from the file, so it would miss such
+ * rows.
  */
 export function needsWriteBefore(
   tables: Tables,

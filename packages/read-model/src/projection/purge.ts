@@ -1,7 +1,6 @@
 /**
- * Removes all rows for the event PURGE PURGED (ADR 154). Partitions that share a file reach the event one after the other. The
- * first partition empties the file. The earlier records of the other partitions are then obsolete, and those partitions write none
- * of them.
+ * Removes all rows when the event PURGE PURGED is projected (ADR 154). If several partitions share a file, the first to reach the
+ * event empties the file. The other partitions then skip their records up to their own PURGED event, because those are obsolete.
  */
 import { TABLE_RULES } from '../entities/table-rules.js';
 import type { Purge } from '../restoring/running-state.js';

@@ -14,7 +14,7 @@ export interface VariableValuesQuery {
   readonly processInstanceKeys: readonly string[];
   /** A regular expression for the names of the variables; case does not matter. */
   readonly namePattern: string;
-  /** Whether the independent texts are left out. */
+  /** Whether the result omits `independentTexts`, the texts that contain a masked value without being a copy of it. */
   readonly onlyValues?: boolean;
 }
 

@@ -1,6 +1,6 @@
 /**
- * The engine's state of a partition after one of its records. It replaces the records that have been compacted, because it has
- * everything that those records started and that is still running.
+ * The engine's state of a partition at one log position. The read model is restored from it if the records before that position
+ * have been compacted, because it contains everything that is still running.
  */
 import type { BatchOperationItem, Key, UserTaskAttributes, ValueOf, ValueType } from '@grevy/protocol';
 

@@ -60,8 +60,8 @@ export class InstanceTrimming {
     if (whileRunningMs === null) return;
     const { tables, partitionId } = this.projection;
     const { fromMs: heldFromMs } = retentionHold(tables.database, partitionId);
-    // The time limit advances in steps, because each trim reads all remaining rows of an instance. The steps are the same on
-    // every replica.
+    // The cut-off time is rounded down to a multiple of a fixed interval, so that an instance is trimmed rarely: each trim reads
+    // all of its remaining rows. The rounding gives the same time on every replica.
     const limitOf = (retentionMs: number | null) => {
       if (retentionMs === null) return 0;
       const beforeMs = Math.min(nowMs - retentionMs, heldFromMs);
@@ -129,7 +129,8 @@ function* trimInstance(tables: Tables, trim: Trim): Pass {
     );
     while (Number(remove.run(...trim).changes) === ROWS_PER_CLEANUP) yield 'removed';
   }
-  // All values are removed in one transaction, so that no query sees a copy without the masked value that hides it.
+  // All values are removed in one transaction. Otherwise a query could find a copy of a masked value after its original is gone,
+  // and would not know that the copy has to be hidden.
   const repeated = repeatedTrimmedValues(tables, instance, beforeMs);
   statements.add('UPDATE trimmedInstances SET writtenValues = ? WHERE instance = ?', repeated, instance);
   for (const { table, trimmed } of RULES.filter(({ hasValues }) => hasValues))

@@ -19,8 +19,8 @@ import type { Place } from './places.js';
 import { TableScan } from './table-scan.js';
 
 /**
- * The position of a pass, which reads the tables in the order of their names. It is stored, as
- * docs/contributing/stored-formats.md describes.
+ * How far a scrub has got. A scrub reads the tables in the order of their names. The position is stored; see
+ * docs/contributing/stored-formats.md.
  */
 interface Position {
   readonly table: string;

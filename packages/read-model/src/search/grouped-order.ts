@@ -64,7 +64,7 @@ export function keysByGroups(
 
 type Read = (group: SqlValue, rows: number) => SortedKey[];
 
-/** Selects the groups whose first rows come first. The other groups cannot have any of the wanted rows. */
+/** Returns the `wanted` groups whose first rows sort earliest. No other group can contain one of the first `wanted` rows. */
 function firstGroups(
   groups: readonly SqlValue[],
   wanted: number,
@@ -80,8 +80,8 @@ function firstGroups(
 }
 
 /**
- * Reads a superset of the first rows. It reads a few rows of each group, and more only from the groups that may have more wanted
- * rows.
+ * Reads enough rows to include the first `wanted` rows across all groups. It reads a few rows of each group first, and reads more
+ * only from the groups that may still contribute.
  */
 function firstRows(
   groups: readonly SqlValue[],

@@ -12,7 +12,7 @@ import type { Condition } from './field.js';
  */
 export function patternCondition(value: string, pattern: string): Condition {
   const [start = ''] = /^(?:\\.|[^*])*\*?/s.exec(pattern) ?? [];
-  // Up to the first `*` the time is linear, and SQLite can look this part up in an index.
+  // A pattern with no `*` before its end is matched in linear time, and SQLite can look it up in an index.
   if (start === pattern) return { sql: `${value} GLOB ?`, parameters: [globOf(pattern)] };
   const isShort = `${SAMPLE_INTERRUPTION} AND octet_length(${value}) <= ?`;
   return {
@@ -38,8 +38,8 @@ export function interruptibleLike(pattern: string): (text: string) => boolean {
 }
 
 /**
- * Rules out the values that do not contain the beginning of a text. With the whole text, the time of `instr` could grow with the
- * product of both lengths.
+ * Returns a cheap prefilter: the SQL value must contain the first characters of `text`. The whole text is not used, because the
+ * time of `instr` can grow with the product of both lengths.
  */
 export function mayContain(value: string, text: string): Condition {
   const start = text.slice(0, MAX_PREFILTER_LENGTH).replace(/[\ud800-\udbff]$/, '');

@@ -8,7 +8,9 @@ import { type IndexDefinition, indexesOf } from './table-indexes.js';
 
 export interface DigestQueries {
   readonly table: string;
-  /** Selects the digest that each index should have, under the name of that index. */
+  /**
+   * SQL that computes from the table's rows the digest that each index should have. Each result column is named after its index.
+   */
   readonly ofTable: string;
   readonly ofIndexes: ReadonlyMap<string, string>;
 }

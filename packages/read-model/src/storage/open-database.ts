@@ -43,7 +43,7 @@ export function openDatabase(file: string, steps: readonly string[] = SCHEMA_STE
     database.exec(
       `PRAGMA journal_mode = WAL; PRAGMA synchronous = FULL; PRAGMA wal_autocheckpoint = ${MAX_LOG_PAGES}`,
     );
-    // Freed pages must be zeroed immediately, because the erasure skips pages that are freed while it runs.
+    // Freed pages must be zeroed immediately, because the pass that erases deleted data skips pages that are freed while it runs.
     database.exec('PRAGMA secure_delete = ON');
     if (versionOf(database) < steps.length) migrate(database, steps);
     const version = versionOf(database);

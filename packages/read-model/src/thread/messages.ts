@@ -40,7 +40,10 @@ export interface ThreadData {
 
 export interface ThreadQuery {
   readonly id: number;
-  /** An id that is shared by the parts of one query that read different files. They do not cut each other's time slice short. */
+  /**
+   * An id that is shared by the parts of one query, each of which reads a different file. A running part is not interrupted for a
+   * waiting part with the same id.
+   */
   readonly groupId: number;
   readonly file: string;
   readonly request: ThreadRequest;

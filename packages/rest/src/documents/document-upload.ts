@@ -54,7 +54,7 @@ export class DocumentUpload {
     await this.storage.create('chunks', name, this.#pending.take());
   }
 
-  /** Records whether an entry may refer to the chunks, in which case `discard` does not remove them. */
+  /** Records whether a stored document may already refer to the chunks. If so, `discard` does not remove them. */
   setKept(isKept: boolean): void {
     this.#isKept = isKept;
   }

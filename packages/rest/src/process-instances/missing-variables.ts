@@ -49,7 +49,7 @@ async function checkEach(
   call: Call,
 ): Promise<readonly Partial<MigrationVariables>[]> {
   const { gateway } = call.services;
-  // The read model must catch up, so that variables are checked for the tokens that the engine has just seen, or for later ones.
+  // Wait for the read model to catch up, so that the check does not use older tokens than the engine has just seen.
   const readModel = await call.currentReadModel();
   const server = {
     modelsOf: async (key: string) =>

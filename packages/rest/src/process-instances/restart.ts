@@ -178,8 +178,8 @@ async function modelOf(key: string, readModel: ReadModel): Promise<string | unde
 }
 
 /**
- * Returns a rejection for referenced documents that no longer exist. The new instance's variables refer to the same documents, so
- * removing the source keeps them (ADR 125).
+ * Returns a rejection if the variables of the restart refer to documents that no longer exist. Documents that do exist are safe:
+ * the new instance refers to them too, so they survive the removal of the old instance (ADR 125).
  */
 async function missingDocuments(
   { variables, start }: RestartPlan,

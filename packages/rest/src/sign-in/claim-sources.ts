@@ -43,7 +43,8 @@ export function addedClaimsOf(supplement: Pick<Supplement, 'claims'> | undefined
 }
 
 /**
- * Returns the claims that must be kept even if the cookies are full, because dropping the "unverified" mark would grant rights.
+ * Returns the claims that mark the user's e-mail address as unverified, if there are any. They must be kept even if the cookies
+ * are full, because without them the address would be trusted and could grant rights.
  */
 export function restrictionsOf(supplement: Supplement | undefined): Supplement | undefined {
   if (supplement === undefined || !isMarkedUnverified(addedClaimsOf(supplement))) return undefined;

@@ -38,7 +38,10 @@ export interface PendingChangeJson {
 export interface LastChangeJson extends Pick<CompletedChange, 'id' | 'status'> {
   readonly startedAt: string;
   readonly completedAt: string;
-  /** A Grevy extension. It is present while the open step of a cancelled change is being finished or rolled back. */
+  /**
+   * A Grevy extension that describes what a cancelled change is waiting for, while its open step is being finished or rolled
+   * back.
+   */
   readonly waitingFor?: string | undefined;
 }
 

@@ -78,8 +78,8 @@ export function withoutReplicas(
 }
 
 /**
- * Gives the partition a new placement, so that its streams move to these brokers. The tag is named after the next configuration
- * version.
+ * Gives the partition a new placement, so that its streams move to these brokers. The placement's NATS server tag contains the
+ * next configuration version.
  */
 export function withPlacement(
   partition: PartitionConfiguration,

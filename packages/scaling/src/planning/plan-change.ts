@@ -71,8 +71,8 @@ export function changeInProgress(changeId: number): Refusal {
 }
 
 /**
- * Computes the target of a forced removal. The replication factor is kept if any partition still has that many replicas, so that
- * the next change restores the lost ones.
+ * Computes the target of a forced removal of brokers. The replication factor stays the same if at least one partition still has
+ * that many replicas. The next change then restores the replicas that the other partitions have lost.
  */
 function forcedTarget(
   { partitions, replicationFactor }: ClusterConfiguration,

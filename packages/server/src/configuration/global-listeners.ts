@@ -32,8 +32,8 @@ export function configuredGlobalListeners(configuration: Configuration): {
 }
 
 /**
- * Collects the values of an entry by field. It undoes the spelling of environment variables, which split `event-types` into two
- * names and number its items.
+ * Collects the values of a listener's entry by field name. Settings from environment variables are normalized, so that
+ * `event.types.0` and `event.types.1` both become values of the field `event-types`.
  */
 function valuesOf(entry: SettingTree): ReadonlyMap<string, readonly string[]> {
   const values = new Map<string, readonly string[]>();

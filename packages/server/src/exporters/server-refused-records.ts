@@ -25,7 +25,10 @@ export class ServerRefusedRecords {
   #exporterIds: readonly string[] = [];
   #transfer: RefusedRecordsTransfer | undefined;
 
-  /** @param dataDirectory if undefined, a temporary directory is created when the first record is refused */
+  /**
+   * Creates the server's handling of the records that exporters refuse.
+   * @param dataDirectory if undefined, a temporary directory is created when the first record is refused
+   */
   constructor(dataDirectory: string | undefined) {
     this.#isTemporary = dataDirectory === undefined;
     this.#directory = dataDirectory ?? join(tmpdir(), `grevy-refused-${randomUUID()}`);

@@ -40,8 +40,8 @@ export async function listProblems(sources: ProblemSources, access: Access): Pro
 }
 
 /**
- * Returns the problems that the caller may see. The checks query all processes and only their findings are filtered, because a
- * worker may be busy with a process that the caller cannot read.
+ * Returns the problems that the caller may see. The checks run on all processes, and their findings are filtered afterwards.
+ * Otherwise a worker that is busy with a process that the caller cannot read would be overlooked.
  */
 async function visibleKinds(sources: ProblemSources, access: Access): Promise<readonly CheckedKind[]> {
   const { permissions, sender } = access;
@@ -164,7 +164,7 @@ async function itemsOf(
       if (causeId === undefined || errorMessage === undefined || whole === undefined) return problem;
       const withCause = { ...problem, causeId, search: `${finding.search} cause:${causeId}` };
       if (errorMessage === whole) return { ...withCause, hasOneMessage };
-      // Several masked messages always count as different, because their equality would reveal whether the masked values are
+      // A masked message is never reported as shared by several incidents, because that would reveal that their masked values are
       // equal.
       const masked = isCauseMasked(causeOf(whole), errorMessage) ? problem : withCause;
       return { ...masked, hasOneMessage: finding.count === 1 };

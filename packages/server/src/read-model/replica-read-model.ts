@@ -64,7 +64,7 @@ export class ReplicaReadModel {
    * Whether the read model began empty. The log may fill it, but lacks the data that older releases wrote only to the read model.
    */
   #isNew: boolean;
-  /** The `completeSinceMs` of the gap for which no other replica had a better read model. */
+  /** The end (`completeSinceMs`) of the last gap that was accepted, because no other replica had a more complete read model. */
   #acceptedSinceMs = 0;
   #isSuspended = false;
   /** The phase of a joining replica: it copies a read model, then follows the log from that copy, and is finally caught up. */
@@ -249,8 +249,8 @@ export class ReplicaReadModel {
 
   async #check(): Promise<void> {
     const { runtime, logger, partitionId, isJoining } = this.options;
-    // A follower no longer counts as caught up, because back-pressure ignores its read model, which may thus be far behind when
-    // the replica leads again.
+    // Once the replica is a follower, its read model no longer counts as caught up. Back-pressure ignores the read models of
+    // followers, so it may be far behind when the replica leads again.
     if (this.#partition?.status.isFollower === true) this.#isLevelLeader = false;
     // A replica with a gap keeps asking the others, because a replica that was down may return with the complete history.
     const isWhole = !this.#isNew && this.#completeSinceMs === 0;
@@ -328,8 +328,8 @@ export class ReplicaReadModel {
   }
 
   /**
-   * Returns the offers that are better than this read model. If history would be lost, it waits for unreachable replicas until
-   * the deadline, which does not limit the transfer.
+   * Returns the other replicas' offers of a read model that is better than this one. If this read model is damaged or has a new
+   * gap, and no offer is better, it waits for unreachable replicas until `untilMs`.
    */
   async #betterOffers(untilMs: number): Promise<readonly Offer[]> {
     const { others, runtime } = this.options;

@@ -40,8 +40,8 @@ export const MAX_SHRINKING_RUNS = 500;
 export const SCENARIO_TIMEOUT_MS = 300_000;
 
 /**
- * The maximum message size in scenarios with large variables. It has to exceed the space that a compact batch reserves, or that
- * reserve would hide bugs.
+ * The maximum message size in scenarios with large variables. It must be larger than the space that the engine reserves in a
+ * compact batch, because otherwise the reserve would hide bugs in the size calculation.
  */
 export const SMALL_MESSAGE_BYTES = 128 * 1024;
 

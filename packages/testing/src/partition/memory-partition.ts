@@ -103,7 +103,8 @@ export class MemoryPartition implements CommandTarget {
       partitionId,
       partitionCount,
       brokerVersion: options.version,
-      // The engine's loop limit is off, because its incident could go unnoticed. `maxRecordsWithoutRest` fails the test instead.
+      // The engine's loop limit is off, because it only raises an incident, which a test could overlook. An endless loop exceeds
+      // `maxRecordsWithoutRest` instead, which fails the test.
       limits: { ...DEFAULT_LIMITS, maxLoopSteps: Infinity, ...options.limits },
       jobStreams: options.jobStreams,
       zone: options.zone,

@@ -24,7 +24,7 @@ export class RecordedResources {
   readonly #latest = new Map<string, RecordedFile>();
   /** The files of the processes and decisions that the instance uses, with the root process first. */
   readonly #used: readonly RecordedFile[];
-  /** The forms and scripts that the used files link to, and that are not deployed yet. */
+  /** The forms and scripts that the instance's models link to, and that the test has not deployed yet. */
   #linked: readonly RecordedFile[];
 
   constructor(

@@ -48,8 +48,8 @@ export class ShadowRun {
   }
 
   /**
-   * Reads one event of the source, and returns the part of it that a hierarchy needs. All events must be read before the first
-   * `add`.
+   * Reads one event of the source, and returns it reduced to what a replay needs, or undefined if it is not needed. All events
+   * must be read before the first call of `add`.
    */
   read(event: AnyRecord): AnyRecord | undefined {
     this.#definitions.add(event);

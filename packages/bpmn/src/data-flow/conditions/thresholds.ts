@@ -15,8 +15,8 @@ interface Threshold {
 }
 
 /**
- * Whether two comparisons can both be true. That is the case if they compare the same term with numbers and some integer
- * satisfies both, or if both include the same bound.
+ * Whether two comparisons can both be true. One case is that they compare the same term with numbers, and some integer satisfies
+ * both. The other is that both allow equality of the same operands, as `a <= b` and `a >= b` do.
  */
 export function thresholdsOverlap(one: Node, other: Node): boolean {
   const shared = includedBoundOf(one);

@@ -38,8 +38,8 @@ function copiedCollectionOf(call: CallActivity): string | undefined {
 }
 
 /**
- * Whether a scope has an input mapping that hides the collection. The called instance then gets that input instead. An input that
- * is computed from the collection does not count, because it may be as long.
+ * Whether a scope has an input mapping with the collection's name, which shadows the collection for the called instance. A
+ * mapping that is computed from the collection does not count, because its result may be just as long.
  */
 function hides(scope: ProcessElement, collection: string): boolean {
   const inputMappings = 'inputMappings' in scope ? scope.inputMappings : undefined;
@@ -48,8 +48,8 @@ function hides(scope: ProcessElement, collection: string): boolean {
 }
 
 /**
- * Returns the variable of a loop that may be a long list. A literal list is short. A computed input collection is not stored in a
- * variable, but the output collection is equally long.
+ * Returns the name of a loop's variable that may hold a long list. That is normally the input collection. If the input is
+ * computed and so is in no variable, it is the output collection, which gets as long. A literal list counts as short.
  */
 function longCollectionOf({ inputCollection, output }: LoopCharacteristics): string | undefined {
   const tree = readExpression(inputCollection.text);

@@ -1,4 +1,7 @@
-/** Finds mappings whose source is a path without `=`, such as `order.total`, into a variable that no model describes. */
+/**
+ * Finds mappings whose source looks like a variable path, such as `order.total`, but lacks the leading `=`. It covers the paths
+ * whose variable no model describes.
+ */
 import type { DataFlow } from '../data-flow.js';
 import { lookUp } from '../scope.js';
 import { missingEqualsSigns } from './missing-equals-signs.js';

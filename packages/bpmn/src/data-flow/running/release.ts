@@ -9,7 +9,7 @@ import { contractOfRunning, type RunningFlow } from './running-flow.js';
 
 export class Release {
   readonly flow: ContractFlow;
-  /** The needs of the release's models, by `Need.key`. */
+  /** The variables that the elements of the release's models need, by `Need.key`. */
   readonly needs: ReadonlyMap<string, Need>;
   readonly files: ReadonlySet<string>;
 

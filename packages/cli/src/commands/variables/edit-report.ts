@@ -35,8 +35,8 @@ const VERBS: Readonly<Record<CorrectedVariable['kind'], readonly [done: string, 
 const REFRESH_ADVICE = 'Add --refresh-copies to give these copies the new value.';
 
 /**
- * The advice for copies whose source has already changed. The engine can no longer distinguish them from copies that a worker has
- * changed.
+ * The advice for local copies of a variable that was already edited without refreshing them. Such a copy differs from the
+ * variable, so the engine cannot tell it from a copy that a worker has changed.
  */
 const LATE_REFRESH_ADVICE =
   'To refresh these copies, set the old value again, and then the new one with --refresh-copies. ' +
@@ -80,8 +80,7 @@ export function formatKept(
 ): readonly string[] {
   const isRefreshable = kept.some((each) => each.isRefreshable);
   const hasCopies = isRefreshable || kept.some(({ kind }) => kind === 'COPY');
-  // If a row was removed from a loop's input collection, the item that was copied from it has no source left to be refreshed
-  // from.
+  // If an entry was removed from a loop's input collection, its copy cannot be refreshed, so the user needs different advice.
   const keepsRemovedRow = !isRefreshable && kept.some(({ rows }) => rows?.problem === 'REMOVED');
   const refreshAdvice = isDryRun && isRefreshable ? REFRESH_ADVICE : LATE_REFRESH_ADVICE;
   return [

@@ -130,7 +130,10 @@ export class WebhookRoutes {
     for (const path of this.#byPath.keys()) this.#review(path);
   }
 
-  /** Returns the tenant that had the path first, or null if another tenant may have had it earlier in a deleted version. */
+  /**
+   * Returns the tenant that used the webhook path first. Returns null if that is uncertain, because another tenant may have used
+   * the path earlier, in a process version that has been deleted.
+   */
   async #firstTenantOf(path: string): Promise<string | null> {
     await this.listenersStarted();
     const [senior, ...others] = await this.#bySeniority(path, () => true);

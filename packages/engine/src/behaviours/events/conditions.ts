@@ -171,7 +171,8 @@ export function areConditionsSuspended(state: EngineState, processInstanceKey: K
 }
 
 /**
- * Re-evaluates the conditions of interrupting events, which trigger only once. Other events wait for the next variable change.
+ * Re-evaluates an instance's conditional events after an incident had stopped them. Only interrupting events are evaluated,
+ * because they cannot trigger twice. Non-interrupting events wait for the next variable change.
  */
 export function resumeConditions(processing: Processing, processInstanceKey: Key): void {
   const subscriptions = processing.state.conditionalSubscriptions.ofProcessInstance(processInstanceKey);

@@ -54,7 +54,8 @@ export function resumeLoop(
   { errorMessage, processInstanceKey }: ValueOf<'INCIDENT'>,
 ): void {
   const { state, command } = processing;
-  // Only a client's repair grants a new budget. Otherwise a loop could renew its budget by terminating its own stopped element.
+  // The loop gets a new budget of steps only if a client has resolved the incident or modified the instance. Otherwise a loop
+  // could renew its own budget by terminating the element at which it was stopped.
   if (command.valueType === 'INCIDENT' || command.valueType === 'PROCESS_INSTANCE_MODIFICATION')
     processing.chain = processing.chains.resumed(errorMessage, command.position);
   const root = state.elementInstances.get(state.rootOf(processInstanceKey));

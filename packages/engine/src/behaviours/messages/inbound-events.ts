@@ -43,7 +43,8 @@ export function offerOf({ inbound, variables }: MessageValue, fingerprint: strin
   const variants = [{ fingerprints: inbound.fingerprints, variables }, ...inbound.variants];
   const variant =
     variants.find(({ fingerprints }) => fingerprints.includes(fingerprint)) ??
-    // This fallback lets a version that was deployed after the event receive it, even if its result expression has changed.
+    // If no fingerprint is equal, accept one that differs only in the result expression. A version that was deployed after the
+    // event can then still receive it.
     variants.find(({ fingerprints }) => fingerprints.some((each) => admitTheSame(each, fingerprint)));
   return variant && { variables: variant.variables, offeredTo: fingerprint };
 }
@@ -53,13 +54,14 @@ export function isMessageFor(message: MessageValue, fingerprint: string): boolea
 }
 
 /**
- * Whether an inbound message duplicates an earlier one. It does not if the earlier message excluded an element that accepts the
- * new one. So a caller whom only an older process version admits cannot use up an event id for a newer version.
+ * Whether an inbound message is a duplicate of an earlier one with the same id. It is not if it reaches an element that the
+ * earlier message excluded. Otherwise a caller whom only an old process version admits could use up an event id, and so block
+ * that event for a newer version.
  */
 export function isRepetitionOf(earlier: MessageValue, { inbound }: MessageValue): boolean {
   const accepting = new Set([inbound, ...inbound.variants].flatMap(({ fingerprints }) => fingerprints));
-  // An excluded fingerprint does not count as accepting, as in `offerOf`. Otherwise a message that both accepts and excludes a
-  // fingerprint would never be a duplicate.
+  // A fingerprint that the message both lists and excludes counts as excluded, as in `offerOf`. Otherwise such a message would
+  // never be recognized as a duplicate.
   for (const fingerprint of inbound.excludedFingerprints) accepting.delete(fingerprint);
   return !earlier.inbound.excludedFingerprints.some((fingerprint) => accepting.has(fingerprint));
 }

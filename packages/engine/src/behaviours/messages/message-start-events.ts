@@ -64,8 +64,8 @@ export function canStartNow(
 }
 
 /**
- * Whether a message can start an instance once its business id is granted. Unlike `canStartNow`, this ignores pending claims,
- * because two messages with the same key and id would block each other for ever.
+ * Whether a message can start an instance once its claim on a business id is granted. Unlike `canStartNow`, this ignores other
+ * pending claims. Otherwise two messages with the same correlation key and business id would block each other for ever.
  */
 export function canStartWithGrant(
   processing: Processing,

@@ -6,8 +6,8 @@ import type { EngineState } from '../../state/engine-state.js';
 import { ownEventTrigger } from '../../state/stored-triggers.js';
 
 /**
- * Returns `caught error` for a scope. It returns undefined for other names and in a scope without an error, where the built-in
- * function reports why it has no value.
+ * Returns the FEEL function `caught error` for a scope that has caught an error. Returns undefined for any other name or scope.
+ * The built-in function then applies, which reports that there is no error.
  */
 export function caughtErrorFunction(
   state: EngineState,

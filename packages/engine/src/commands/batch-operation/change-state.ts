@@ -53,7 +53,8 @@ export const cancelBatchOperation = handlerOf({
 });
 
 /**
- * Handles FAIL. After START, only a partition can fail the operation, because the selection's timeout may have raced with START.
+ * Handles FAIL. Once the operation has started, only a FAIL from a partition is accepted. Any other FAIL is a timeout of the item
+ * selection that has lost the race with START.
  */
 export const failBatchOperation = handlerOf({
   command: 'FAIL',

@@ -48,7 +48,10 @@ export const executeItem: CommandHandler<'BATCH_OPERATION_EXECUTION'> = {
     !(error instanceof BatchSizeExceededError) &&
     concludeItem(processing, key, (operation, item) => failed(reasonOf(error, processing, operation, item))),
 
-  /** A migration or modification counts as executed when it has been checked and its first part is on the log. */
+  /**
+   * Applies an oversized migration or modification in parts. The item counts as executed once the change has been validated and
+   * its first part is on the log.
+   */
   onTooLarge: (processing, { key }) =>
     concludeItem(processing, key, (operation, item) => {
       const last = commandsOfItem(processing.state, operation, item).at(-1);

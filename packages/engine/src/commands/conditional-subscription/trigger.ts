@@ -74,8 +74,8 @@ function trigger(processing: Processing, key: Key, expectedTriggerCount: number)
 }
 
 /**
- * Raises an incident if too many triggers are queued, and returns whether the instance's conditions are suspended. The queue
- * length is the number of triggers that were processed between the writing and the processing of this command.
+ * Raises an incident if too many triggers are queued, and returns whether the instance's conditional events are suspended. The
+ * length of the queue is measured as the number of other triggers that were processed while this command waited on the log.
  */
 function suspendsConditions(
   processing: Processing,

@@ -49,7 +49,7 @@ export function restoreOwnClaims(processing: Processing, key: Key): readonly Bus
   if (message === undefined) return [];
   const { value, correlatedProcessIds } = message;
   const waiting = { ...id, messageKey: key, publishedMs: publishedMsOf(value), deadline: value.deadline };
-  // A message whose correlation key is locked makes its claim when that lock is released.
+  // A message whose correlation key is locked is skipped. It claims its business id later, when the lock is released.
   return state.messageStartEventSubscriptions
     .ofMessage(tenantId, value.name)
     .filter(

@@ -76,11 +76,13 @@ function retryFailedStep(
   instance: ElementInstance | undefined,
 ): void {
   const isProcess = instance?.value.bpmnElementType === 'PROCESS';
-  // For an active process instance, the failed step is a deferred command, which has already been released.
+  // An incident on an active process instance stands for a deferred command. The caller has already requested that command's
+  // retry.
   if (isProcess && instance.state === 'ELEMENT_ACTIVATED') return;
   if (instance?.state === 'ELEMENT_TERMINATING') {
     const terminating = contextOf(processing, ELEMENTS, instance.key, instance.value);
-    // Elements other than a process can have such an incident too: up to 1.0.0, a termination that was too large raised one.
+    // A terminating process has an incident if a `cancel` listener has failed. Other terminating elements have one only from
+    // versions up to 1.0.0, which raised it for a termination that was too large.
     if (isProcess) continueAfterListener(terminating);
     else continueTermination(terminating);
     return;

@@ -17,7 +17,7 @@ export const reportSecretError = guarded<'JOB', KeyedJob>({
       const reason = `Expected to ${VERB} job with key '${keyToText(key)}', but it has been activated again since`;
       return processing.rejectAndRespond('INVALID_STATE', reason);
     }
-    // The job keeps its retries, and the incident keeps it from being activated.
+    // Yielding leaves the job's retries unchanged. The incident below prevents the job from being activated again.
     processing.event('JOB', 'YIELDED', key, job.value);
     processing.respond('JOB', 'YIELDED', key, job.value);
     raiseJobIncident(

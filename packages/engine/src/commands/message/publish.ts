@@ -40,8 +40,8 @@ export const publishMessage: CommandHandler<'MESSAGE'> = {
   },
 
   /**
-   * Retries an oversized message in a compact batch, where its copy in the queue takes no space. So any message that fits into
-   * the buffer also fits into the queue.
+   * Retries a message that did not fit into the batch because it must also be queued. The retry uses a compact batch, in which
+   * the queued copy takes no extra space. So every message that can be buffered can also be queued.
    */
   onError(processing, command, error) {
     const { value } = command;

@@ -19,7 +19,10 @@ export function planCompensations(
   const subscriptions = migration.processing.state.compensationSubscriptions;
   if (subscriptions.isEmpty) return [];
   const changes = new Map<Key, CompensationChange>();
-  /** Maps each completed scope that keeps a subscription to the id of its enclosing scope in the target process. */
+  /**
+   * Maps the key of each completed scope in which a compensation subscription survives to that scope's element id in the target
+   * process.
+   */
   const keptScopes = new Map<Key, string>();
 
   for (const { key, value } of subscriptions.openIn(elementInstanceKey)) {
@@ -43,7 +46,8 @@ export function planCompensations(
     );
   }
 
-  // Subscriptions that a throw event has taken have active handlers, so they follow the mapping of those elements.
+  // The handlers of the subscriptions that this throw event has triggered are active elements. So these subscriptions get their
+  // new element ids from the mapping instructions.
   const inTarget = (id: string) => targetIdOf(migration, id) ?? id;
   for (const { key, value } of subscriptions.takenBy(elementInstanceKey)) {
     changes.set(

@@ -29,10 +29,11 @@ interface Join {
 }
 
 /**
- * Takes an incoming flow for each token that is moved onto a join; the gateway's activation command then decides whether it
+ * Puts each token that is moved onto a join on one of the join's incoming flows. The gateway's activation then decides whether it
  * fires. Call this after the terminations, so that no join waits for a terminated token.
  * @param terminated the element instances that terminate instructions have named
- * @returns the activate instructions for MODIFIED. They name the flow instead of the gateway, so that the applier adds no token.
+ * @returns the activate instructions for the MODIFIED event. They name the flow instead of the gateway, so that the event adds no
+ * second token.
  */
 export function arriveAtJoins(
   root: ElementContext,
@@ -78,8 +79,9 @@ function joinOf(
 }
 
 /**
- * Finds the terminated token that the activation of an inclusive join replaces. Clients without move instructions move a token
- * this way, and the join must not fire a second time. A parallel gateway fires at once instead, as in Zeebe 8.3.
+ * Finds the terminated token that is in effect moved onto an inclusive join. Clients without move instructions move a token by
+ * terminating it and activating the join. Treating that as a move keeps the join from firing twice. This does not apply to a
+ * parallel gateway, which fires at once when it is activated, as in Zeebe 8.3.
  */
 function replacedToken(join: Join, terminated: readonly ElementInstance[]): ElementInstance | undefined {
   if (join.gateway.elementType !== 'INCLUSIVE_GATEWAY') return undefined;
@@ -111,8 +113,8 @@ function flowsAhead({ root, reachable }: Join, { value }: ElementInstance): read
 }
 
 /**
- * Puts tokens on the incoming flows that no token can reach, as after a move from before the fork. A parallel join would wait for
- * ever.
+ * Puts a token on each incoming flow of a parallel join that no token can reach any more, because the join would otherwise wait
+ * for ever. This happens when a token is moved from before the fork straight to the join.
  */
 function takeAbandonedFlows(join: Join): void {
   if (join.gateway.elementType !== 'PARALLEL_GATEWAY') return;

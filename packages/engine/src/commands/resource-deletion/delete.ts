@@ -85,7 +85,10 @@ function deleteDistributed(processing: Processing, command: RecordOf<'RESOURCE_D
   acknowledgeDistribution(processing, command);
 }
 
-/** Returns the key of the oldest pending distribution. The other partitions may forget the deletions before that key. */
+/**
+ * Returns the key of the oldest distribution that is still pending. Deletions with lower keys have reached all partitions, which
+ * therefore need not remember them.
+ */
 function oldestPendingKeyOf(state: EngineState, deletionKey: Key): Key {
   if (!state.featureLevel.has('GREVY_1_1')) return NO_KEY;
   const [oldest = deletionKey] = state.pendingDistributions.keys();

@@ -164,7 +164,10 @@ function ownerOf(
   return scopes.findLast((each) => localValue(each, name) !== undefined) ?? scopes[0] ?? scope;
 }
 
-/** Whether a removal names a variable that several scopes have. A repeated request would then remove the outer variable too. */
+/**
+ * Whether an edit removes a variable without naming its scope, although several nested scopes have that variable. That is unsafe,
+ * because a retry of the request would also remove the outer variable.
+ */
 function isAmbiguousRemoval(
   { path, value, scopeKey }: ScopedEdit,
   scopes: readonly ElementContext[],

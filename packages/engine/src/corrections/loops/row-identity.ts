@@ -8,7 +8,10 @@ export interface Successor {
   readonly index: number;
   /** Whether the row has lost nearly all of its distinguishing values, so that it counts as a different row. */
   readonly isReplaced?: boolean;
-  /** Whether the match is uncertain: the row seems to have moved, but the row at its old position has kept one of its values. */
+  /**
+   * Whether the match is uncertain. That is so if the row seems to have moved, but the row that is now at its old index still has
+   * one of its values.
+   */
   readonly isUnclear?: boolean;
 }
 
@@ -25,7 +28,7 @@ interface Options {
  */
 const WEIGHT_OF_STRING = 1.001;
 
-/** The fraction of a row's unique values, such as an amount, that a different row may share by chance. */
+/** Two different rows may by chance share up to this fraction of their distinguishing values, for example the same amount. */
 const KEPT_BY_CHANCE = 0.25;
 
 /**

@@ -14,7 +14,10 @@ import { type ChangedRow, changedRows } from './changed-rows.js';
 import { type ChangedView, type Influence, influenceOn } from './reached-variables.js';
 
 export interface LoopRequest {
-  /** Whether the command refreshes the stored items of the loop, or the copies of one of its instances. */
+  /**
+   * Whether the command recomputes the values that this element instance has copied: the stored items for the multi-instance
+   * body, or the local variables for an inner instance.
+   */
   refreshes(key: Key): boolean;
   /** The value that the request itself gives to the item of an instance. */
   givenItem(key: Key): JsonText | undefined;
@@ -32,7 +35,10 @@ export interface ChangedItem {
 
 type Items = readonly Item<ChangedRow>[];
 
-/** One possible way for the loop to continue after the change: its items, and the row of each running instance. */
+/**
+ * One possible way for a multi-instance activity to continue after the change: its items, and the collection entry of each
+ * running inner instance.
+ */
 interface Course {
   readonly items: Items;
   readonly instances: ReadonlyMap<Key, ChangedRow | undefined>;
@@ -148,8 +154,8 @@ export class ChangedLoop {
   }
 
   /**
-   * Chooses how the loop continues. Each running instance keeps its row. If that causes a fault and the list's length is
-   * unchanged, an instance may instead take the row at its position.
+   * Chooses how a multi-instance activity continues after its collection was edited. Each running inner instance normally keeps
+   * its entry. If that causes a problem and the list's length is unchanged, an instance may instead take the entry at its index.
    */
   #bestCourse(): Course {
     const { body, request, influence } = this;
@@ -167,14 +173,15 @@ export class ChangedLoop {
   }
 
   /**
-   * Returns the item lists that the loop could store. A stored collection keeps its order unless the request reorders it, because
-   * evaluating it again would also apply the changes of workers.
+   * Returns the item lists that the multi-instance body could store after the edit. The stored items keep their order unless the
+   * request reorders them. Simply evaluating the collection again would also pick up the changes that workers have made.
    */
   #storable(): readonly Items[] {
     const [present, collection] = [this.#present, this.#collection];
     const { isSequential, inputCollection } = this.body.element.loop;
     const keepsLength = collection.length === present.length;
-    // A loop with a collection that is too large has stored the collection's source variables instead of its items (ADR 271).
+    // If the collection was too large to store, the loop has stored the variables that it is computed from, and not its items
+    // (ADR 271).
     if (this.#stored?.isTooLarge === true) return [keepsLength ? collection : present];
     const inPlace = present.map(({ row, text }) => ({ row, text: row.after?.text ?? text }));
     const isReordered = collection.some(({ row }, index) => row !== this.#selectedBefore[index]);
@@ -222,10 +229,13 @@ export class ChangedLoop {
     return { items, instances, faults, untaken: left.filter((row) => !wasPending.has(row)) };
   }
 
-  /** Returns the list from which an instance will read its item by position, or undefined if the instance keeps its row. */
+  /**
+   * Returns the list from which an inner instance will read its item by index. Returns undefined if the instance keeps the item
+   * that it has.
+   */
   #itemsReadBy(key: Key, items: Items, goesByPosition: boolean): Items | undefined {
     const { body, request } = this;
-    // Without an input element, an instance can find its row only by indexing the list with its loop counter.
+    // Without an input element, an inner instance can read its item only by indexing the collection with its loop counter.
     if (body.element.loop.inputElement === undefined) return this.#collection;
     const startsOver =
       goesByPosition &&

@@ -35,8 +35,9 @@ export function updateOf(scopeKey: Key, writes: Iterable<Write>): Update {
 }
 
 /**
- * Writes the variables, and returns the equivalent ordinary updates, whose events the caller writes last. Exporters and replays
- * do not see deletions, so a removed variable is first set to the value that its scope will see.
+ * Writes the variables, and returns the VARIABLE_DOCUMENT updates that describe these writes, for the caller to log afterwards.
+ * Exporters and replays do not see deletions. So a variable that is to be removed is first set to the value that its scope will
+ * see after the removal.
  */
 export function writeVariables(processing: Processing, writes: ChangePlan['writes']): readonly Update[] {
   return [...writes].map(([scopeKey, ofScope]) => {

@@ -128,7 +128,10 @@ export class KeptValues {
     }
   }
 
-  /** Whether a source value may be masked for the sender. If so, omitting its warning would confirm that a guess was right. */
+  /**
+   * Whether the value from which a copy was made may be masked for the sender. If so, the warning about it is always given.
+   * Otherwise the sender could guess the value, and learn from a missing warning that the guess was right.
+   */
   #mayBeHidden(
     copy: GivenVariable,
     source: ElementContext,

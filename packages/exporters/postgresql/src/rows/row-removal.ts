@@ -140,8 +140,8 @@ export class RowRemoval {
   }
 
   /**
-   * Deletes a process definition or a decision requirements graph, with the instances that have already expired from the read
-   * model. The other instances are left to the batch operation, which may be canceled.
+   * Deletes a process definition or a decision requirements graph, and those of its instances that the read model no longer has.
+   * The remaining instances are deleted one by one by a batch operation, which the user may still cancel.
    */
   async #removeDefinition(key: string): Promise<void> {
     const { connection, schema, feed } = this;

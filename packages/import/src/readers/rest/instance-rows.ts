@@ -162,8 +162,8 @@ export class RunningRows {
 interface PastMigrations {
   readonly earlierDefinitionKeys: ReadonlySet<string>;
   /**
-   * The latest possible time of a migration, which is when the first element ended in the current model. It is Infinity if no
-   * element has.
+   * The latest time at which a migration can have happened: when the first element of the current model ended. It is Infinity if
+   * no such element has ended.
    */
   readonly latestMs: number;
 }

@@ -130,8 +130,8 @@ async function readRows<Reader>(
 }
 
 /**
- * Assigns each dump to its partition by its keys. A dump without keys has no instances, and is assigned to any remaining
- * partition with the same position.
+ * Determines the partition of each dump from the keys in it. A dump without keys has no instances, so it is assigned to any
+ * remaining partition that has the same log position.
  */
 function checkedPartitions(
   dumps: readonly DumpedPartition[],
@@ -182,8 +182,8 @@ function checkedPartitions(
 }
 
 /**
- * Marks the definitions that partition 1 lacks as being deleted. All deployments go through partition 1, so other partitions have
- * not finished deleting them.
+ * Marks the definitions that partition 1 lacks as being deleted. Partition 1 gets every deployment first, so it can lack a
+ * definition only because it has deleted it, while other partitions have not done so yet.
  */
 function markDeletions({ resources }: DumpedInstallation, first: DumpedPartition | undefined): void {
   for (const [key, { type }] of resources.data.entries)

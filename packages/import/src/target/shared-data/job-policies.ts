@@ -1,6 +1,6 @@
 /**
- * Reports the source's job policies, which a bundle cannot contain. Otherwise a release would silently start the paused and
- * limited jobs.
+ * Reports the source's job policies, which a bundle cannot contain. Without this warning, paused and limited jobs would start
+ * unnoticed as soon as the target server is released after the import.
  */
 import type { JobPolicy } from '@grevy/api';
 import { formatPolicy, formatPolicyName } from '@grevy/api/job-policy-words';

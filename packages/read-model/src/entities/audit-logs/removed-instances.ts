@@ -8,8 +8,9 @@ import type { ProcessInstanceRow } from '../process-instances/row.js';
 import type { AuditRow } from './row.js';
 
 /**
- * Inserts rows of `auditedInstances`. A deleted instance gets a row even without entries, because a batch item's entry may
- * follow. Its `lastMs` is the time of the deletion, so that all replicas store the same value.
+ * Inserts rows of `auditedInstances`. A deleted instance gets a row even if it has no audit entries yet, because the batch
+ * operation that deletes it may write one afterwards. `lastMs` is then the time of the deletion, which is the same on all
+ * replicas.
  */
 const INSERTION = `
   INSERT OR REPLACE INTO auditedInstances (instance, process, definition, root, lastMs)

@@ -29,7 +29,8 @@ export function placeOf(tables: Tables, command: AnyRecord): CommandPlace {
   if (command.valueType === 'RESOURCE_DELETION') {
     const { resourceKey } = command.value;
     const owner = tenantBy(tables, TENANT_OF_RESOURCE, resourceKey);
-    // A command that was distributed from another partition has its distribution's key, and does not carry the sender's tenants.
+    // A command that another partition has distributed is recognized by its key, which is that of the distribution. It does not
+    // carry the sender's tenants, so they cannot be checked.
     const isCopy = command.key > 0 && command.key !== resourceKey;
     const isOwn = isCopy || (owner !== null && authorizedTenants.includes(owner));
     return isOwn ? { instance: null, tenantId: owner, isKnown: owner !== null } : unknown;

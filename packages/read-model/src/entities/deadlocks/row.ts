@@ -6,7 +6,7 @@ export interface DeadlockTables {
 
 /** A join at which a token waits, and which can never fire. */
 export interface DeadlockRow {
-  /** The key of the process instance, or of the sub-process around the join. */
+  /** The key of the join's flow scope, which is the process instance or the enclosing sub-process. */
   readonly scope: number;
   readonly element: number;
   readonly instance: number;

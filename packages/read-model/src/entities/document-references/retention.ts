@@ -1,4 +1,7 @@
-/** A reference is released when its holder is removed, and expires after the sweep of documents has had time to see it. */
+/**
+ * The retention of references to documents. A reference is marked as released when the entity that holds it is removed. Its row
+ * stays for a while after that, so that the cleanup of unused documents can still find it.
+ */
 import type { HistoryDeletionValue } from '@grevy/protocol';
 import { RELEASED_REFERENCE_RETENTION_MS } from '../../limits.js';
 import type { Tables } from '../../projection/tables.js';

@@ -44,8 +44,8 @@ export const MESSAGE_SUBSCRIPTION_FIELDS = searchableOf('message-subscriptions',
     messageName: text('messageName'),
     correlationKey: {
       ...text('correlationKey'),
-      // The condition also compares the normalized key, because the only index on correlation keys is the normalized one for near
-      // misses.
+      // The condition also compares the normalized key, so that it can use an index. Only the normalized key is indexed, for the
+      // search for messages whose correlation key almost matched.
       equals: (value) => ({
         sql: `(${looseKey('correlationKey')} = ${looseKey('?')} AND correlationKey = ?)`,
         parameters: [value, value],

@@ -83,8 +83,8 @@ function startInstance(tables: Tables, event: Event, since: number): ProcessInst
   if (known === undefined && since > 0) countStart(tables, value.tenantId, timestamp);
   const caller = row.parentElement === null ? undefined : tables.elementInstances.find(row.parentElement);
   if (caller !== undefined) tables.elementInstances.change(caller, { called: key });
-  // The parent is reported as changed, because a client that waits for the parent's next step does not know this instance yet.
-  // The instance may start in a later batch than its call activity.
+  // Report the parent as changed too. A client that waits for the parent's next step does not know the called instance yet, which
+  // may start in a later batch than its call activity.
   if (parent !== null) tables.changes.touch(parent, tables.processInstances.find(parent)?.definition);
   return row;
 }

@@ -93,8 +93,8 @@ function visibleFrom(elementInstanceKey: Json): Condition {
 }
 
 /**
- * Returns the condition for the variables that are visible from an element instance and not shadowed. An inner scope is
- * recognized by its higher key.
+ * Returns the condition for the variables that are visible from an element instance and not shadowed by an inner scope. Of two
+ * nested scopes, the inner one has the higher key.
  */
 export function effectiveIn(elementInstanceKey: Json, nearerExists = 'true'): Condition {
   const hiding = `SELECT 1 FROM variables nearer INDEXED BY variablesByInstance

@@ -89,7 +89,10 @@ export interface RemovedCallerRow {
   readonly parent: number | null;
   readonly root: number;
   readonly definition: number;
-  /** A JSON list of `WrittenValue`. The strings and numbers that no called instance repeats are replaced with null. */
+  /**
+   * A JSON list of `WrittenValue`. It keeps only the strings and numbers that also occur in a called instance, and has null in
+   * place of the others.
+   */
   readonly writtenValues: string;
 }
 

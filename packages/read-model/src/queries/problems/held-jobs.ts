@@ -17,7 +17,7 @@ export interface HeldJobs extends JobGroup {
   readonly newestMs: number;
   /** The number of waiting jobs that were created since `sinceMs`. */
   readonly joined: number;
-  /** The number of older jobs that have been completed since `sinceMs`. */
+  /** The number of jobs that were created before `sinceMs` and have been completed since. */
   readonly left: number;
 }
 

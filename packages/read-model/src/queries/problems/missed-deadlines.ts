@@ -76,8 +76,8 @@ function deadlineOf(database: Database, key: number, processId: string): string 
 }
 
 /**
- * Reads the deadline from a file. The home page waits for this, so a file without the property's name is not parsed, unless it
- * has a zero byte and so may be UTF-16.
+ * Reads the deadline from a BPMN file. To save time, a file is parsed only if its bytes contain the property's name. A file with
+ * a zero byte is always parsed, because it may be UTF-16, in which the name would not be found.
  */
 function deadlineIn(xml: Buffer, processId: string): string {
   if (!xml.includes(DEADLINE_PROPERTY) && !xml.includes(0)) return '';

@@ -67,8 +67,8 @@ function valueOf(table: string, column: string): string {
 }
 
 /**
- * Raises each sum to the highest of its lower bounds. The sums of both files are not added, because they may have counted the
- * same record.
+ * Updates the stored sums after a merge. Each sum is raised to the highest value that it is known to have reached. The sums of
+ * the two files are not added, because both may have counted the same record.
  */
 function raiseSums(database: Database): void {
   for (const [table, rule] of Object.entries(MERGE_RULES)) {

@@ -22,7 +22,10 @@ const ENDED_OUTSIDE_GAPS = `
       WHEN i.until IS NULL THEN g.untilPosition > p.position
       ELSE g.untilPosition >= i.until AND g.fromPosition < i.until OR i.isOutcomeUnknown END)`;
 
-/** Selects the instances whose own row a damaged file has lost, but not their parts. Nothing would ever remove those parts. */
+/**
+ * Selects the instances whose row in `processInstances` was lost with a damaged file, while rows such as their jobs or variables
+ * have survived. Retention would never remove those orphaned rows.
+ */
 const WITHOUT_INSTANCE = `
   ${['elementInstances', 'variables', 'jobs', 'userTasks', 'incidents', 'takenFlows']
     .map((table) => `SELECT instance AS key FROM ${table}`)

@@ -23,8 +23,8 @@ interface DiskProblemsOptions {
 
 const HOUR_MS = 3_600_000;
 /**
- * The ages, in hours, of the samples from which a backup store's free space is taken. The largest value counts, because a store
- * is briefly fuller between a new backup and the deletion of the oldest.
+ * A backup store's free space is the largest value among the samples of these ages, in hours. A single sample could mislead,
+ * because the store is briefly fuller between a new backup and the deletion of the oldest.
  */
 const CLEANUP_HOURS = [0, 1, 2];
 

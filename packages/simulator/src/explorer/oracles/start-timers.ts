@@ -12,7 +12,8 @@ export function startTimersOracle(product: Product): Oracle {
   return {
     afterAction: () => {
       const after = schedulesOf(product);
-      // The clock moves before each action, so a timer of the old version may have fired since the previous action.
+      // Collect the definitions whose timers have fired since the previous action. The clock moves before each action, so a timer
+      // may have changed simply because it fired.
       const fired = product.records
         .slice(seenRecords)
         .flatMap(({ valueType, intent, value }) =>

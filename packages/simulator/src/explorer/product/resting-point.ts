@@ -30,11 +30,11 @@ export function pendingWork(view: PartitionView): string | undefined {
   if (drainedDefinitions(state).length > 0) return 'a definition has drained';
   for (const [, queue] of state.jobPolicies.queues.entries())
     if (jobQueueDueDate(leader.engine.state, queue, nowMs) <= nowMs) return 'a job queue has work';
-  // A hold postpones due work, so that work only counts as pending after the release.
+  // While the server is on hold for an import, due work is postponed, so it does not count as pending.
   if (state.imports.isOnHold) return undefined;
   for (const [intent, { findDue, workOf }] of Object.entries(SCHEDULED_KINDS)) {
-    // Due work that the leader has set aside is only ignored while it is really blocked, so that a lost wake-up becomes a
-    // finding.
+    // The leader sets blocked work aside until it is woken up. Such work is ignored only if it really is still blocked, so that a
+    // lost wake-up is reported as a bug.
     const mayRest = (key: number) =>
       leader.isResting(key) && isKey(key) && workOf(state, key)?.isBlocked === true;
     if (findDue(state, nowMs, 1, mayRest).commands.length > 0) return `a command ${intent} is due`;

@@ -24,8 +24,8 @@ export function stepProgress(marking: Marking): ReadonlyMap<string, Progress> {
   const tokens = marking.tokens.filter(isInFlow);
   const ahead = closure(tokens, 'later');
   for (const node of ahead) progress.set(node, 'pending');
-  // Steps that are concurrent with all tokens belong to a parallel branch that has ended without a join, and so has left no
-  // token.
+  // A step that is concurrent with every token lies on a parallel branch that has no token left. That branch has ended without a
+  // join, so the step counts as passed.
   const beside = [...(tokens[0]?.concurrent ?? [])].filter((node) =>
     tokens.every(({ concurrent }) => concurrent.has(node)),
   );

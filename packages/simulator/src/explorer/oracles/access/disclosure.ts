@@ -36,8 +36,8 @@ export function checkTenantsShown({ request, response }: Exchange, rights: Right
   const errorsOfItems = objects
     .filter((each) => 'itemKey' in each)
     .map(({ errorMessage = null }) => errorMessage);
-  // An audit group of failed attempts without a process quotes the requested keys for which no instance was found, so they are
-  // allowed.
+  // An audit group of failed attempts may list process instance keys that were requested but not found. Those keys only repeat a
+  // request, so they are not a disclosure.
   const unknownInstances = objects
     .filter((each) => 'auditLogKey' in each && each['processDefinitionId'] === null)
     .map(({ processInstanceKeys = null }) => processInstanceKeys);

@@ -80,8 +80,8 @@ export function firstOf(...rules: readonly Rule[]): Rule {
 }
 
 /**
- * Returns a rule for the entity whose key is in `field`. It is undecided for a key of another tenant, which `hidden-keys.ts`
- * checks.
+ * Returns a rule that applies `rule` to the entity whose key is in the request's `field`. It gives no verdict for a key of
+ * another tenant, because `hidden-keys.ts` checks those.
  */
 export function onKey(field: string, kinds: readonly EntityKind[], rule: EntityRule): Rule {
   return ({ rights, entities, fields }) => {
