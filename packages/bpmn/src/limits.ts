@@ -81,7 +81,7 @@ export const DATA_FLOW_LIMITS = {
 } as const;
 
 /**
- * The most runs of a daily or monthly cycle that are skipped after a pause. If more were missed, the cycle continues one interval
- * after the resumption, as after an outage.
+ * The most runs of a daily or monthly timer cycle that are skipped one by one when it is resumed after a pause. If more were
+ * missed, the next run is one interval after the resumption.
  */
 export const MAX_SKIPPED_CALENDAR_RUNS = 4_000;

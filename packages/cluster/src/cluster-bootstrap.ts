@@ -61,8 +61,9 @@ export async function untilBootstrapped(
 }
 
 /**
- * Throws if the streams contain an unfinished import. An import first writes the exporters' positions, which no replica writes
- * before the bootstrap record exists.
+ * Throws if a single broker has begun to copy its data into the streams, but has not finished. Such a copy writes the exporters'
+ * positions first and the bootstrap record last. Replicas write no positions before that record exists, so positions without it
+ * reveal an unfinished copy.
  */
 async function refusePartialImport(
   { clusterName, existingNats }: ClusterSettings,

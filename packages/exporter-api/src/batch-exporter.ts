@@ -37,7 +37,10 @@ export interface BatchExporterContext extends ExporterContext {
   readonly metrics: ExporterMetrics;
   /** The clock, timers and randomness. Use them instead of the global ones, so that tests can advance the time. */
   readonly runtime: Runtime;
-  /** When the broker's process started, in epoch milliseconds. A partition may take commands before its exporters are open. */
+  /**
+   * The time at which the broker's process started, in epoch milliseconds. Records after this time may still predate the opening
+   * of the exporter.
+   */
   readonly brokerStartedAt?: number;
   /** Sets the limits of a batch. Limits that are omitted keep their defaults. */
   setBatchLimits(limits: Partial<BatchLimits>): void;

@@ -39,7 +39,8 @@ export function secretNamesOf(expression: string): readonly string[] {
 }
 
 /**
- * Yields the uses of secrets in a node. The outermost construct that does not pass the secret through decides the kind of use.
+ * Yields the uses of secrets in a node. If constructs such as lists and function calls are nested around a secret, the outermost
+ * one that does not pass it through unchanged decides the kind of use.
  */
 function* usesIn(node: Node, kind: SecretUseKind, isInBranch: boolean): Generator<SecretUse> {
   const within = (inner: SecretUseKind): SecretUseKind => (kind === 'passed' ? inner : kind);

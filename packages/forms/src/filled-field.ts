@@ -168,8 +168,8 @@ export class FilledField {
       const value = openedForm.untouchedValue(opened, instance);
       return areEqual(value, opened.shown, form.feel.budget) ? undefined : value;
     }
-    // A field that only became read-only after the form opened keeps computing. Otherwise it would be sent with an outdated
-    // result.
+    // A computed field that was read-only from the start is not computed. One that became read-only later still is, because it
+    // would otherwise be sent with an outdated result.
     if (!this.isReachable || (instance.isReadOnly() && openedForm.isReadOnly(opened))) return undefined;
     let count = 0;
     const runtime = { random: () => (this.#draws[count++] ??= random()) };

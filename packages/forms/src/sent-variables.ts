@@ -14,7 +14,10 @@ import { hasRules } from './validation-rules.js';
 export interface SentVariables {
   /** The variables to send, as a JSON object with a placeholder for each masked value. */
   readonly variables: string;
-  /** The value for `Submission.keptValues`. It also lists the masked values that only the server can validate. */
+  /**
+   * The value for `Submission.keptValues`, which maps the JSON Pointer of each placeholder to that of its masked value. It also
+   * lists the masked fields that have validation rules, because only the server can validate their values.
+   */
   readonly keptValues: Readonly<Record<string, string>>;
 }
 
@@ -96,8 +99,8 @@ function patchOfField(field: FilledField, original: Value, latest: Value): Patch
   if (value instanceof Masked || latest instanceof Masked || (!isEditable && latest !== undefined))
     return undefined;
   if (opened.isObstructed) return write(false);
-  // An unticked checkbox sends false even if the variable is null. Null means "not answered", and is the initial output element
-  // of a multi-instance review.
+  // An unticked checkbox sends false even if its variable is null, because null would mean "not answered". This matters in a
+  // multi-instance task, whose output element starts as null.
   const isNo = opened.field.type === 'checkbox' && value === false;
   if (latest === undefined || (latest === null && isNo)) return write(isNo ? isEditable : !isEmpty(value));
   return isSame(original, latest) ? write(false, latest) : write(true);

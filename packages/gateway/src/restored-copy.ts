@@ -13,7 +13,7 @@ import { GrpcError, StatusCode } from './grpc/status.js';
 export function refuseConnectorsOfCopy(worker: string, bus: Pick<Bus, 'topology'>): void {
   if (worker !== CONNECTOR_WORKER) return;
   const topology = bus.topology();
-  // Do not wait for the topology, because the cluster could turn out to be a copy.
+  // Without a topology, the cluster might be a copy, so the request is rejected.
   if (topology === undefined) throw new GrpcError(StatusCode.UNAVAILABLE, 'No broker is reachable.');
   if (topology.isCopy === true) throw new GrpcError(StatusCode.FAILED_PRECONDITION, COPY_NOTICE);
 }

@@ -1,9 +1,8 @@
 /**
- * Avoids an out-of-bounds read of lmdb 3.5, which fails a commit or kills the process (ADR 330).
- *
- * LMDB loads its records of free pages on demand, from the newest to the oldest. A commit also needs pages to write those records.
- * If it has to load older records for that, `mdb_page_alloc` can read a key from a leaf that the commit has just emptied. LMDB
- * stops searching backwards once it has reached the oldest record.
+ * Avoids an out-of-bounds read in lmdb 3.5, which fails a commit or kills the process (ADR 330). LMDB loads its records of free
+ * pages on demand, from the newest to the oldest. If it has to load more of them while a commit is writing those records,
+ * `mdb_page_alloc` can read a key from a leaf that the commit has just emptied. That cannot happen once the oldest record is
+ * loaded, so this module makes LMDB load all of them first.
  */
 import { ABORT } from 'lmdb';
 import { HEADER_KEY } from './entry-key.js';

@@ -64,8 +64,8 @@ const AGENT: readonly LackingInput[] = [
 ];
 
 /**
- * The unsupported inputs of the AI agent whose providers have backends. The agent itself rejects any other provider setting that
- * it does not read.
+ * The unsupported inputs of the AI agent template in which each provider has a `backend` setting. Other unknown provider settings
+ * are not listed, because the agent itself rejects them.
  */
 const AGENT_WITH_BACKEND: readonly LackingInput[] = [
   AGENT_MEMORY,

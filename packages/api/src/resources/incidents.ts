@@ -1,4 +1,4 @@
-/** Incidents. */
+/** The schemas of the incident resource: its fields, filters and sort orders. */
 import {
   basicComparisons,
   choiceComparisonsWithNotIn,

@@ -28,8 +28,8 @@ const UNSUPPORTED: readonly (readonly [RegExp, string])[] = [
 ];
 
 /**
- * Syntax that is rejected only after `!=`, where a misread value would match everything. Other comparisons search for this syntax
- * as text.
+ * Unsupported syntax that is rejected only after `!=`. There, a value that is misread as plain text would make the term match
+ * everything. In other comparisons, it is simply searched for as text.
  */
 const UNSUPPORTED_IN_NEGATION: readonly (readonly [RegExp, string])[] = [
   [/\s(?:and|or)$|^not\s|\|/i, 'All terms must match, and a comma separates the values that != excludes'],
@@ -75,8 +75,8 @@ export function variableFilter(name: string, operator: Operator | undefined, val
   const isPath = /\.|\[]/.test(name);
   if (operator === '!=') {
     checkNegated(operand, value);
-    // Use the filter `values`, which also looks into lists, unless the type must match exactly: it cannot tell the string "1"
-    // from the number 1.
+    // Prefer the filter `values`, which also looks into lists. It cannot tell the string "1" from the number 1, so it is not used
+    // if the type must match exactly.
     const isExact = operand.kind === 'json' && !isPlainString(operand.json);
     if (isPath || !isExact) return inPath({ $notIn: textsOf(operand, value) }, hasDate);
   }

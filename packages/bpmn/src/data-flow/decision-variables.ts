@@ -163,7 +163,8 @@ export class DecisionVariables implements Field {
       const input = this.#at(expression, onRead).expression(textIn(expression), scope);
       for (const cell of cells) this.#at(cell, onRead).unaryTests(textIn(cell), input, scope);
     }
-    // A null result of an output cell counts as unproven, because the rule's input entries may exclude the inputs that cause it.
+    // If an output cell can be null, that is not reported as a mistake, because the rule may never match the inputs that make it
+    // null.
     const infer = (cell: XmlElement): Shape =>
       withUnprovenNull(this.#at(cell, onRead).expression(textIn(cell), scope).shape);
     const rules = childrenOf(table, 'rule');

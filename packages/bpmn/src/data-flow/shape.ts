@@ -3,8 +3,9 @@ import { DATA_FLOW_LIMITS } from '../limits.js';
 import { groupBy } from '../group-by.js';
 
 /**
- * A variable stores a `temporal` value as a string. With `unknown`, the value may also be anything else. An `unproven-null`
- * cannot be ruled out, as for a decision table without a catch-all rule: the types include it, but the check does not report it.
+ * The scalar types of the analysis. A `temporal` value becomes a string when it is stored in a variable. `unknown` stands for any
+ * value. `unproven-null` is a null that cannot be ruled out, as from a decision table without a catch-all rule. Generated types
+ * include it, but the check does not report it.
  */
 export type ScalarType = 'string' | 'number' | 'boolean' | 'temporal' | 'null' | 'unproven-null' | 'unknown';
 
@@ -127,8 +128,8 @@ export function union(alternatives: readonly Shape[]): Shape {
 }
 
 /**
- * Returns the union of object shapes. A field that a partial object lacks does not become optional, because that object is merged
- * into the existing value.
+ * Returns the union of object shapes. A partial object describes only the fields that are written into an existing value, so a
+ * field that it lacks does not become optional.
  */
 export function unionOfObjects(objects: readonly ObjectShape[]): ObjectShape {
   if (objects.length === 1 && objects[0] !== undefined) return objects[0];

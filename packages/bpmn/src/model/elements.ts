@@ -223,7 +223,10 @@ export interface CalledDecision {
 /** A send task with `zeebe:publishMessage`. */
 export interface PublishMessageTask extends ActivityBase<'SEND_TASK'> {
   readonly implementation: 'publishMessage';
-  /** The message to publish. It is undefined at semantics level 1, which accepts the task but cannot execute it. */
+  /**
+   * The message to publish. It is undefined for a model that was deployed at semantics level 1, the oldest level, at which this
+   * task is accepted but cannot be executed.
+   */
   readonly publication: MessagePublication | undefined;
 }
 

@@ -31,7 +31,9 @@ export class CommandScheduler {
   readonly #queue = new Fifo<LoggedCommand>();
   readonly #postponed = new PostponedCommands();
   readonly #queuesOfChains = new Map<Chain, Fifo<PostponedCommand>>();
-  /** The cancellations and suspensions that have postponed commands, in the order of their next turns. */
+  /**
+   * The command chains that cancel or suspend instances and have postponed commands, in the order in which they get their turns.
+   */
   readonly #remedies = new Fifo<Chain>();
   readonly #others = new Fifo<Chain>();
   #remedyCommands = 0;
@@ -86,7 +88,10 @@ export class CommandScheduler {
     return this.#queuesOfChains.size > 0 && this.#restsUntilMs === undefined;
   }
 
-  /** Milliseconds until postponed commands may run again; infinite if they are not pausing. */
+  /**
+   * Returns the milliseconds until the pause of the postponed commands ends. Without a pause it returns Infinity, because there
+   * is then no end to wake up for.
+   */
   restMs(monotonicMs: number): number {
     return Math.max((this.#restsUntilMs ?? Infinity) - monotonicMs, 0);
   }

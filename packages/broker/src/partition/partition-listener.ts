@@ -38,7 +38,10 @@ export interface PartitionListener {
   sendCommand(command: CommandRequest): void;
   /** Called when a client gets the response to a change that another partition has not acknowledged in time. */
   distributionTimedOut?(receiverId: number): void;
-  /** Called when the partition stops, and responds to its committed changes without waiting for the other partitions. */
+  /**
+   * Called when the partition stops while committed changes are still being distributed. Their clients then get a response
+   * without waiting for the other partitions.
+   */
   distributionInterrupted?(): void;
   /**
    * Called when the partition has timed out while catching up with partition 1, and accepts instance starts, decisions and
@@ -46,8 +49,8 @@ export interface PartitionListener {
    */
   catchUpTimedOut?(): void;
   /**
-   * Called for each command that load shedding rejects. The list has the processes whose starts have been rejected for some time,
-   * and may be empty.
+   * Called whenever the partition refuses a command. The list has the processes whose starts have been rejected under load for
+   * some time, and is otherwise empty.
    */
   startsShed?(processes: readonly ShedStartsStatus[]): void;
   clockChanged?(): void;

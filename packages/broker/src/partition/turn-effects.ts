@@ -55,7 +55,10 @@ export class TurnEffects {
     }
   }
 
-  /** A poll may have taken the jobs in the same batch. Their announcement would then cause an empty activation. */
+  /**
+   * Announces that jobs are available, unless a poll in the same batch has already taken them. An announcement would then only
+   * cause an empty activation.
+   */
   #announce(jobType: string, tenantId: string | undefined): void {
     const isLeft =
       tenantId === undefined ||

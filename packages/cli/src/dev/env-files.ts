@@ -8,9 +8,9 @@ import { statSync } from 'node:fs';
 export const ENV_FILES = ['.env', '.env.development', '.env.local', '.env.development.local'];
 
 /**
- * dotenv-expand takes every `$` for a reference, also in single quotes and in the values that it has inserted, and so cuts passwords
- * short. It also overlooks a reference whose default has braces. Literal dollar signs and braces are therefore hidden from the library
- * as a character that no environment variable can contain, followed by their position in this list.
+ * The characters that are escaped before dotenv-expand sees them, wherever they are meant literally. That library takes every `$`
+ * for a reference, even in single quotes, which cuts passwords short. It also overlooks a reference whose default has braces. The
+ * escape is a character that no environment variable can contain, followed by the index in this string.
  */
 const HIDDEN = '${}';
 const LITERAL_DOLLAR = asLiteral('$');

@@ -121,8 +121,8 @@ function readForm(path: string, bytes: Uint8Array, findings: readonly PreviewFin
 }
 
 /**
- * Returns whether a BPMN file can be drawn. A file without shapes must have no dangling references, because they would rearrange
- * the automatic layout.
+ * Returns whether a BPMN file can be drawn. A file without a diagram is laid out automatically, and is drawn only if it has no
+ * dangling references, because those would rearrange the layout.
  */
 function isDrawable(root: XmlElement): boolean {
   if (root.namespace !== BPMN) return false;

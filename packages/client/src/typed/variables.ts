@@ -38,7 +38,10 @@ export type Received<V> = Expanded<
   UnknownAsJson<Without<V, keyof Grevy.Variables>> & Readonly<Grevy.Variables>
 >;
 
-/** Variables as a program sends them. The type `{}` would accept every name, so it is replaced. */
+/**
+ * The type of the variables that a program sends. If no variable is declared, every name is rejected explicitly, because the type
+ * `{}` would accept them all.
+ */
 export type Sent<V> =
   | ([keyof V | KeysOf<V> | keyof Grevy.Variables] extends [never]
       ? Readonly<Record<string, UndeclaredVariable>>

@@ -59,8 +59,9 @@ export class JobStream {
   }
 
   /**
-   * Returns how many jobs the stream may read ahead: at most half of the free capacity, because polls may take the rest. A quiet
-   * stream gets less, because its unused window cannot be revoked when polls fill the worker.
+   * Returns how many jobs the stream may read ahead. That is at most half of the worker's free capacity, because polls may need
+   * the rest. It is also at most the number of recently received jobs, because a granted flow-control window cannot be taken
+   * back.
    */
   readonly #readAhead = (): number =>
     Math.floor(Math.min(this.capacity.free / 2, this.#recentJobs(this.settings.runtime.monotonicMs())));

@@ -132,8 +132,8 @@ function verdictOnDuplicate(own: Candidate, duplicate: Peer): Verdict {
 }
 
 /**
- * Returns the dimensions of a group of peers that is a majority of its cluster and outnumbers the brokers with this broker's
- * settings, if there is such a group.
+ * Looks for a group of peers whose settings outvote this broker's, and returns the cluster dimensions of that group. The group
+ * must be a majority of its cluster, and larger than the group that shares this broker's settings.
  */
 function outvotingConfiguration(
   alike: readonly Candidate[],

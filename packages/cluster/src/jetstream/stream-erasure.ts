@@ -1,8 +1,7 @@
 /**
- * Makes `nats-server` delete the files that still contain purged messages (ADR 278). The server keeps a block file while it
- * appends to the block, or while half of the block is in use. A pass therefore fills the current block with padding, and writes a
- * marker message, the seal. It then publishes all older messages again and purges their originals, which empties the old blocks.
- *
+ * Makes `nats-server` delete the block files that still contain purged messages (ADR 278). The server keeps a block while it
+ * appends to it, or while half of it is in use. So a pass fills the current block with filler messages and writes a marker, the
+ * seal. It then publishes all older messages again and purges their originals, which empties the old blocks.
  * Invariant: a message is purged only by its own subject, and only after it was copied or superseded. Purging a range would also
  * delete messages that a damaged leader of the stream has skipped, and that the other replicas still have.
  */
@@ -38,7 +37,10 @@ interface UnmovedRange {
 }
 
 export class StreamErasure {
-  /** @param movable matches the subjects to move; only the last message of each subject is kept */
+  /**
+   * Creates the erasure for one stream.
+   * @param movable matches the subjects whose messages are republished; only the last message of each subject is kept
+   */
   constructor(
     private readonly connection: NatsConnection,
     private readonly stream: string,
@@ -60,8 +62,8 @@ export class StreamErasure {
   }
 
   /**
-   * Fills the current block with padding, and writes the seal message after it.
-   * @returns the sequence of the seal, whose block has no message from before this call
+   * Fills the stream's current block file with filler messages, and then writes a marker message, the seal, into a new block.
+   * @returns the sequence number of the seal, whose block has no message from before this call
    */
   async seal(): Promise<number> {
     const own = `${this.subject}.erasure`;

@@ -15,7 +15,7 @@ export interface CompactionBoundOptions {
   readonly replicas: Pick<ReplicaSet, 'others' | 'onChange'>;
   readonly membership: Pick<Membership, 'onHeartbeat'>;
   readonly exporting: Pick<ReplicaExporting, 'ownPosition' | 'sharedPosition' | 'isHistoryFailing'>;
-  /** A replica is blocked while its disk lacks space. */
+  /** Whether this replica's processing is blocked, as it is while its disk lacks space. */
   readonly processing: { readonly isBlocked: boolean };
   /** The position from which the next start would replay the log. */
   readonly statePosition: () => number;
@@ -56,8 +56,8 @@ export class CompactionBound {
   }
 
   /**
-   * The lowest position that the replicas need. A read model that cannot be written holds back compaction until a disk is full.
-   * From then on only the other replicas count, so that the cluster keeps working, and the read model is later copied from
+   * The lowest position that the replicas need. A replica whose read model cannot be written holds back compaction, but only
+   * until a disk is full. Then its read model is ignored, so that the cluster keeps working, and is later replaced by a copy from
    * another replica (ADR 49).
    */
   get #positionOfReplicas(): number {
@@ -73,7 +73,7 @@ export class CompactionBound {
 
   #heard({ nodeId, partitions }: NodeHeartbeat): void {
     const heartbeat = partitions.find(({ partitionId }) => partitionId === this.#options.partitionId);
-    // A replica that has failed or is ineligible to lead reads nothing in the meantime, so it counts as down.
+    // A failed or unhealthy replica does not read the log, so its heartbeat is ignored, as if it were down.
     if (
       heartbeat === undefined ||
       heartbeat.role === 'failed' ||

@@ -37,7 +37,10 @@ export class AutoRebalance {
 
   constructor(private readonly options: AutoRebalanceOptions) {}
 
-  /** Notes that this replica starts with an empty state, so that its replay will show every leader that the partition has had. */
+  /**
+   * Notes that this replica starts with an empty state. Its replay then shows all past leaders, and so whether the preferred
+   * replica has ever led.
+   */
   startsEmpty(): void {
     this.#isFirstTransferDue = true;
   }
@@ -68,8 +71,8 @@ export class AutoRebalance {
   }
 
   /**
-   * The leader calls this right after `heard`.
-   * @returns whether to transfer the leadership to that broker
+   * Decides whether to transfer the leadership to this broker now, and if so records the attempt. The leader calls this right
+   * after `heard`.
    */
   takeTransferTo(nodeId: number, partitionId: number, wallMs: number): boolean {
     const { replicas, delayMs } = this.options;

@@ -73,8 +73,8 @@ export class ReplicaRanking {
       leader === undefined &&
       heard.some(({ replica }) => replica.role === 'follower' && replica.isCaughtUp === true);
     if (isCutOff) return Infinity;
-    // A candidate reports itself as a follower until it has fenced the previous leader. On slow disks that takes long, and
-    // without this delay the candidates would depose each other forever.
+    // A newly elected leader reports itself as a follower until it has fenced the previous leader, which takes long on slow
+    // disks. This delay gives it time to finish. Otherwise the candidates would depose each other forever.
     const syncMs = Math.min(leader?.fitness?.syncMs ?? 0, this.own.fitness?.syncMs ?? 0);
     if (leader?.replica.role === 'follower' && syncMs >= SLOW_SYNC_MS) return SYNCS_PER_FAILOVER * syncMs;
     return this.#fitterFollowers(nowMs).length > 0 ? OUTRANKED_DELAY_MS : 0;

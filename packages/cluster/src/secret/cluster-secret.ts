@@ -34,7 +34,10 @@ export class ClusterSecret {
     return rotation?.initialPasswords() ?? onlyPassword(this.#wanted);
   }
 
-  /** Switches to the route passwords of another installation. An unfinished rotation of the secret starts over there. */
+  /**
+   * Restarts the `nats-server` with the route passwords that are derived from another restore ID. An unfinished rotation of the
+   * secret starts again from its beginning.
+   */
   async moveTo(
     restoreId: string | undefined,
     restart: (passwords: RoutePasswords) => Promise<void>,

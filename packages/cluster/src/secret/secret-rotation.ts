@@ -163,8 +163,8 @@ export class SecretRotation {
   }
 
   /**
-   * Returns a step only after it has stayed the same for several rounds, because a process that has just connected has not been
-   * heard yet.
+   * Returns the next step of the rotation only once it has been the same for several rounds. A step that is chosen sooner could
+   * overlook a process that has just connected, and has not announced itself yet.
    */
   #steadyStep(step: RotationStep): RotationStep | undefined {
     const text = messageOf(step);

@@ -67,7 +67,10 @@ class GuardedContext extends FeelContext {
   }
 }
 
-/** Whether the server may mask variables. That is assumed unless the server denies it, which version 1.5 cannot do. */
+/**
+ * Whether the server may mask variables. It is true unless the server reports that it has no masks. Version 1.5 never reports
+ * that.
+ */
 export async function hasMasks(rest: RestGateway): Promise<boolean> {
   try {
     const health = parseJson((await rest.send({ method: 'GET', path: '/grevy/health' })).body.toString());

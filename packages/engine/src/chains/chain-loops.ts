@@ -1,6 +1,7 @@
 /**
- * Charges each repetition in a chain to a loop budget (ADR 266). Every call hierarchy has its own budget. Instances of processes
- * that start each other in a cycle share one budget, because each instance may be short.
+ * Detects runaway loops in a chain, which is a command with all its follow-up commands (ADR 266). Each repeated step is charged
+ * to the budget of its call hierarchy. Processes that start each other in a cycle share one budget, because each single instance
+ * may be too short to exceed its own.
  */
 import {
   type AnyRecord,
@@ -37,8 +38,8 @@ type StartsTrace = Pick<ChainTrace, 'finiteSteps' | 'repeatedSteps' | 'starts'>;
 
 export class ChainLoops {
   /**
-   * The call hierarchies by root instance. An entry starts as a plain step count, because one signal can move very many
-   * hierarchies.
+   * The tracked call hierarchies, by root instance key. To save memory, an entry is only a step count until the hierarchy has
+   * taken many steps, because one signal can advance very many hierarchies.
    */
   readonly #hierarchies = new RecentMap<Key, Hierarchy | number>(MAX_OBSERVED_HIERARCHIES);
   readonly #roots = new RootInstances();
@@ -46,7 +47,10 @@ export class ChainLoops {
   readonly #budgetOfStarts: LoopBudget;
   /** The lowest key of the instances that this chain has started. Keys ascend, so any lower key predates the chain. */
   #firstStartedKey = Infinity;
-  /** The loop budget of the newest activation, if that was a repetition. The following bytes and deliveries are charged to it. */
+  /**
+   * The loop budget that the latest activation was charged to, or undefined if that activation was not a repetition. The records
+   * and deliveries that follow it are charged to the same budget.
+   */
   #repeating: LoopBudget | undefined;
   #loopSteps = 0;
 
@@ -68,7 +72,10 @@ export class ChainLoops {
     };
   }
 
-  /** Merges the trace that has arrived from another partition. Step counts only grow, so the higher count is the newer one. */
+  /**
+   * Merges the loop counters that a command from another partition carries into this chain's own. The counts only grow, so the
+   * higher count is the newer one.
+   */
   arrived({ finiteSteps, repeatedSteps, starts = [] }: StartsTrace): void {
     const budget = this.#budgetOfStarts;
     const deliverySteps = this.#repeating === budget ? STEP_COSTS.stepsPerDelivery : 0;
@@ -115,7 +122,10 @@ export class ChainLoops {
     }
   }
 
-  /** Charges an activation command before it is processed, because a wide recursion writes many commands for each activation. */
+  /**
+   * Charges an activation command to the loop budget when it is written, and not only when it is processed. A recursion that
+   * branches widely writes commands much faster than they are processed.
+   */
   #commanded(root: RootInstance, element: ProcessInstanceValue, state: EngineState): void {
     if (this.#isStartedByCycle(root)) return this.#repeat(this.#budgetOfStarts, element, LOOP_STEPS.command);
     const hierarchy = this.#advance(root, LOOP_STEPS.command);

@@ -70,7 +70,7 @@ function withStoredValues(
 type Namesakes = readonly [Namesake, ...Namesake[]];
 
 class TargetFinder {
-  /** The steps in each scope. */
+  /** The failed steps inside each scope, by scope key. */
   readonly #steps = new Map<Key, FailedStep[]>();
   /**
    * The variables that an edit sets as a whole in a named scope. Each entry is the scope's key followed by the variable's name.
@@ -171,8 +171,8 @@ function targetsAmong(
   const areLinked = inner.every((each, at) => isLinked(namesakes[at] ?? outermost, each, edit));
   if (!areLinked)
     return outermost.scope.key === chosen?.key ? [outermost] : ambiguous(name, namesakes, false);
-  // Inner copies are normally recomputed from the outer variable. They are set directly if that variable is missing, null or
-  // already correct.
+  // The copies in inner scopes are normally recomputed from the outer variable after the edit. They are set directly instead if
+  // the outer variable is missing, is null, or already has the new value.
   const isSet = isWholeValue && [value, JSON_NULL].includes(outermost.value ?? value);
   const linked = inner.filter((each) => each.isResult === true || (isSet && each.value !== undefined));
   const isInProcess = chosen === undefined && outermost.scope.element.elementType === 'PROCESS';

@@ -74,7 +74,10 @@ export const multiInstanceBody: ContainerProcessor<MultiInstanceBody, InputColle
     }
   },
 
-  /** Inner instances of an active body terminate only because its completion condition is fulfilled. */
+  /**
+   * Finishes the body once its last inner instance has terminated. If the body itself is not terminating, its completion
+   * condition has terminated the inner instances, so it completes.
+   */
   afterChildTerminated(context) {
     const instance = context.processing.state.instanceOf(context.key);
     if (instance.childCount > 0) return;

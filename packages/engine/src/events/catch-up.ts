@@ -24,7 +24,9 @@ export const catchUpJoined: CatchUpApplier = (state, key, value, resumedMs) => {
     eventMissed(state, commandKey, value, resumedMs);
 };
 
-/** A missed timer stays out of the index of due dates until its turn. */
+/**
+ * Records an event that a suspended instance has missed. A missed timer is kept from becoming due until the catch-up releases it.
+ */
 export const eventMissed: CatchUpApplier = (state, key, { processInstanceKey: rootKey }) => {
   const timer = state.timers.get(key);
   if (timer !== undefined) state.timers.table.put(key, { ...timer, isSuspended: true });

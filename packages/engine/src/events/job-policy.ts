@@ -93,8 +93,8 @@ export function usePermits({ jobPolicies }: EngineState, job: JobValue): void {
 }
 
 /**
- * Computes the policy state for a job's next stored row. A job joins the queue of its type whenever it changes while the type is
- * restricted.
+ * Computes the policy state to store with a job that has changed. If a policy restricts the job's type, the job is marked as
+ * queued.
  */
 export function nextPolicyState(
   { jobs, jobPolicies }: EngineState,

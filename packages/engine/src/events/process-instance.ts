@@ -253,8 +253,8 @@ function isTerminateEndEvent({ bpmnElementType, bpmnEventType }: Value): boolean
 }
 
 /**
- * Returns the scope's token count after an element completes. A link throw event counts one token on its way to the catch event,
- * or else the scope could complete in between. Zeebe does not count it, which shows only in that race.
+ * Returns the scope's token count after an element completes. A link throw event adds a token that is on its way to the catch
+ * event, so that the scope cannot complete in between. Zeebe does not count that token, which makes no other difference.
  */
 function activeSequenceFlowsAfterCompletion(value: Value, scope: ElementInstance): number {
   if (isTerminateEndEvent(value)) return 0;

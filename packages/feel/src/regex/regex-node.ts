@@ -90,8 +90,8 @@ export function lengthOf(node: RegexNode): Length {
 }
 
 /**
- * Returns the match length of a repetition. As in Zeebe, an unbounded repetition counts as merely very long. It has no obvious
- * maximum only if its body is longer than one character, or can match in several ways.
+ * Returns the shortest and longest match of a repetition. As in Zeebe, an unbounded repetition counts as `MAX_REPETITIONS` times.
+ * Its maximum is infinite only if its body is longer than one character, or can match in several ways.
  */
 function lengthOfRepeat({ body, min, max }: Extract<RegexNode, { type: 'repeat' }>): Length {
   const one = lengthOf(body);

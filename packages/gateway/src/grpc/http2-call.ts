@@ -368,7 +368,7 @@ function grpcErrorOf(error: unknown): GrpcError {
 }
 
 function ignore(): void {
-  // The event is deliberately ignored.
+  // This callback is for the events that are of no interest, so it does nothing.
 }
 
 function compressionNotAnnounced(): GrpcError {

@@ -154,8 +154,8 @@ export class ActivationRounds {
         }
       }
       if (round.remaining < 1) return resultOf(round);
-      // If jobs were withheld for lack of secrets, activate again, because other jobs may wait behind them. At the limit, the
-      // next poll takes over.
+      // If jobs were withheld because their secrets are missing, activate again, because other jobs may wait behind them. After
+      // `MAX_REPEATS_FOR_SECRETS` repetitions, the rest is left to the next poll.
       const hasWithheld = jobs.length < batch.jobs.length;
       if (hasWithheld && (round.repeatsForSecrets += 1) > MAX_REPEATS_FOR_SECRETS)
         return { kind: 'delivered' };
@@ -171,8 +171,8 @@ export class ActivationRounds {
   ): RoundResult | undefined {
     const { request } = round.poll;
     if (outcome.kind === 'rejected') {
-      // Keep the partition marked as having jobs: it still has them, and during a hold the next poll must reach it and be
-      // rejected too.
+      // Keep the partition marked as having jobs, because it still has them. If it is on hold for an import, the next poll must
+      // reach it and be rejected too.
       round.locations.found(partitionId);
       return { kind: 'failed', error: rejected(outcome) };
     }

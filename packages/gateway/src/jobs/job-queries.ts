@@ -79,8 +79,8 @@ export class JobQueries {
       const withJobs = new Set(outcome.record.value.pollsToSend);
       queries.forEach((query, index) => query.resolve(withJobs.has(index) ? 'jobs' : 'none'));
     } else {
-      // After any other failure, such as an overload, report jobs, so that an activation follows and gets either jobs or the
-      // error for the worker.
+      // If the partition is reachable but the query has failed, as under overload, assume that it has jobs. The activation that
+      // follows then gets either jobs, or an error to pass on to the worker.
       const isUnreachable = outcome.kind === 'failed' && UNREACHABLE.includes(outcome.code);
       for (const query of queries) query.resolve(isUnreachable ? 'unreachable' : 'jobs');
     }

@@ -67,8 +67,8 @@ export class PeopleDirectory {
 
   /**
    * Returns the strings that may be trusted as the user's e-mail address, best first. Their syntax is not checked.
-   * @param isNamed whether a task names the user. People may choose their own usernames, so a username counts only if somebody
-   * else entered it.
+   * @param isNamed whether a task names the user. The username counts as an address only if a task or the identity data names it,
+   * because people may be able to choose their own usernames.
    */
   trustedAddressesOf(username: string, isNamed: boolean): readonly string[] {
     const user = this.#users.get(username);
@@ -83,7 +83,10 @@ export class PeopleDirectory {
     return [isTrusted ? email : [], user?.email ?? [], isGiven && !isDisputed ? username : []].flat();
   }
 
-  /** Returns the given users and all direct and indirect members of the other holders, except those who have left. */
+  /**
+   * Returns the users among `holders`, and the direct and indirect members of the groups, roles and other holders. Users who have
+   * left are omitted.
+   */
   usersOf(holders: readonly Holder[]): ReadonlySet<string> {
     return this.#present([...this.#memberships.reach(holders, 'members', 'USER')]);
   }
@@ -195,8 +198,8 @@ export class PeopleDirectory {
 }
 
 /**
- * Returns a person's mapped claims, except an unverified address. An entry may have stored one before it was known to be
- * unverified, or in version 1.3.
+ * Returns a person's mapped claims, without any that contain an unverified e-mail address. Such a claim may have been stored
+ * before the address was known to be unverified, or by version 1.3.
  */
 function trustedClaimsOf({ mappedClaims, email, emailStatus }: PersonValue): PersonValue['mappedClaims'] {
   if (emailStatus !== 'UNVERIFIED') return mappedClaims;

@@ -187,8 +187,7 @@ export class RunningInstances {
   }
 
   /**
-   * Reports a suspended instance. The engine rejects it if its next step is deferred, but deferred events leave no trace in the
-   * source.
+   * Warns that an instance is suspended. The source does not show which messages and conditions are waiting for its resumption.
    */
   #suspensionFindings({ key }: RunningInstance): readonly Finding[] {
     if ((this.#elements.get(key)?.instance?.suspendedMs ?? 0) === 0) return [];

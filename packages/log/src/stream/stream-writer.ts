@@ -60,7 +60,10 @@ export class StreamWriter implements LogWriter {
   #closing: Promise<void> | undefined;
   #drained: (() => void) | undefined;
 
-  /** @param start the end of the log after this leader's initial entry and its fencing batches */
+  /**
+   * Creates the writer of a new leader.
+   * @param start the end of the log after the entries with which this leader has fenced its predecessor
+   */
   constructor(
     private readonly access: StreamAccess,
     private readonly start: LogCursor,

@@ -57,7 +57,10 @@ export function ReadyRolesPage() {
 
 interface ReadyRoleTableProps {
   readonly rows: readonly HeldReadyRole[];
-  /** The identity whose page shows the table. Roles that it inherits can only be revoked on their owner's page. */
+  /**
+   * The identity whose page shows the table. A role that it inherits, such as from a group, can be revoked only on that group's
+   * page.
+   */
   readonly of?: Identity;
   readonly whenEmpty: string;
 }

@@ -65,7 +65,7 @@ export function ValueFields({ fields, entries, named, headingOf }: ValueFieldsPr
           placeholder="Filter"
           aria-label="Filter fields"
           onInput={({ currentTarget }) => setFilter(currentTarget.value)}
-          // Keeps Enter from submitting the dialog, as it does in the other inputs.
+          // Enter submits the dialog from the other inputs, but must not do so from the filter.
           onKeyDown={(event) => event.key === 'Enter' && event.stopPropagation()}
         />
       )}

@@ -10,8 +10,8 @@ export function Reassign({ onDone, ...props }: ActionProps & { onDone: (() => vo
   const [chosen, setChosen] = useState<ChosenRecipient>();
   const words = texts.reassign;
   const name = chosen?.name ?? chosen?.id ?? '';
-  // A user without access is allowed, because they may be about to get it. A group without access is not, because the task would
-  // be in nobody's inbox.
+  // A user who cannot open the task may still be chosen, because they may be about to get access. A group that cannot open it may
+  // not be chosen, because the task would be in nobody's inbox.
   const isReady = chosen !== undefined && !(chosen.type === 'GROUP' && chosen.canOpen === false);
   const isDoubtful = chosen?.isUnknown === true || chosen?.canOpen === false;
   return (

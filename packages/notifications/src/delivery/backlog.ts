@@ -56,8 +56,8 @@ export class Backlog {
     let { freeLength } = outbox;
     if (freeLength <= 0) return;
     while (freeLength > 0 && queue.oldest !== undefined && isTooOld(queue.oldest)) {
-      // The record stays in the queue during these queries, because the exporter acknowledges positions whenever the queue is
-      // empty.
+      // The record stays in the queue until these queries have finished. If the queue became empty, the exporter would
+      // acknowledge the record's position before its events are in the outbox.
       const current = new Set<TaskEvent>();
       for (const event of queue.eventsOfOldest) if (await isCurrent(event)) current.add(event);
       for (const event of this.#shift(nowMs).filter((each) => current.has(each)))
@@ -109,7 +109,7 @@ export class Backlog {
       outbox: this.outbox.entries,
     });
     controller.updateLastExportedRecordPosition(this.queue.takenPosition, metadata);
-    // The call above ignores the metadata if the position is unchanged. That is common, because a task becomes overdue without a
+    // The call above ignores the metadata if the position is unchanged. That can happen, because a task becomes overdue without a
     // record.
     controller.replaceMetadata?.(metadata);
   }

@@ -16,7 +16,10 @@ export const processInstanceBatch = object(
     index: field.keyOrCount(-1),
     /** In TERMINATE, whether the cancellation ends the rest of the process instance without running `canceling` listeners. */
     isForced: field.boolean(false, STORED_ONLY_SINCE_HARDENING),
-    /** In TERMINATE, whether a repeated cancellation skips the remaining listeners where a listener has an incident. */
+    /**
+     * In TERMINATE, whether an element whose listener has an incident is terminated without its remaining listeners. A repeated
+     * cancellation sets this.
+     */
     skipsStuckListeners: field.boolean(false, STORED_ONLY_SINCE_1_1),
   }),
   { tenantId: DEFAULT_TENANT_JSON },

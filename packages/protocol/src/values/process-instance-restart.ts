@@ -130,7 +130,7 @@ export const processInstanceRestart = object((field) => ({
   completedListeners: field.int(0),
   interruptingElementId: field.identifier(''),
   completions: field.listOf(taskCompletion),
-  /** Only the read model uses this field and the next two. The two lists are needed if the new instance is restarted in turn. */
+  /** Only the read model uses this field and the next two. It needs the two lists if the new instance is later restarted too. */
   restoredProgress: field.listOf(restoredProgress, STORED_ONLY_SINCE_1_7),
   restoredActivities: field.listOf(restoredActivity, STORED_ONLY_SINCE_1_7),
   notice: field.string('', STORED_ONLY_SINCE_1_7),

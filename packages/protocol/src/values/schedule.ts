@@ -44,8 +44,8 @@ export const schedule = object((field) => ({
   cursorKey: field.key(NO_KEY),
   entries: field.listOf(scheduleEntry),
   /**
-   * The result of a query for one `bpmnProcessId` has this field, the following fields and `pausedElementIds` instead of
-   * `entries`.
+   * The start timers of one process. A query for one `bpmnProcessId` returns this field, the fields after it and
+   * `pausedElementIds`, and no `entries`.
    */
   timers: field.listOf(timer, STORED_ONLY_SINCE_1_4),
   /** The MD5 of the latest version's file in hexadecimal; empty if the process is not deployed. */

@@ -25,7 +25,10 @@ export function progressOf(database: Database, partitionId: number): PartitionRo
   return database.prepare<PartitionRow>('SELECT * FROM partitions WHERE id = ?').get(partitionId);
 }
 
-/** Whether the feed has recorded every write of its partition. An older release writes the file without it. */
+/**
+ * Whether the change feed has recorded every write of its partition. It has not if an older release, which knows no feed, has
+ * written to the file.
+ */
 export function isUnbroken(feed: ChangeFeedRow | undefined, writtenPosition: number): feed is ChangeFeedRow {
   return feed !== undefined && feed.phase !== 'OFF' && feed.untilPosition === writtenPosition;
 }

@@ -136,8 +136,8 @@ export function jobTypes(
 }
 
 /**
- * Attributes all jobs of a type to one element, which is enough if the same policies govern all of them. Counting by element
- * would read every job.
+ * Counts all jobs of a type as if they belonged to one element. That is accurate enough if the same policies govern all of them,
+ * and avoids reading every job.
  */
 function asOneElement(row: JobTypeRow): JobsOfElement {
   const { tenantId, processId: bpmnProcessId, elementId, activated, oldestMs } = row;

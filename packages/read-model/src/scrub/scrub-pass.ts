@@ -38,7 +38,10 @@ export class ScrubPass {
   #sums: BucketSums;
   #rows: TableScan | undefined;
   #entries: IndexScan | undefined;
-  /** The first keys of the buckets that have yet to be looked up, in descending order. */
+  /**
+   * The key ranges (buckets) in which the table and its indexes differ, and that have yet to be checked row by row. Each is given
+   * by its first key, in descending order.
+   */
   #differing: number[] | undefined;
 
   /**
@@ -118,7 +121,7 @@ export class ScrubPass {
     const reached = Number(this.#at.after[0] ?? -Infinity);
     while ((differing.at(-1) ?? Infinity) + KEYS_PER_SCRUB_BUCKET <= reached) differing.pop();
     const firstKey = differing.at(-1);
-    // The lookups run past the end of a bucket, because a damaged key could seem to be that end.
+    // The read does not stop at the first key beyond the bucket, because a damaged key could make the bucket seem to end early.
     const read =
       firstKey === undefined
         ? undefined

@@ -28,8 +28,9 @@ const LAST_START_POSITION = `(
   WHERE newest.instance = ended.key AND newest.scope IS NULL ORDER BY newest.key DESC LIMIT 1)`;
 
 /**
- * Whether the element instance `holder` was terminated together with its process instance: after the command that began the
- * termination or, if that command is unknown, at the same time. The process must not have gone on in between.
+ * Whether the element instance `holder` was terminated together with its process instance. It must have ended after the command
+ * that began the termination, or at the same time as the instance if that command is unknown. Also, no top-level element may have
+ * started after it ended.
  */
 const ENDED_WITH_INSTANCE = `holder.state = ${TERMINATED} AND NOT holder.isOutcomeUnknown AND EXISTS (
   SELECT 1 FROM processInstances ended WHERE ended.key = holder.instance AND ended.state = ${TERMINATED}

@@ -1,6 +1,6 @@
 /**
- * Reads lists that are sorted by a value of a referred table, such as the name of the process. SQLite would sort all rows. An
- * index has the rows of each process, so this sorts the processes instead and reads their rows one group after the other.
+ * Reads lists that are sorted by a value from another table, such as the process name. SQLite would sort all rows for that. This
+ * module sorts the processes instead, and then reads the rows of one process after the other through an index.
  */
 import { manyRows } from '../storage/many-rows.js';
 import type { Database, SqlValue } from '../storage/sqlite.js';

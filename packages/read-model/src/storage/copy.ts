@@ -4,7 +4,8 @@ import { checkWholeFile } from './integrity.js';
 import { connect, type Database } from './sqlite.js';
 
 /**
- * Copies the database into a new read model, whose exporter does not continue at this file's positions.
+ * Copies the database into a new file. The copy gets an identity of its own, so its exporter does not resume from the original's
+ * stored positions.
  * @param target the new file, which must not exist
  */
 export function copyInto(database: Database, target: string): void {

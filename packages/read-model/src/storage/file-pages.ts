@@ -62,8 +62,8 @@ export class FilePages {
   }
 
   /**
-   * Returns the unused end of a value's last overflow page. Only the value's cell has its length, and the pointer map leads to
-   * that cell without reading the other overflow pages.
+   * Returns the unused end of a value's last overflow page. The value's length is stored only in its b-tree cell, which is found
+   * through the pointer map, without reading the other overflow pages.
    */
   #restOfLastOverflow(last: number): ByteRange {
     const capacity = this.pageBytes - LINK_BYTES;

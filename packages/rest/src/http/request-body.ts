@@ -38,7 +38,7 @@ export interface StreamLimits {
   readonly maxBytes: number;
   /** The setting behind `maxBytes`, for the error message. */
   readonly setting: string;
-  /** The memory that the reader needs. */
+  /** The bytes of memory that the caller needs while it reads the stream. */
   readonly heldBytes: number;
 }
 

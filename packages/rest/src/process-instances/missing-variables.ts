@@ -1,4 +1,7 @@
-/** Finds the variables that instances would lack after a migration and the models that they would keep, as far as the caller may read them (ADR 135). */
+/**
+ * Finds the variables that instances would lack after a migration, and their open forms and called instances that would stay on
+ * an old version (ADR 135). It covers only what the caller may read.
+ */
 import {
   groupedByVariable,
   type automaticBatchMigration,
@@ -18,7 +21,8 @@ type Plan = Omit<Read<typeof automaticBatchMigration>, 'filter'>;
 const READ_INSTANCES = 'PROCESS_DEFINITION.READ_PROCESS_INSTANCE';
 
 /**
- * Finds the missing variables and the kept models of a migration.
+ * Finds the variables that the instances would lack after a migration, and the forms and called instances that would stay on an
+ * old version.
  * @param keys the keys of the instances that the engine would migrate
  */
 export async function checkVariables(

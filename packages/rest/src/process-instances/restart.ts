@@ -36,7 +36,10 @@ import { haveAllBrokers, linkedKeysOf } from './restart-links.js';
 
 type Request = Read<typeof restartRequest>;
 
-/** The result of a restart. Its `restartedAs` names the new instance, except in a dry run that has yet to start one. */
+/**
+ * The result of a restart. `restartedAs` is the new instance's key, and is null for a dry run of a restart that has not happened
+ * yet.
+ */
 export type RestartOutcome = RestartPreview & { readonly isRepeated: boolean };
 
 const NEEDED = [
@@ -234,7 +237,7 @@ function refusalOf(error: unknown): RestartRefusal {
       return VERSION_DELETED;
     case 'EXCEEDED_BATCH_RECORD_SIZE':
       return tooLarge;
-    // The engine reports a conflict in this way only until all brokers are upgraded.
+    // The engine reports a conflict as this rejection only during a rolling upgrade. Afterwards it responds with structured data.
     case 'ALREADY_EXISTS':
       return refusal('BUSINESS_ID_TAKEN', 'Its business ID is taken by another instance.');
     case 'INVALID_ARGUMENT':

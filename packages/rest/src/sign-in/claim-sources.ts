@@ -36,7 +36,8 @@ interface AddedClaim {
 type Sources = Readonly<Record<AddedClaim['source'], object | undefined>>;
 
 /**
- * Returns the added claims as an object keyed by their whole paths. Such a property takes precedence wherever a claim is read.
+ * Returns the claims from other sources as an object whose property names are whole paths, such as `realm.roles`. When a claim is
+ * read, such a property takes precedence over a nested one.
  */
 export function addedClaimsOf(supplement: Pick<Supplement, 'claims'> | undefined): object {
   return Object.fromEntries(supplement?.claims.map(({ path, values }) => [path, values]) ?? []);

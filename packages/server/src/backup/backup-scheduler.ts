@@ -95,8 +95,8 @@ export class BackupScheduler {
   }
 
   #dueMs(schedule: Schedule): number {
-    // A store that has not responded yet may hold a recent backup, so only the scheduled times since the broker's start count as
-    // missed.
+    // Until the store has been listed, it is unknown whether it has a recent backup. So the next backup is due at the first
+    // scheduled time after the broker's start.
     if (this.#backups === undefined) return firstTime(schedule, this.#startedMs);
     return dueTime(schedule, this.#backups, this.options.sinceMs);
   }

@@ -1,6 +1,6 @@
 /**
- * Chooses where a partition continues after it has lost records (ADR 76). The backup store outlives the data directories, so it
- * remembers each choice, as an empty object `key-floors/<partition>/<floor>`.
+ * Chooses the key and position from which a partition continues after it has lost records (ADR 76). Each choice is saved in the
+ * backup store, which survives the loss of the data directories, as an empty object `key-floors/<partition>/<floor>`.
  */
 import { Readable } from 'node:stream';
 import { floorOfSkip, type PartitionEnd, type Skip } from '@grevy/broker';

@@ -34,8 +34,7 @@ export async function copyIntoStreams(
   const transfers = new Transfers(SYSTEM_RUNTIME, logger);
   for (let partitionId = 1; partitionId <= settings.partitionsCount; partitionId++) {
     logger.info({ partitionId }, `Partition ${partitionId} is being copied into the cluster`);
-    // The snapshot stream and its exporter positions are written first, because they mark an import
-    // (cluster/src/cluster-bootstrap.ts).
+    // The exporter positions are written first, because they show that a copy has begun (see cluster/src/cluster-bootstrap.ts).
     const metadata = await cluster.metadata(partitionId);
     const positions = await new FilePositionStore(
       join(directory.rootOf(partitionId), 'exporters.json'),

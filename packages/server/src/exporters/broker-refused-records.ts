@@ -25,8 +25,8 @@ export interface BrokerRefusedRecordsOptions {
   /** Returns the partitions that are open on this broker. */
   readonly partitions: () => readonly OpenPartition[];
   /**
-   * Returns the partition IDs of the whole cluster, because refused records stay on this broker briefly after their replica has
-   * left.
+   * Returns the IDs of all partitions of the cluster. The open partitions are not enough, because a broker briefly keeps the
+   * refused records of a partition that has moved away.
    */
   readonly partitionIds: () => readonly number[];
   readonly exporterIds: readonly string[];

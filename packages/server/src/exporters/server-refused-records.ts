@@ -72,8 +72,8 @@ export class ServerRefusedRecords {
   }
 
   /**
-   * Closes the refused records, after the partitions have been closed. A temporary directory is kept if it has records, because
-   * the log has named its files.
+   * Shuts down after the partitions have been closed. A temporary directory is kept if it contains refused records, because the
+   * server's log has pointed the operator to those files.
    */
   async close(): Promise<void> {
     await this.#transfer?.close();

@@ -302,7 +302,7 @@ export class ReplicaReadModel {
   }
 
   async #repair(): Promise<void> {
-    // The deadline is shared, so that a replica that is down is awaited only once.
+    // Both waits for offers below use the same deadline, so that a replica that is down delays the repair only once.
     const untilMs = this.options.runtime.monotonicMs() + OTHER_BROKERS_WAIT_MS;
     const offers = await this.#betterOffers(untilMs);
     if (offers.length > 0 || this.#started.isDamaged() || this.#isSuspended) await this.#replace(offers);

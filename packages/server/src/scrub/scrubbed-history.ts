@@ -20,8 +20,8 @@ export function scrubbedHistory(
 }
 
 /**
- * Wraps a file for the scrubber. Its ID includes the exporter's ID, which changes if an older copy overwrites the file, and the
- * schema revision, on which scrub positions depend.
+ * Wraps a read model file for the scrubber. The ID has to change whenever a saved scrub position becomes invalid. So it includes
+ * the schema revision, and the exporter's ID, which changes if an older copy overwrites the file.
  */
 function partOf(started: HistoryFile): ScrubbedPart {
   return {

@@ -10,14 +10,14 @@ export const REST_TIMEOUT_MS = 120_000;
 export const MAX_RECORDS = 15_000;
 
 /**
- * The record limit for scenarios with a small loop budget. They take no more steps after `MAX_RECORDS`, so reaching this limit is
- * a finding.
+ * The record limit for scenarios with a small loop budget. Such a scenario takes no further steps after `MAX_RECORDS`, and its
+ * loops should then stop. So reaching this higher limit is reported as a bug.
  */
 export const MAX_RUNAWAY_RECORDS = 150_000;
 
 /**
- * The most stopped loops that a batch operation may resume. Each gets a new loop budget, so more could exceed
- * `MAX_RUNAWAY_RECORDS`.
+ * The most runaway loops that one batch operation may resume. Each resumed loop gets a new budget of steps, so more loops could
+ * exceed `MAX_RUNAWAY_RECORDS`.
  */
 export const MAX_RESUMED_STOPS = 6;
 

@@ -27,7 +27,10 @@ export interface Crash {
 }
 
 const VICTIMS = ['coordinator', 'source', 'target'] as const;
-/** The number of crash points within a step, which stores at most two versions before the version that completes it. */
+/**
+ * The number of crash points in a step. A step stores at most two intermediate versions of the configuration, so the crash comes
+ * after 0, 1 or 2 of them.
+ */
 const PHASES = 3;
 
 function cluster(clusterSize: number, partitionsCount: number, replicationFactor: number): ClusterDimensions {

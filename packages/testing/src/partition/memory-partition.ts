@@ -160,7 +160,8 @@ export class MemoryPartition implements CommandTarget {
     const result = this.#core.query(request, this.#at.nowMs);
     if (result !== undefined) {
       respond(outcomeOf(result, this.position));
-      // The partition runs again, because a query for jobs counts as demand, which a job queue may have to report.
+      // A query for jobs tells the job queue that a worker is waiting. The queue may have to report that demand, so the partition
+      // runs again.
       if (request.valueType === 'JOB_QUEUE') this.run();
       return undefined;
     }

@@ -1,6 +1,7 @@
 /**
- * Numbers the classes of values that the cells of one input can tell apart, so that each cell becomes a set of integers.
- * Class 0 has the values of other types, and class 1 is null. Then the gaps between the sorted constants alternate with the constants.
+ * Divides the values of a decision table's input into numbered classes, so that each cell becomes a set of class numbers. Class 0
+ * has the values of other types, and class 1 is null. The further classes are the constants in the cells and the ranges around
+ * them: for the constants 5 and 9, they are "below 5", 5, "between 5 and 9", 9 and "above 9".
  */
 import { compareNumbers, isNumber, textOf, type FeelValue } from '@grevy/feel';
 import type { Node } from '@grevy/feel/syntax';

@@ -23,8 +23,8 @@ function mistakeOf({ read, by, text, place }: PlacedRead): Mistake | undefined {
   const reader = inputs.find(({ source }) => source === text);
   if (reader === undefined) return undefined;
   const paths = outerPathsOf(reader, read.name);
-  // A mapping that reads its own variable, such as `order.id` from `order.id`, shows that an outer variable exists, so it is
-  // skipped.
+  // Find the input mapping whose target the reader probably meant. Skip one that reads its own target, such as `order.id` from
+  // `order.id`, because that shows that an outer variable of this name exists.
   const meant = inputs.find(
     (each) =>
       each !== reader &&

@@ -59,7 +59,7 @@ export interface BreakingChange {
   readonly by: ElementData;
   /** The description of the change, including a remedy. */
   readonly message: string;
-  /** The open form or called instance that causes the change. Its remedy is not a part of the message. */
+  /** The open form or called instance that causes the breaking change. `message` does not include the remedy for it. */
   readonly link?: KeptLink;
   /** The variable that the instances need, if setting it is a remedy. */
   readonly missingVariable?: string;

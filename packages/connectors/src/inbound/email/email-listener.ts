@@ -65,7 +65,10 @@ export const EMAIL_LISTENER: ListeningConnector = {
 
 class FolderReader {
   readonly #handling: Handling;
-  /** E-mails that stay in the folder because no element takes them, with the newest version that has rejected them. */
+  /**
+   * The e-mails that stay in the folder because no element accepts them, each with the newest process version that has rejected
+   * it.
+   */
   #skipped = new Map<string, number>();
 
   constructor(

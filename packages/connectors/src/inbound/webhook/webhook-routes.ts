@@ -163,8 +163,8 @@ export class WebhookRoutes {
 }
 
 /**
- * Returns the listener that owns the path for each version, newest version first. A listener that is up wins, and then the
- * alphabetically first element.
+ * Returns the listener that owns the path for each process version, newest version first. If a version has several, a listener
+ * that is up is preferred, and then the one whose element ID sorts first.
  */
 function ownersOfVersions(claims: readonly Claim[]): ReadonlyMap<number, Claim> {
   const candidates = claims

@@ -48,7 +48,7 @@ function resolve(processing: Processing, incidentKey: Key): void {
   if (isLoopIncident(incident.value)) resumeLoop(processing, incident.value);
 }
 
-/** Releases the tokens that waited for a loop's incident, regardless of how that incident was closed (ADR 266). */
+/** Lets the tokens continue that were held back by the incident of a runaway loop, however that incident was closed (ADR 266). */
 export function resumeLoop(
   processing: Processing,
   { errorMessage, processInstanceKey }: ValueOf<'INCIDENT'>,

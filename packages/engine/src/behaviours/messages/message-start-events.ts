@@ -186,8 +186,8 @@ function isOlder(claim: WaitingClaim, message: KeyedMessage): boolean {
 }
 
 /**
- * Returns a filter for the buffered messages that can start an instance. It excludes queued messages, and messages whose claim
- * waits for an id other than `freedId`, because the queue or the claim delivers them later.
+ * Returns a filter for the buffered messages that can start an instance now. It leaves out the messages that will be delivered
+ * later anyway: those in a message queue, and those that wait for a business id other than `freedId`.
  */
 function canStartFromBuffer(
   processing: Processing,

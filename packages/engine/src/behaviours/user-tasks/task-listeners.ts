@@ -24,8 +24,8 @@ export function startNextTaskListener(
 }
 
 /**
- * Builds the headers of a listener job. Only a sender is named as the actor, so that an assignee is not mistaken for a verified
- * user.
+ * Builds the headers of a listener job. The actor header is set only for an authenticated sender. An actor that was merely
+ * assumed from the assignee is left out, so that the listener does not mistake it for a verified user.
  */
 function headersOf({ processing, value }: ElementContext, { change }: UserTask): JsonDocument {
   return listenerHeadersOf(change.value, {

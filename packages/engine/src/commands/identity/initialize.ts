@@ -50,7 +50,8 @@ export const initializeIdentities: CommandHandler<'IDENTITY_SETUP'> = {
       // Members and owners need not be stored, because the settings may name some that only the identity provider knows.
       const violation = violationOf(state.identities, 'CREATE', entity, true);
       const assignment = assignmentOfEntity(entity);
-      // When restoring, an existing ready role is not skipped, because some of its authorizations may have been deleted.
+      // When deleted initial entries are being recreated, an existing role assignment is granted again, because some of its
+      // authorizations may be among them.
       if (violation?.rejectionType !== 'ALREADY_EXISTS' || (isRestoring && assignment !== undefined)) {
         const deletion = deletionOf(entity);
         if (deletion !== undefined) {

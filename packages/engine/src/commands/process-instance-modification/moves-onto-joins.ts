@@ -100,8 +100,8 @@ function flowOfArrival(join: Join, source: ElementInstance): SequenceFlow | unde
 }
 
 /**
- * Returns the join's incoming flows that an element can reach. An element in a sub-process reaches the flows that the sub-process
- * does.
+ * Returns the join's incoming flows that an element can reach. For an element in a sub-process, these include the flows that the
+ * sub-process can reach.
  */
 function flowsAhead({ root, reachable }: Join, { value }: ElementInstance): readonly SequenceFlow[] {
   if (value.processInstanceKey !== root.key) return [];
@@ -119,7 +119,8 @@ function flowsAhead({ root, reachable }: Join, { value }: ElementInstance): read
 function takeAbandonedFlows(join: Join): void {
   if (join.gateway.elementType !== 'PARALLEL_GATEWAY') return;
   const scope = join.root.processing.state.instanceOf(join.scopeKey);
-  // Only a process with an inclusive join tracks where a token between two elements is going.
+  // Give up if a token is on its way to an unknown element, because it might still reach the join. The targets of moving tokens
+  // are tracked only in a process with an inclusive join.
   const tracked = countTokens(scope.takenSequenceFlows) + scope.approachedElementIds.length;
   if (scope.activeSequenceFlows > tracked) return;
   for (const flow of emptyFlows(join, join.gateway.incoming))

@@ -65,18 +65,19 @@ export const deleteResource: CommandHandler<'RESOURCE_DELETION'> = {
 };
 
 /**
- * Applies a distributed deletion. A rejected command is not acknowledged, so it is resent until the resource exists here, and
- * either may drain or has no instances left.
+ * Applies a deletion that another partition has distributed. The command is rejected if the resource has not arrived here yet, or
+ * if it has instances and may not drain. A rejected command is not acknowledged, so it is resent until it succeeds.
  */
 function deleteDistributed(processing: Processing, command: RecordOf<'RESOURCE_DELETION'>): void {
   const { resourceKey } = command.value;
   if (!processing.state.deletedResources.has(resourceKey)) {
-    // A new partition skips these checks, because a resource that has not been copied to it by now never will be.
+    // A new partition that is still waiting for its definitions skips these checks. Waiting for the resource would be futile: if
+    // it has not been copied here by now, it never will be.
     if (!awaitsDefinitions(processing)) {
       const resource = findResource(processing.state, resourceKey);
       if (resource === undefined) return processing.rejectWith(noSuchResource(resourceKey));
-      // A definition with running instances drains instead of rejecting the deletion, because the client already has a success
-      // response.
+      // If the definition has running instances on this partition, it drains. Rejecting the deletion is no option, because the
+      // client already has a success response.
       const alwaysDrains = processing.state.featureLevel.has('GREVY_1_1');
       if (!alwaysDrains && !checkUnused(processing, command.value)) return;
     }

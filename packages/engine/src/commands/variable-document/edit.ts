@@ -81,7 +81,8 @@ export function editVariables(
   const task = all.length === 0 ? undefined : taskToUpdate(processing, key);
   // Removals are written before the update of a user task, because that update ends the command's audit entry.
   const isEarly = ({ isRemoved }: Write) => isRemoved && task !== undefined;
-  // The given variables are one ordinary update, so conditional events and task listeners see them together.
+  // The variables that the request sets are written as one update, so that conditional events and task listeners see them
+  // together.
   const isInUpdate = (write: Write) =>
     write.isGiven && !isEarly(write) && write.scope.key === ownerOf(write.name, scope, scopes, request).key;
   const update = { ...updateOf(key, all.filter(isInUpdate)), updateSemantics: request.updateSemantics };

@@ -1,4 +1,7 @@
-/** Says which row of a changed list is which row of the list before the change (spec 13 §9.7). JSON gives a row no identity. */
+/**
+ * Matches the entries ("rows") of an edited JSON list with those of the list before the edit (spec 13 §9.7). They have no IDs, so
+ * they are matched by their values.
+ */
 import { type JsonText, MAX_PATH_STEPS } from '@grevy/protocol';
 import { groupBy } from '@grevy/protocol/group-by';
 import { JsonTree } from '@grevy/protocol/json-tree';
@@ -18,7 +21,7 @@ export interface Successor {
 interface Options {
   /** Maps old row indexes to new ones, as far as the request determines them. An undefined value stands for a removed row. */
   readonly known?: ReadonlyMap<number, number | undefined> | undefined;
-  /** Whether two rows that have nothing in common are the same if they have the same position. */
+  /** Whether two list entries that share no values still count as the same entry if they have the same index. */
   readonly pairsByPosition?: boolean;
 }
 

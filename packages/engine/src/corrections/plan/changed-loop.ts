@@ -1,6 +1,6 @@
 /**
- * The rule for loops (spec 13 §9.7): lists the rows that a loop has finished, is running and will still take after a change, and
- * finds those that would run twice, be skipped, or run although they were removed.
+ * Plans how a multi-instance activity continues after its input collection is edited (spec 13 §9.7). A "row" is an entry of that
+ * collection. It finds the rows that would run twice, be skipped, or run although they were removed.
  */
 import type { JsonText, Key } from '@grevy/protocol';
 import type { NamedRows, RowProblem } from '@grevy/protocol/correction-reason';
@@ -19,17 +19,17 @@ export interface LoopRequest {
    * body, or the local variables for an inner instance.
    */
   refreshes(key: Key): boolean;
-  /** The value that the request itself gives to the item of an instance. */
+  /** The value that the request itself sets for the input element of this inner instance, if any. */
   givenItem(key: Key): JsonText | undefined;
 }
 
 export interface ChangedItem {
-  /** How the change affects the item. It is undefined if the change concerns only other rows. */
+  /** How the change affects the item. It is undefined if the change concerns only other entries of the collection. */
   readonly influence: Influence | undefined;
   readonly before: JsonText | undefined;
-  /** The item after the change, or undefined if the list no longer has its row. */
+  /** The item after the change, or undefined if its entry was removed from the collection. */
   readonly after: JsonText | undefined;
-  /** Whether the instance gets a different row of the list, so that no part of its current item may be kept. */
+  /** Whether the inner instance gets a different entry of the collection, so that no part of its current item may be kept. */
   readonly isOtherRow?: boolean;
 }
 
@@ -42,14 +42,18 @@ type Items = readonly Item<ChangedRow>[];
 interface Course {
   readonly items: Items;
   readonly instances: ReadonlyMap<Key, ChangedRow | undefined>;
-  /** The rows with a problem, which the sender can accept only with `force`. */
+  /**
+   * The collection entries that would be processed wrongly, each with its problem. The sender can accept these only with `force`.
+   */
   readonly faults: ReadonlyMap<ChangedRow, RowProblem>;
-  /** The rows of the list that the loop will not process, with or without the change. */
+  /** The entries of the collection that the multi-instance activity will not process, with or without the change. */
   readonly untaken: readonly ChangedRow[];
 }
 
 export class ChangedLoop {
-  /** How the request affects the collection. It is undefined if the request does not reach it. */
+  /**
+   * How the request affects the input collection. It is undefined if the request changes nothing that the collection depends on.
+   */
   readonly influence: Influence | undefined;
   readonly editedRows: readonly ChangedRow[];
   readonly finished: ReadonlySet<ChangedRow>;
@@ -86,7 +90,8 @@ export class ChangedLoop {
   get itemsToStore(): readonly JsonText[] | undefined {
     const { items, instances } = this.course;
     if (this.#stored === undefined || items === this.#present) return undefined;
-    // Positions that have already started keep the rows that were processed there, because a later change looks these rows up.
+    // At the indexes whose inner instances have already started, keep the entries that were processed there, because a later edit
+    // looks them up.
     const started = this.#present
       .slice(0, this.#positionOf(this.body.key))
       .map(({ row, text }) => row.after?.text ?? text);
@@ -95,18 +100,21 @@ export class ChangedLoop {
     return this.#present.some(({ text }, index) => text !== texts[index]) ? texts : undefined;
   }
 
-  /** The rows that the loop will still take from a collection that it has stored and does not refresh. */
+  /** The items that the multi-instance activity will still process from a collection that it has stored and does not refresh. */
   get storedRows(): Items {
     return this.course.items === this.#present && this.#stored ? this.#future(this.#present) : [];
   }
 
-  /** Whether the request can add, remove or move rows. This follows from the paths, because the values may be masked. */
+  /**
+   * Whether the request can add, remove or move entries of the collection. It is decided from the edited paths alone, so that it
+   * reveals nothing about masked values.
+   */
   get mayMoveRows(): boolean {
     return this.influence?.parts.some(({ path }) => path.length <= 1) === true;
   }
 
   /**
-   * The rows whose results are, or will be, at a different position in the output collection than the row has in the input
+   * The entries whose results are, or will be, at a different index in the output collection than the entry has in the input
    * collection.
    */
   get movedResults(): readonly ChangedRow[] {
@@ -198,7 +206,8 @@ export class ChangedLoop {
     const faults = new Map<ChangedRow, RowProblem>();
     const instances = new Map<Key, ChangedRow | undefined>();
     const pending = this.#future(items).map(({ row }) => row);
-    // If the stored items are not refreshed, a replaced row would still be processed, so it is reported as REMOVED.
+    // If the stored items are not refreshed, the old value of a replaced entry would still be processed, so the entry is reported
+    // as REMOVED.
     for (const row of pending)
       if (row.isReplaced === true && items === this.#present) faults.set(row, 'REMOVED');
     for (const [key, own] of this.#instances) {
@@ -246,7 +255,10 @@ export class ChangedLoop {
   }
 }
 
-/** Names rows for a message. It uses their positions before the change, and never their values, which may be masked. */
+/**
+ * Names entries of a collection for a message. It uses their indexes before the change, and never their values, which may be
+ * masked.
+ */
 export function namedRows(problem: RowProblem, rows: readonly ChangedRow[]): NamedRows {
   const names = rows
     .flatMap(({ before, after }) => before ?? after ?? [])

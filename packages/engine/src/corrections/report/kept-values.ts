@@ -1,4 +1,7 @@
-/** Lists what keeps an old value although the request changes its source (spec 13 §9.7). */
+/**
+ * Lists the values, such as local copies and activated jobs, that stay as they are although the request changes the variable that
+ * they came from (spec 13 §9.7).
+ */
 import type { CatchEvent, Expression } from '@grevy/bpmn';
 import { JSON_NULL, type JsonText } from '@grevy/protocol';
 import type { KeptValueKind, NamedRows } from '@grevy/protocol/correction-reason';
@@ -89,7 +92,10 @@ export class KeptValues {
     ];
   }
 
-  /** Reports variables whose copy in a called process differs from the caller's value, because a step there reads the copy. */
+  /**
+   * Reports the variables whose copy in a called process differs from the caller's value. A step in the called process reads that
+   * copy, so an edit in the caller may not reach it.
+   */
   addDiverged(origins: readonly Origin[]): void {
     for (const {
       scope,
@@ -107,7 +113,10 @@ export class KeptValues {
     }
   }
 
-  /** Reports the sources of given variables that are themselves copies. */
+  /**
+   * If a variable that the request sets was copied from an outer scope or a caller, reports that the original keeps its old
+   * value.
+   */
   #addSources(given: readonly GivenVariable[]): void {
     const ids = new Set(given.map(({ scope, name }) => `${scope.key} ${name}`));
     for (const variable of given) {
@@ -176,7 +185,7 @@ function isChanged({ stale, value, previous }: ReachedVariable): boolean {
 }
 
 /**
- * Returns whether an expression's result changes, or undefined if the request does not reach it.
+ * Returns whether an expression's result changes, or undefined if the request changes nothing that the expression reads.
  * @param stored the instance's current result, if the state has it as a string
  */
 function changes(
@@ -242,7 +251,8 @@ function activatedJob({ scope, own, reached }: ChangedScope, isRefreshed: boolea
 }
 
 /**
- * Lists the rows of a loop that keep old values. Faults appear only for a forced request, because they reject any other request.
+ * Lists the items of a multi-instance activity that keep old values. Items that would be skipped or run twice appear only for a
+ * forced request, because any other request is rejected for them.
  */
 function keptRows(plan: ChangePlan, loop: ChangedLoop): readonly KeptValue[] {
   const { body, course, editedRows, finished, storedRows } = loop;
@@ -266,7 +276,7 @@ function keptRows(plan: ChangePlan, loop: ChangedLoop): readonly KeptValue[] {
   ];
 }
 
-/** Reports an output collection whose positions will not match those of the loop's rows. */
+/** Reports an output collection whose results will no longer be at the same indexes as their entries in the input collection. */
 function keptOutput(loop: ChangedLoop): readonly KeptValue[] {
   const { output } = loop.body.element.loop;
   if (output === undefined) return [];

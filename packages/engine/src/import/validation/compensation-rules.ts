@@ -71,7 +71,8 @@ export function checkCompensationScopes({ entries, nodes, findings }: Hierarchy)
     let scopeKey = value.compensableActivityScopeKey;
     const isUnambiguous =
       completed.get(value.compensableActivityInstanceKey)?.compensableActivityScopeKey === scopeKey;
-    // Scopes are nested no deeper than the model has elements. That bound also ends a cycle.
+    // Scopes cannot be nested deeper than the number of elements in the model. This bound ends the loop if the scopes form a
+    // cycle.
     let levels = nodes.get(value.processInstanceKey)?.process.elements.length ?? 0;
     for (
       let outer = completed.get(scopeKey);

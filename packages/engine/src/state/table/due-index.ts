@@ -7,7 +7,7 @@ import type { Entity } from './table-codec.js';
 /** What an index sorts by: one to three numbers, compared from the first on; the key decides ties. */
 export type DueOrder = readonly [number] | readonly [number, number] | readonly [number, number, number];
 
-/** Primary keys by a due order. Entities whose order is `undefined` are not due and left out. */
+/** An index of primary keys, sorted by when their entities are due. An entity for which `order` returns undefined is left out. */
 export class DueIndex<V extends Entity> implements TableIndex<V> {
   readonly #order: (value: V, key: number) => DueOrder | undefined;
   readonly #members = new SortedTuples(4);

@@ -22,7 +22,7 @@ interface Layout {
   readonly version: number;
   /** The number of index parts, by table name. */
   readonly partCounts: Readonly<Record<string, number>>;
-  /** The parts that have entries. */
+  /** The names of the index parts that are not empty. */
   readonly usedParts: readonly string[];
 }
 

@@ -54,7 +54,10 @@ export class RowRemoval {
     await this.connection.query(`DELETE FROM ${this.schema}.undone_rows`);
   }
 
-  /** Moves the rows that are newer than the start of the change feed, or of a skipped range of the log, into `undone_rows`. */
+  /**
+   * After a restore or a loss of records, moves the rows that no longer exist on the server into `undone_rows`. These are the
+   * rows after the key and position at which the change feed starts or the log has skipped.
+   */
   async undoAfter({
     highestKey,
     fromPosition,
@@ -109,8 +112,8 @@ export class RowRemoval {
   }
 
   /**
-   * Deletes this partition's rows from the tables, and all definitions. Every partition has all definitions, and copies the
-   * remaining ones again.
+   * Deletes this partition's rows from the tables. Definitions are deleted whichever partition has exported them, because every
+   * partition has all definitions and exports those that remain again.
    */
   async #clear(tables: readonly ExportedTable[]): Promise<void> {
     for (const table of tables)

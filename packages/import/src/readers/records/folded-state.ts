@@ -27,7 +27,9 @@ export interface PartitionProgress {
 export type GapCause = 'beginning' | 'loss' | ValueType;
 
 export interface PartitionEvidence {
-  /** The first key that was issued after the last gap of each cause; NO_KEY while there is none. */
+  /**
+   * For each cause of gaps, the first key that was issued after the latest such gap. It is NO_KEY until such a key has been seen.
+   */
   readonly gaps: Map<GapCause, Key>;
   /** The last batch that had a record of each value type. */
   readonly lastBatches: Map<ValueType, number>;

@@ -102,7 +102,10 @@ async function fetchDecisions(api: SourceApi, resources: DeployedResources): Pro
   }
 }
 
-/** Adds the start timers of the latest versions, and reports the definitions that need their deployment. */
+/**
+ * Adds the start timers of the latest versions. It also reports the definitions that have a `deployment` binding, because
+ * searches do not show which resources were deployed together.
+ */
 export function completeDefinitions(resources: DeployedResources, context: StartTimerContext): void {
   const { entries, deleting, startTimers } = resources.data;
   const definitions = [...entries.keys()].flatMap((key) =>

@@ -7,7 +7,7 @@ export const BATCH_ITEM_RETENTION: TableRules<BatchItemTables> = {
     partition: 'partition',
     expired: 'operation IN (SELECT key FROM batchOperations WHERE endedMs < ?1)',
     deletedWith: {
-      // The items of a batch deletion stay, because they are the record of that deletion.
+      // The items of a batch operation that deletes instances are kept, because they document that deletion.
       PROCESS_INSTANCE: `instance = ?1 AND state <> 'ACTIVE'
         AND (SELECT type FROM batchOperations WHERE key = operation) <> 'DELETE_PROCESS_INSTANCE'`,
     },

@@ -23,8 +23,8 @@ export const DOCUMENT_REFERENCE_RETENTION: TableRules<DocumentReferenceTables> =
 };
 
 /**
- * Sets the release time to at least the machine's time. It is compared with upload times, which follow the machine's clock even
- * if the engine's clock is set back.
+ * SQL that sets the release time of a reference, to no earlier than the machine's current time. That time is compared with upload
+ * times, which follow the machine's clock even if the engine's clock is set back.
  */
 const RELEASE = "SET releasedMs = max(?1, CAST(1000 * unixepoch('subsec') AS INTEGER))";
 

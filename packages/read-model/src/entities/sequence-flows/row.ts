@@ -2,7 +2,10 @@
 
 export interface SequenceFlowTables {
   readonly takenFlows: TakenFlowRow;
-  /** This table has one row for each record, so that a merge can tell which of the records an older file has counted too. */
+  /**
+   * The flows that were taken after a gap in the history. There is one row for each record, so that a merge with an older file
+   * can tell which records both files have counted.
+   */
   readonly flowsAfterGaps: TakenFlowRow;
   readonly flowCounts: FlowCountRow;
 }

@@ -67,8 +67,9 @@ const valueInFileOrder: LookUp = (database, comparison, filters) => {
 };
 
 /**
- * The field for the key of a variable's scope. A modification can create variables for an element that is never activated. The
- * instance is then found through the first of these variables, whose key directly follows the scope's key.
+ * The search field for the key of a variable's scope. The search first finds the scope's process instance. A scope that a
+ * modification gave variables but never activated has no row, so its instance is taken from its first variable, whose key is the
+ * scope's key plus 1.
  */
 const SCOPE_KEY: Field = {
   ...key('coalesce(scope, instance)'),

@@ -99,6 +99,9 @@ export interface RemovedCallerRow {
 /** A process instance that has lost its old history while it was running. */
 export interface TrimmedInstanceRow {
   readonly instance: number;
-  /** A JSON list of `WrittenValue`, with those strings and numbers of the removed values that the remaining history repeats. */
+  /**
+   * A JSON list of `WrittenValue` for the removed variable values. It keeps only the strings and numbers that also occur in the
+   * remaining history.
+   */
   readonly writtenValues: string;
 }

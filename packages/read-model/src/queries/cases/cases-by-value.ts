@@ -80,7 +80,8 @@ function* batchesOfKeys(
     if (isLong) announceLongSearch();
     for (let from = 0; from < keys.length; from += CASES_PER_READ) {
       yield keys.slice(from, from + CASES_PER_READ);
-      // The remaining keys are read only after the first ones, because a frequent word fills the result before they are needed.
+      // The keys of the remaining cases are fetched only now, because for a frequent word the first cases already fill the
+      // result.
       if (!isLong || from + CASES_PER_READ !== MAX_QUICKLY_SEARCHED_CASES) continue;
       keys = newest(room);
       if (keys.length > MAX_FEW_CANDIDATES) expectScan();

@@ -1,6 +1,7 @@
 /**
- * Adds the rows of the file that is attached as `older`. If both files have a row, the current row stays and gets the start that
- * it has missed. The older row replaces it only if the current end is a guess and the older file has the real end.
+ * Merges the rows of an older read model file, which is attached as `older`, into the current file. If both have a row, the
+ * current row stays, and gets its start from the older row if it has missed that. The older row replaces it only if the current
+ * file has guessed the entity's end, and the older file has the real end.
  */
 import { ALL_ENTITIES } from '../../entities/entities.js';
 import { MERGE_RULES } from '../../entities/table-rules.js';

@@ -12,8 +12,8 @@ import { keepingStatements } from '../../storage/kept-statements.js';
 import type { Database } from '../../storage/sqlite.js';
 
 /**
- * Selects the instances that ended outside the gaps and that the current file lacks. It has seen their end, so retention or a
- * deletion has removed them.
+ * Selects the older file's instances that the current file lacks although they did not end during a gap in its history. The
+ * current file must have seen them end and removed them later, so they must not come back.
  */
 const ENDED_OUTSIDE_GAPS = `
   SELECT key FROM processInstances i JOIN partitions p ON p.id = i.key / ${KEYS_PER_PARTITION}

@@ -117,8 +117,8 @@ async function judge(
 }
 
 /**
- * Returns the entries without the data that is documented as lost, either because no model reveals the loss or because it cannot
- * affect the instance.
+ * Removes from the entries the data that an import is documented to lose, so that the rest can be compared. Such a loss either
+ * cannot be detected from the model, or cannot affect the instance.
  */
 function comparable(
   entries: readonly InstanceEntry[],

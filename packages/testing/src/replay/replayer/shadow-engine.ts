@@ -48,7 +48,7 @@ export class ShadowEngine implements ReplayEngine {
   readonly #inBatch = new Queue();
   readonly #onLog = new Queue();
   #position = 1;
-  /** The probe that applies to the current command, if any. */
+  /** The variation of the clock or the random numbers that applies to the current command, if any. */
   #probe: Probe | undefined;
 
   constructor(recording: Recording, options: ShadowEngineOptions) {

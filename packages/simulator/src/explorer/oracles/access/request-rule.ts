@@ -105,8 +105,8 @@ export function onInstance(permission: string): Rule {
 }
 
 /**
- * Returns a rule that requires a permission on all instances of a call hierarchy. After a deletion it never denies, because the
- * forbidden instance or the link to it may be gone.
+ * Returns a rule that requires a permission on all instances of a call hierarchy. If part of the hierarchy was deleted, a missing
+ * permission gives no verdict, because the server may no longer find the instance that the caller may not access.
  */
 export function onCase(permission: string): Rule {
   return ({ rights, entities, fields }) => {
