@@ -35,8 +35,8 @@ export function idOfProperty({ property, elementId, name }: KeptProperty): strin
 }
 
 /**
- * Returns the conflict ID of a kept model. For an element of the target itself, it equals the ID of the corresponding kept
- * property.
+ * Returns the conflict ID for a form or called process that a migration keeps. If it belongs to an element of the target process
+ * itself, `idOfProperty` returns the same ID for it.
  */
 export function idOfModel({ kind, calledProcessId, elementId }: KeptModel): string {
   return idOf(kind === 'form' ? 'FORM' : 'CALLED_PROCESS', calledProcessId ?? '', elementId);

@@ -111,9 +111,8 @@ export function natsChannel(connection: NatsConnection, prefix: string): Cluster
 }
 
 /**
- * Sends a message and ignores errors. The client throws if it is closed, or has reconnected to a server with a smaller
- * `max_payload`. The protocols on this channel tolerate lost messages, whereas the senders are timers and listeners that cannot
- * handle an error.
+ * Sends a message, and drops it if the NATS client is closed or the message exceeds the server's `max_payload`. The protocols on
+ * this channel tolerate lost messages, and the callers are timers and listeners that could not handle an error.
  */
 function sendOrDrop(send: () => unknown): void {
   try {

@@ -122,8 +122,8 @@ const INCOMPLETE_PROTECTIONS: readonly Rule[] = NEEDED_WITH.map(
 );
 
 /**
- * Rejects an issuer under its unified name if no authentication mode is set, because the server would then accept calls without
- * tokens.
+ * Rejects a token issuer that is given under Camunda's unified setting name while no authentication mode is set. The server would
+ * otherwise accept calls without tokens.
  */
 const ISSUER_WITHOUT_MODE: Rule = (configuration) => {
   const issuer = 'zeebe.broker.gateway.security.authentication.identity.issuerBackendUrl';

@@ -45,7 +45,7 @@ export function build<N, T>(
   }
 }
 
-/** A failure that concerns the text as a whole. */
+/** Builds a parse failure that concerns the whole text rather than one position in it. */
 function refused(message: string): { readonly ok: false; readonly failure: ParseFailure } {
   return { ok: false, failure: { message, position: 0 } };
 }

@@ -64,8 +64,8 @@ export function dateTimeProblem(
   const parts = typeof value === 'string' ? new RegExp(`^${format}$`).exec(value)?.groups : undefined;
   if (parts === undefined) return "is not a date or time in the field's format";
   const { date, hour, minute } = parts;
-  // A time in UTC was entered in an unknown time zone, so the checks allow for a local date one day later, and for any offset
-  // that is a multiple of 15 minutes.
+  // A time that is stored in UTC was entered in an unknown time zone. The checks therefore tolerate a local date that is one day
+  // later, and any offset that is a multiple of 15 minutes.
   const isUtc = hour !== undefined && zone === 'Z';
   if (date !== undefined) {
     if (!exists(date, feel)) return 'is a date that does not exist';

@@ -60,7 +60,8 @@ export class FilledForm {
       if (changed.length === 0) return;
       // An entry that hides its own field would toggle the field forever, so that entry is discarded.
       if (round > settlingRounds) for (const field of changed) if (field.isHidden) field.discardEntries();
-      // The limit grows with the number of fields in all rows, because each row of a list may read the next row.
+      // Give up if the values never settle. The limit on rounds grows with the number of fields, because each row of a list may
+      // depend on the next row, and so need one more round.
       if (round > 2 * settlingRounds + this.fields.length)
         throw new Error(`The field '${changed[0]?.path.join('.')}' depends on its own value`);
     }

@@ -26,8 +26,8 @@ export const MAX_VIOLATION_PATH_CHARACTERS = 200;
 export const MAX_CHECKED_FORM_CHARACTERS = 200_000;
 
 /**
- * The budget for updating an open form after an entry. It is larger because an update evaluates every rule several times, whereas
- * the submission check evaluates it once.
+ * The budget, in FEEL steps, for updating an open form after a user's input. It is larger than the budget for checking a
+ * submission, because an update evaluates every rule several times instead of once.
  */
 export const FORM_UPDATE_STEPS = 20 * FORM_CHECK_STEPS.total;
 

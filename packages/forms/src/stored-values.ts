@@ -14,8 +14,8 @@ export interface Masks {
   /** The strings and numbers stored under the masked names, longest first. */
   readonly values: readonly string[];
   /**
-   * Whether a new string may contain the placeholder as literal text, as a program's data may. A string is new if it replaces no
-   * stored string.
+   * Whether the mask placeholder is accepted as literal text in a new string, because data sent by programs may contain it. A
+   * string is new if it replaces no stored string.
    */
   readonly allowsOwnText: boolean;
 }

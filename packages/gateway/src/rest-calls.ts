@@ -47,8 +47,8 @@ export interface UserTaskSearch {
 }
 
 /**
- * The handlers of document calls. They check no permissions, because only the test engine supplies them; a server's documents go
- * through its REST API.
+ * The handlers of in-process document calls. Only the test engine supplies them, so they check no permissions. A server offers
+ * documents only through its REST API.
  */
 export type DocumentCalls = {
   readonly [N in keyof DocumentRequests]: (request: DocumentRequests[N]) => object;

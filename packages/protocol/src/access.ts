@@ -64,17 +64,17 @@ export function narrowedToTenant(access: Access, tenantId: string): Access {
 const BY_NAME_ONLY = ' by name only: ';
 
 /**
- * Builds the list for `maskedVariables`. An entry that hides by name only appears twice: unchanged, and with the prefix
- * `BY_NAME_ONLY`.
- * @param byNameOnly the entries of `names` that hide by name only
+ * Builds the list for `maskedVariables`.
+ * @param byNameOnly the entries of `names` that hide a variable, but not copies of its value elsewhere. Each is listed a second
+ * time with the prefix `BY_NAME_ONLY`.
  */
 export function masksWith(names: readonly string[], byNameOnly: readonly string[]): readonly string[] {
   return [...names, ...byNameOnly.map((name) => BY_NAME_ONLY + name)];
 }
 
 /**
- * Returns a pattern for the names of masked variables. Its only group captures a name if all entries that match the name hide by
- * name only.
+ * Returns a pattern that matches the names of masked variables. Its only capture group is set if the variable is hidden by name
+ * only, which means that copies of its value elsewhere stay visible.
  */
 export function patternOfMaskedNames(masks: readonly string[]): RegExp {
   const isMarked = (entry: string) => entry.startsWith(BY_NAME_ONLY);

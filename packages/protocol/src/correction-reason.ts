@@ -102,7 +102,10 @@ export type CorrectionReason =
       readonly path?: string | undefined;
       /** The variables from which a mapping or a loop computes `variable`. */
       readonly sources: readonly string[];
-      /** The process in which the sender may still create the variable, because no mapping shows what the worker reads. */
+      /**
+       * Set if no mapping shows what the worker reads. The sender may then create the variable anyway, in the process with this
+       * ID.
+       */
       readonly scopeId?: string | undefined;
     }
   | { readonly kind: 'OTHER_CASE'; readonly stepId: string; readonly name: string; readonly variable: string }

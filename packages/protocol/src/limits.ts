@@ -65,9 +65,9 @@ export const MAX_CACHED_PERMISSIONS = 16;
 export const MIN_SHARED_JSON_LENGTH = 48;
 
 /**
- * The variables of a job may refer to an earlier value until the log has grown by this many records, or by long values of
- * `RECENT_VARIABLES_LENGTH` characters in total, where each value counts `RECENT_VARIABLE_OVERHEAD` extra (ADR 244). Stored logs
- * rely on these numbers, so they must not change.
+ * A job record may refer to a variable's value in an earlier record instead of repeating it (ADR 244). That record must lie
+ * within the last `RECENT_VARIABLES_RECORDS` records, and within the last `RECENT_VARIABLES_LENGTH` characters of long values.
+ * Each value counts `RECENT_VARIABLE_OVERHEAD` extra characters. Stored logs rely on these numbers, so they must not change.
  */
 export const RECENT_VARIABLES_RECORDS = 250_000;
 export const RECENT_VARIABLES_LENGTH = 16 * 1024 * 1024;
@@ -80,8 +80,8 @@ export const RECENT_VARIABLE_OVERHEAD = 256;
 export const IMPORT_KEY_GAP = 2 ** 36;
 
 /**
- * When a log skips positions (ADR 76), each batch jumps by more than this. So many real records would need 400 GB, so a greater
- * distance between two positions means a skip.
+ * When a log skips positions (ADR 76), each batch jumps ahead by more than this number. A greater distance between two positions
+ * is taken as a skip, because that many real records would need 400 GB.
  */
 export const MIN_SKIPPED_POSITIONS = 2_000_000_000;
 

@@ -55,8 +55,9 @@ export interface StartedReadModel extends Gaps {
     readonly mayShareThread: true;
     readonly isProjection: true;
     /**
-     * The path of SQLite's write-ahead log, which the exporter does not sync. SQLite syncs the database before it resets or
-     * removes this file, and holds no lock on it that closing another handle would release.
+     * The path of SQLite's write-ahead log, which the broker syncs on behalf of the exporter. That is safe: SQLite syncs the
+     * database before it resets or removes this file, and it holds no lock on the file that closing the broker's handle could
+     * release.
      */
     readonly unsyncedFile?: string;
     /** The log keeps all records for this exporter. Commands stop only when the log has no space left (ADR 49). */

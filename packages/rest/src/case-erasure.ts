@@ -116,7 +116,8 @@ async function finish(
     !(await showsBatchOperation(await call.readModel(), key, isDone, gateway.runtime, call, ERASURE_WAIT_MS))
   )
     return false;
-  // The operation's counts omit a partition that erases only messages, so wait for the read model of all partitions.
+  // Wait until the read model has caught up on all partitions. The operation's counts do not cover a partition that erases only
+  // messages.
   const readModel = await call.currentReadModel();
   if (documents.length > MAX_DOCUMENTS_ERASED_IN_REQUEST) return false;
   return (

@@ -41,7 +41,10 @@ export function pageOfRows(rows: readonly Row[], key: string, { filter, sort, pa
   };
 }
 
-/** Keys are sorted as numbers. From the fifth partition on they have more digits. */
+/**
+ * Returns the value by which a row is sorted. Keys are padded with zeros so that they sort as numbers, because those of higher
+ * partitions have more digits.
+ */
 function sortValueOf(row: Row, field: string): Json {
   const value = row[field] ?? null;
   return field.endsWith('Key') && typeof value === 'string' ? value.padStart(KEY_LENGTH, '0') : value;

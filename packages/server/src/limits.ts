@@ -25,8 +25,8 @@ export const READ_MODEL_SYNC_BYTES = 16 * READ_MODEL_PIECE_BYTES;
 export const READ_MODEL_PIECE_RETRY_MS = 10_000;
 
 /**
- * The maximum extension of the timeouts of a read model transfer. Both sides extend their timeouts by the time for which the
- * transfer has run.
+ * During a read model transfer, both sides extend their timeouts by the time for which the transfer has already run. This is the
+ * maximum extension.
  */
 export const READ_MODEL_MAX_SILENCE_MS = 5 * 60_000;
 
@@ -39,10 +39,16 @@ export const HISTORY_MERGE_SPACE_FACTOR = 3;
 /** The memory for the entities of the engine's state while they fill a gap in the history. */
 export const GAP_STATE_BUDGET_BYTES = 16 * 1024 * 1024;
 
-/** The minimum time for which an image stays open after a replica has requested a piece of it. */
+/**
+ * The minimum time for which a broker keeps its copy of the read model open for transfer after a replica has requested a piece of
+ * it.
+ */
 export const READ_MODEL_COPY_SILENCE_MS = 60_000;
 
-/** How long a broker waits for its own copy to finish before it responds that the request must be repeated. */
+/**
+ * How long a broker waits for long-running work that was requested from it. After that, it responds that the request must be
+ * repeated, and the work continues in the background.
+ */
 export const LONG_WORK_WAIT_MS = 20_000;
 
 /**
@@ -75,7 +81,10 @@ export const S3_SILENCE_TIMEOUT_MS = 10_000;
 export const S3_RETRIES = 5;
 export const S3_TRANSFER_RETRIES = 8;
 
-/** The backoff before the first retry doubles with each further one, up to the maximum, which also limits `Retry-After`. */
+/**
+ * The backoff before the first retry of an S3 request. It doubles with each further retry, up to the maximum. The maximum also
+ * caps a `Retry-After` header.
+ */
 export const S3_FIRST_BACKOFF_MS = 200;
 export const S3_MAX_BACKOFF_MS = 9_000;
 
@@ -143,7 +152,9 @@ export const ERASURE = {
    */
   checkMs: { min: 1_000, max: 60_000 },
   maxRetryMs: 15 * 60_000,
-  /** A pass that is held up for this long is logged. Exporters and replicas usually need some seconds. */
+  /**
+   * A warning is logged if an erasure pass has to wait this long. A wait of a few seconds for exporters and replicas is normal.
+   */
   warnAfterMs: 30_000,
   /** The delay of the extra erasure pass after a jump in time. By then, the retention and the document sweep have run. */
   repeatAfterJumpMs: 90_000,
@@ -177,7 +188,10 @@ export const SESSION_SECRET_SYNC_MS = 10_000;
 /** How long a process waits for a hanging broker to return its session secret, in ms. */
 export const SESSION_SECRET_TIMEOUT_MS = 2_000;
 
-/** How long `GET /v2/grevy/cluster` waits for a broker. It is needed most when one of them hangs. */
+/**
+ * How long `GET /v2/grevy/cluster` waits for each broker. The endpoint must respond even if a broker hangs, because that is when
+ * operators need it most.
+ */
 export const BROKER_REPORT_TIMEOUT_MS = 3_000;
 
 /** How long a purge waits for the partitions, and then for the read model. Camunda Process Test waits for 30 seconds. */
@@ -208,7 +222,9 @@ export const MAX_BACKUP_RETRY_MS = 60 * 60_000;
 /** How long a scrape waits for NATS or the backup store. Prometheus gives up after 10 s by default. */
 export const MAX_SCRAPE_WAIT_MS = 3_000;
 
-/** The job types that have their own series of waiting and active jobs. The others are summed up. */
+/**
+ * The maximum number of job types that get their own metric series for waiting and active jobs. Further job types are summed up.
+ */
 export const MAX_MEASURED_JOB_TYPES = 1_000;
 
 /** The number of attempts that a single broker makes to copy its data into a new cluster before its start fails. */
@@ -240,7 +256,7 @@ export const MAX_STORED_ALERT_MESSAGE_LENGTH = 400;
 /** Time that a check of problems waits for the read model. A stuck history must be listed before the command line gives up after 10 s. */
 export const MAX_PROBLEM_LAG_MS = 5_000;
 
-/** The hourly samples from which a broker predicts when its disk is full. Older ones are dropped. */
+/** The maximum number of hourly samples that a broker keeps for predicting when its disk will be full. */
 export const MAX_DISK_SAMPLES = 100 * 24;
 
 /**
@@ -256,8 +272,8 @@ export const MAX_NOTIFICATION_EXPORTER_LAG = 100_000_000;
 export const MIN_MANAGEMENT_TOKEN_LENGTH = 16;
 
 /**
- * How long a repeated, already complete restore waits for brokers that may have missed its completion. Those brokers may also
- * have exited already.
+ * If the restore command is run again on a broker that has already finished it, the broker waits this long for others that may
+ * have missed its completion. The wait is limited, because they may have exited already.
  */
 export const RESTORE_CONFIRMATION_TIMEOUT_MS = 30_000;
 

@@ -103,8 +103,8 @@ export class SimulatedBrokers {
   }
 
   /**
-   * Names a partition whose replicas' newest checkpoints are at different positions, or returns undefined if there is none. In
-   * the first case it also triggers new checkpoints, which are compared as they are written.
+   * Looks for a partition whose replicas have their newest checkpoints at different positions. If there is one, this triggers new
+   * checkpoints and returns a message about that partition. Otherwise it returns undefined.
    */
   difference(): string | undefined {
     const behind = this.configuration.newest.partitions.find(({ id, replicas }) => {

@@ -56,7 +56,8 @@ export interface SourceDetails {
   /** The position of the last migration; 0 for none, and null if the audit log lacks it. */
   readonly migratedAt: number | null;
   /**
-   * The progress of elements before this position is unknown, because a restart before 1.7 restored them without recording it.
+   * A log position. For elements that were activated before it, the progress is unknown, because a restart by a release before
+   * 1.7 restored them without recording their progress.
    */
   readonly unknownProgressBefore: number;
   /** The names of the variables that were written during a suspension that lasted until the cancellation; null if unknown. */
@@ -141,7 +142,7 @@ export interface SourceJobs {
 
 /** The instances of one element in one scope. */
 export interface ElementRuns {
-  /** The key of the scope, or null if the scope is not among the canceled elements. */
+  /** The key of the scope, or null if the scope was not active when the instance was canceled. */
   readonly scopeKey: number | null;
   readonly elementId: string;
   /** Whether the element instances belong to the instance's last version. It is false for those that ended before a migration. */

@@ -42,7 +42,10 @@ const codePointOf = (character: string): number => character.codePointAt(0) ?? 0
 /** A callback that receives the number of characters compared since its last call. It may throw to abort the comparison. */
 export type CountSteps = (steps: number) => void;
 
-/** Whether a text matches the pattern. The time is linear, except that a `?` after a `*` can make it the product of both lengths. */
+/**
+ * Returns a function that tests whether a text matches a pattern with the wildcards `*` and `?`. A test takes linear time. Only a
+ * `?` after a `*` can raise that to the pattern's length times the text's length.
+ */
 export function like(pattern: string, countSteps?: CountSteps): (text: string) => boolean {
   const parts = Array.from(pattern.matchAll(/\\(.)|[\s\S]/gsu), ([part, escaped]) =>
     part === '*' ? ANY : part === '?' ? ONE : codePointOf(escaped ?? part),

@@ -13,8 +13,8 @@ export function widerSearch(words: readonly string[]): readonly Term[] | undefin
 }
 
 /**
- * Replaces each `var.NAME=VALUE` term by `contains:`, because the value may be in another variable or spelled differently.
- * Returns undefined if no term would change.
+ * Widens a search by replacing each `var.NAME=VALUE` term with a `contains:` term, which also finds the value in other variables
+ * or inside a longer text. Returns undefined if no term would change.
  */
 export function withoutVariableNames(terms: readonly Term[]): readonly Term[] | undefined {
   return withContains(terms, ({ name, operator }) => name.startsWith(VARIABLE_PREFIX) && operator === '=');

@@ -123,8 +123,8 @@ function unwrittenByWriter(
     const { read, by } = placed;
     if (read.kind !== 'variable' || read.mayBeField || read.name === 'camunda') return [];
     const { name, value, isGuarded } = read;
-    // A variable whose absence the reader tolerates gets no writer in the draft. That would be a guess, and would hide the
-    // warning about the read.
+    // The draft assigns no writer to a variable that its reader may do without. A writer would be a guess, and would suppress the
+    // check's warning about that read.
     const isOfTemplate =
       read.isConditional === true && by?.job !== undefined && isConnectorJob(by.xml, by.job.type.text);
     const isResult = placed.text?.xml.localName === 'output' && by !== undefined && receivers.has(by.element);

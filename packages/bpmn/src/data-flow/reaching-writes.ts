@@ -147,8 +147,8 @@ export class ReachingWrites {
   }
 
   /**
-   * Returns the origins of a variable that a called process returns. Variables that the process was started with count as the
-   * caller's own, and not as writes.
+   * Returns the writes that can give a variable its value at the end of a called process. The variables with which that process
+   * was started came from the caller, so they do not count as writes.
    */
   #returned(name: string, end: Position): Origins {
     const origins = this.#once(end, () => this.#inScope(name, end)) ?? unwritten('uncertain');
@@ -170,7 +170,10 @@ export class ReachingWrites {
   }
 }
 
-/** Returns the origins of a variable for the case that an optional write is omitted. */
+/**
+ * Describes the state of a variable in the case that a write which may be skipped does not happen, such as an unsubmitted form
+ * field.
+ */
 function omitted({ isDeclaredOptional, by }: Write): Origins {
   if (isDeclaredOptional === true) return unwritten('optional');
   return by.form === undefined ? unwritten('uncertain') : unwritten('uncertain', 'unsubmitted');

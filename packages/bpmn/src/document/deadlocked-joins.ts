@@ -72,8 +72,8 @@ export function* spreadTokens(
 }
 
 /**
- * Whether a node is an optional wait: it follows a parallel fork, waits for an external event, and leads to none of the joins.
- * Like an event sub-process, it may never continue, so an end event after it does not resolve a deadlock.
+ * Whether a node waits for an external event on a side branch: it follows a parallel fork, and leads to none of the joins. The
+ * event may never occur, so an end event after this node is not assumed to resolve a deadlock.
  */
 function isOptionalWait(node: GraphNode, joins: ReadonlySet<GraphNode>): boolean {
   const isForked = node.previous.every((flow) => flow.previous[0]?.gateway === 'parallelGateway');

@@ -30,8 +30,8 @@ export function featureOf8_10(name: string): ModelFeature {
 }
 
 /**
- * The feature `zeebe:publishMessage`. Validation rules query it too, because a definition that ignores the extension was deployed
- * without their checks.
+ * The feature `zeebe:publishMessage`. Its validation rules apply only if it is enabled, because an older definition that ignores
+ * the extension was deployed without these checks.
  */
 export const MESSAGE_PUBLICATION = featureOf8_9('messages that zeebe:publishMessage publishes');
 
@@ -81,7 +81,7 @@ export class Semantics {
     return [...this.#found].filter(({ level }) => level > this.level);
   }
 
-  /** The lowest level that gives the file the same meaning as the one at which it was read. */
+  /** The lowest semantics level at which the file has the same meaning as at the level with which it was read. */
   get requiredLevel(): number {
     return Math.max(SEMANTICS_LEVELS.ZEEBE_8_3, ...this.executedFeatures.map(({ level }) => level));
   }

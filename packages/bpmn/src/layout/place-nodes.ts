@@ -55,8 +55,8 @@ export function placeNodes(
     if (!isMissing(next) || graph.hosts.has(next) || graph.lanes.get(next) !== graph.lanes.get(last))
       return false;
     if (isUnconnected(last) && isUnconnected(next)) return row.length < UNCONNECTED_PER_ROW;
-    // Nodes that lead to different drawn shapes do not share a row, so that a new branch does not take the row of an existing
-    // path.
+    // Two nodes share a row only if their flows lead to the same existing shape. This keeps a new branch out of the row of an
+    // existing path.
     if (drawnAfter.get(last) !== drawnAfter.get(next)) return false;
     const [only, other] = inflows.get(next) ?? [];
     return only?.source === last && other === undefined;
@@ -200,7 +200,10 @@ function startOfRow(plane: Plane, siblings: readonly XmlElement[], container: Sh
   return content === undefined ? ORIGIN : { x: content.x, y: endOf(content, 'y') + GAP };
 }
 
-/** Moves a wanted box into its lane. A flow that changes lanes continues in the first row of the new lane. */
+/**
+ * Moves the proposed box of a shape into its lane. If the flow comes from another lane, the shape goes into the first row of its
+ * own lane.
+ */
 function inLane(wanted: Box, container: Shape | undefined, neighbour: Shape | undefined): Box {
   if (container === undefined) return wanted;
   if (container.isVertical === true) return { ...wanted, x: container.box.x };

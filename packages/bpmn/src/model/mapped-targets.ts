@@ -1,6 +1,6 @@
 /**
- * Describes the structure of an element's mappings: each target, its expression, and the paths that the expression reads
- * (spec 10 §5.3.1). The check, migrations and corrections share it. Execution does not need it, so it is built on first use.
+ * Describes the structure of an element's mappings: each target, its expression, and the paths that the expression reads (spec 10
+ * §5.3.1). The model check, migrations and corrections use this description. Execution does not, so it is built on first use.
  */
 import { compile, type CompileResult } from '@grevy/feel';
 import { readsOf, readWithEntryTexts, type Node } from '@grevy/feel/syntax';
@@ -17,9 +17,15 @@ export interface MappedTarget {
   readonly fields: readonly MappedTarget[];
   /** The reads that reach outside the source. A read from one of the source's fields to another is not included. */
   readonly reads: readonly MappedRead[];
-  /** If the source is only a path, its single read, whose value the target gets unchanged. */
+  /**
+   * Set if the source expression is just a variable path, such as `order.id`. The target then gets the value of this read
+   * unchanged.
+   */
   readonly passes: MappedRead | undefined;
-  /** Compiles the source on its own. A caller must resolve each name for which `reads` has a target to that target's value. */
+  /**
+   * Compiles the source expression separately from the other mappings. If it reads earlier targets (see `reads`), the caller must
+   * supply their values when evaluating it.
+   */
   compiled(): CompileResult;
 }
 
@@ -167,8 +173,8 @@ function addTarget(
 }
 
 /**
- * Returns the entries of a context literal. A context that repeats a key or defines functions has none here, and counts as a
- * single value.
+ * Returns the entries of a context literal. The list is empty for a context that repeats a key or defines functions, because such
+ * a context is treated as a single value.
  */
 function fieldsIn(node: Node): readonly { readonly key: string; readonly value: Node }[] {
   if (node.kind !== 'context') return [];

@@ -37,8 +37,8 @@ export class BatchOperationScheduler {
     private readonly outlet: CheckOutlet,
     at: Moment,
   ) {
-    // The first step may have to wait: while this partition had no leader, a batch operation's coordinator may have accepted a
-    // suspension or a cancellation that has not arrived here yet.
+    // Delay the first step if another partition coordinates a running batch operation. While this partition had no leader, the
+    // coordinator may have accepted a suspension or a cancellation that has not arrived here yet.
     const mayHaveMissedStop = [...state.batchOperations.withDuty('execute')].some(
       ({ value }) => partitionOfKey(value.batchOperationKey) !== state.partitionId,
     );

@@ -41,7 +41,7 @@ export const USER_TASK_ACTIONS: Readonly<Record<string, string | undefined>> = {
   COMPLETION_DENIED: 'completion denied',
 };
 
-/** Whether the metrics count this event by itself. */
+/** Whether the metrics count this kind of event individually. */
 export function isCountedEvent(record: AnyRecord): boolean {
   if (record.recordType !== 'EVENT') return false;
   switch (record.valueType) {

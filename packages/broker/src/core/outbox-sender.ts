@@ -37,15 +37,15 @@ export class OutboxSender {
   #acknowledgedIndex: number;
   #settledIndex: number;
   /**
-   * The chains of the newest entries, kept until the entries are first sent. The last chain belongs to the entry just before
-   * `#tracedIndex`.
+   * For each outbox entry that has not been sent yet, the chain of commands that produced it. The last item belongs to the entry
+   * just before `#tracedIndex`.
    */
   readonly #chains = new Fifo<Chain>();
   #tracedIndex: number;
   #bytesInFlight = 0;
   /**
-   * The responses that must be processed before entries are settled. Only the oldest and the newest are tracked. The oldest is
-   * never replaced, so that entries are settled even under a steady load.
+   * The receiver's responses that this partition must process before entries may leave the outbox. The list has at most two
+   * items. New responses replace only the second, so that the first is eventually reached even under a steady load.
    */
   #awaited: AwaitedResponses[] = [];
   /** How often in a row the timeout has passed without an acknowledgement. */

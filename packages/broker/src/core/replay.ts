@@ -110,8 +110,8 @@ export class Replay {
   }
 
   /**
-   * Removes a processed command from the unprocessed ones, and all earlier commands too, except for the element commands that it
-   * has overtaken (ADR 266).
+   * Removes a processed command from the queue of unprocessed commands, together with all earlier ones. Earlier element commands
+   * that the scheduler had postponed are still unprocessed, and are kept (ADR 266).
    * @param attachment the attachment of the first record of the command's results
    */
   #forgetProcessed(position: number, attachment: Uint8Array | undefined): void {

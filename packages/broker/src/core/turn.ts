@@ -113,7 +113,8 @@ export class Turn {
     const processes = work !== 'none';
     const { monotonicMs } = this.start.at;
     this.#ban(bans);
-    // Follow-up commands may never run out, so a large command is not deferred while any are queued.
+    // A large command normally waits until the queue is empty. Follow-up commands might keep the queue filled forever, so it does
+    // not wait while any are queued.
     const hasFollowUps = (logged.queued.last?.record.sourceRecordPosition ?? -1) >= 0;
     this.#log(incoming, logged, processes && !hasFollowUps);
     let passedMs = processes && logged.queued.length > 0 ? elapsedMs() : 0;
@@ -163,8 +164,8 @@ export class Turn {
 
   /**
    * Writes arriving commands to the log with their position and timestamp, as far as they fit into this turn's batch.
-   * @param defersLarge if true, a command with large variables is not written while other commands are queued. Its results can
-   * refer to its variables only within one batch, so it must be written and processed in the same turn (ADR 244).
+   * @param defersLarge if true, a command with large variables waits until no other command is queued. It is then written and
+   * processed in the same batch, so its result records can refer to its variables instead of repeating them (ADR 244).
    */
   #log(incoming: Fifo<IncomingCommand>, logged: CommandScheduler, defersLarge: boolean): void {
     while (!this.writer.isFull) {

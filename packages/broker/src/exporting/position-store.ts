@@ -139,7 +139,8 @@ function parseEntry(entry: unknown, path: string): StoredPosition {
   const metadata: unknown = 'metadata' in entry ? entry.metadata : undefined;
   const delivered: unknown = 'deliveredPosition' in entry ? entry.deliveredPosition : undefined;
   const isValid = isPosition(position) && (delivered === undefined || isPosition(delivered));
-  // A correct checksum shows that the disk has not changed the entry, so the wrong value has come from the exporter.
+  // An invalid position without a checksum counts as damage. With a correct checksum, the exporter itself has supplied the
+  // position, so the entry is only marked as invalid.
   if (!isValid && !('checksum' in entry)) throw unreadable(path);
   if (metadata !== undefined && typeof metadata !== 'string') throw unreadable(path);
   const recordFormat = 'recordFormat' in entry ? parseRecordFormat(entry.recordFormat) : undefined;

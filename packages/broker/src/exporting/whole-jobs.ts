@@ -1,7 +1,7 @@
 /**
- * Gives one exporter the whole variables of activated and yielded jobs, whose long values the log has in earlier records (ADR 244).
- *
- * Invariant: the log keeps every record that a record after the exporter's stored position may refer to.
+ * Restores the full variables of activated and yielded jobs for one exporter. In the log, such a job only refers to earlier
+ * records for its long values (ADR 244).
+ * Invariant: the log keeps every record to which a record that is not yet exported may refer.
  */
 import type { RecordFilter } from '@grevy/exporter-api';
 import { decodeRecords, isTrimmed } from '@grevy/log';
@@ -56,8 +56,8 @@ export class WholeJobs {
   }
 
   /**
-   * Resumes from a position that the exporter's target has reported. No base is stored for that position, so the earliest
-   * possible base is assumed.
+   * Resumes from a position that the exporter's target has reported. It is unknown how far back the records after that position
+   * refer, so the greatest possible distance is assumed.
    */
   moved(to: number): void {
     this.restore({ position: to, jobsBasePosition: earliestBaseOf(to) });
@@ -82,8 +82,8 @@ export class WholeJobs {
     if (this.#resumePosition !== undefined) await this.#readAgain(this.#resumePosition, batch);
     this.#resumePosition = undefined;
     let read = this.#read(batch);
-    // The base may be missing because the exporter's filter has changed, so the log is reread once from the earliest possible
-    // base.
+    // A job refers to a record that has not been read, which can happen after the exporter's filter has changed. So reread the
+    // log once, from the oldest record that a job may refer to.
     if (!read.isComplete && !this.#hasReadAll) {
       this.#hasReadAll = true;
       await this.#readAgain(earliestBaseOf(batch.firstPosition), batch);
@@ -134,7 +134,8 @@ export class WholeJobs {
   #noteBase(position: number): void {
     const { basePosition } = this.#reader;
     const last = this.#bases.at(-1)?.basePosition;
-    // Skipping a base is safe: bases only move forward, so an older base merely keeps more of the log.
+    // It is safe not to record this base position. Base positions only grow, so relying on an older one merely keeps more of the
+    // log.
     if (last === basePosition || (last !== undefined && this.#bases.length >= MAX_NOTED_BASES)) return;
     this.#bases.push({ position, basePosition });
   }

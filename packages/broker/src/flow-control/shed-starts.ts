@@ -15,13 +15,15 @@ export interface ShedProcess extends WorkOwner {
 }
 
 /**
- * A period of shedding or of rejections. Both come in waves on a slow disk, so a pause ends the period only once the waves have
- * filled less than `SHEDDING.leastShare` of the recent time.
+ * A period during which starts are shed or rejected. On a slow disk, shedding comes in waves with pauses between them. A pause
+ * therefore ends the period only if the waves have filled less than `SHEDDING.leastShare` of the recent time.
  */
 class Period {
   #startMs = -Infinity;
   #lastMs = -Infinity;
-  /** The longest pause that does not end the period, given the length of the waves so far. */
+  /**
+   * The longest pause that does not end the period. It grows while shedding or rejections continue, and shrinks with each pause.
+   */
   #toleratedPauseMs = 0;
 
   extendTo(nowMs: number): void {
@@ -42,7 +44,10 @@ class Period {
     return nowMs - this.#lastMs >= Math.max(SHEDDING.waveGapMs, this.#toleratedPauseMs);
   }
 
-  /** The duration up to the last shed start. During a pause it is zero, unless the period has become a lasting one. */
+  /**
+   * Returns the time from the period's beginning to its last shed start. It is zero if the period has ended, or if the period is
+   * pausing and has not lasted for `SHEDDING.lastingMs` yet.
+   */
   durationMs(nowMs: number): number {
     const durationMs = this.#lastMs - this.#startMs;
     const isPaused = nowMs - this.#lastMs >= SHEDDING.waveGapMs;

@@ -1,9 +1,9 @@
 /**
- * The jobs that pile up because their workers wait for a congested partition (spec 15 §7). A worker sends only as many commands as
- * it has jobs, so under the limit alone the starts would outnumber them, and hardly an instance would finish.
- *
- * Only quick job types count: those whose time with a worker consists mostly of round trips. Shedding starts would not help a
- * worker that is slow or absent, so its backlog may grow freely.
+ * Tracks the jobs that pile up because their workers wait for a congested partition (spec 15 §7). Workers send only as many
+ * commands as they have jobs, while new starts are unlimited. A limit on commands alone would let the starts crowd them out, and
+ * few instances would finish.
+ * Only quick job types count, whose handling time consists mostly of round trips to the partition. Shedding starts would not help
+ * a slow or absent worker, so its backlog may grow freely.
  */
 import type { Key, ValueOf } from '@grevy/protocol';
 import {
@@ -29,7 +29,10 @@ interface JobType {
 
 export class WorkerBacklog {
   readonly #types = new Map<string, JobType>();
-  /** The times of recent job activations. They are kept in two generations, and a job that is in neither counts as slow. */
+  /**
+   * The times of recent job activations, by job key. When the first map is full, it replaces the second, whose entries are
+   * dropped. A job that is in neither map counts as slow.
+   */
   #activations = new Map<Key, number>();
   #earlierActivations = new Map<Key, number>();
   /** The sum and the number of the command latencies in the current interval. */
@@ -90,8 +93,8 @@ export class WorkerBacklog {
       if (quickLead > 0) waitedMs += completions * this.#meanLatencyMs;
     this.#waitingHandlers = (this.#waitingHandlers + waitedMs / intervalMs) / 2;
     this.#latencies = { sumMs: 0, count: 0 };
-    // The backlog limit is raised gradually. Shedding itself ends the congestion, so if the limit were lifted at once, a flood of
-    // starts would add to the backlog in every other interval.
+    // Raise the backlog limit gradually. Shedding starts ends the congestion, so if the limit were then lifted at once, a flood
+    // of starts would grow the backlog in every second interval.
     this.#extraRoom = this.#extraRoom >= this.#growth ? Infinity : this.#extraRoom * BACKLOG_RELIEF_FACTOR;
     if (isCongested) this.congested();
     for (const [id, type] of this.#types) {

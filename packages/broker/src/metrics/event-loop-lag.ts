@@ -1,6 +1,6 @@
 /**
- * The statistics of the event loop's lag, under the names that `prom-client` gives them. Its own monitor wakes an idle thread a
- * hundred times a second, and with a longer period it would report that period as lag (ADR 35).
+ * Measures the event loop's lag, under the metric names of `prom-client` (ADR 35). That library's own monitor is not used. It
+ * wakes an idle thread a hundred times a second, and if it is given a longer sampling period, it reports that period as lag.
  */
 // eslint-disable-next-line no-restricted-imports -- The metric describes the real event loop, and no decision depends on it.
 import { monitorEventLoopDelay, type IntervalHistogram } from 'node:perf_hooks';

@@ -44,7 +44,7 @@ export class PartitionMetrics {
     registerLoopMetrics(this.registry, this.#partition, loop);
   }
 
-  /** Adds the number of files that hold the log; call it once. */
+  /** Registers the metric for the number of the log's segment files. Call this only once. */
   observeSegments(count: () => number): void {
     this.log.observeSegments(count);
   }

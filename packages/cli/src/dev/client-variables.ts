@@ -54,7 +54,7 @@ function addressVariables({ gatewayAddress, hasGatewayTls, restUrl }: ServerAddr
     ZEEBE_CLIENT_BROKER_GATEWAYADDRESS: address,
     ZEEBE_CLIENT_BROKER_GRPCADDRESS: grpcUrl,
     ZEEBE_CLIENT_BROKER_RESTADDRESS: restUrl,
-    // With a cluster ID in their settings, the starters of 8.5 ignore the addresses unless they get this mode.
+    // The Spring Boot starters of Camunda 8.5 ignore the addresses if their settings have a cluster ID, unless this mode is set.
     ZEEBE_CLIENT_CONNECTIONMODE: 'ADDRESS',
     ZEEBE_CLIENT_SECURITY_PLAINTEXT: String(!hasGatewayTls),
     // Later 8.8 starters would read the connection mode above as their client mode, and fail to start. Only an empty mode suits

@@ -9,7 +9,8 @@ import { BUFFER_CHECK_MS } from '../limits.js';
 export class BufferAge {
   #deadline = 0;
   /**
-   * The largest difference seen between a job's deadline and the local monotonic clock. It represents a job that has not waited.
+   * The most time that any job had left until its deadline when it was read, measured against the local monotonic clock. It is
+   * the baseline for a job that has not waited in a buffer.
    */
   #freshLeadMs = Number.NEGATIVE_INFINITY;
   #emptyAtMs = Number.NEGATIVE_INFINITY;

@@ -129,8 +129,8 @@ export class Admission {
     const { known, settings } = this.options;
     const stored = this.#stored;
     if (stored !== undefined && (hasChanged(stored) || hasChanged(known.current))) {
-      // A removed broker replaces its configuration regardless of the version, because the cluster may have been restored from a
-      // backup since.
+      // A broker that was removed adopts the cluster's configuration even if its own has a higher version, because the cluster
+      // may have been restored from a backup since.
       const isMember = brokerOf(known.current, settings.nodeId) !== undefined;
       await (isMember ? known.follow(stored) : known.replace(stored));
     } else if (this.#createdWith !== undefined && !hasSameDimensions(this.#createdWith, settings)) {

@@ -77,8 +77,9 @@ export class MemberChannel implements Channel {
   }
 
   /**
-   * Detects frames that were lost at the end of the stream, where no later frame reveals a gap. If the opening side's heartbeat
-   * counts too few frames, the other side replies with the number that it has sent, and the opening side then closes the channel.
+   * Detects the loss of the last frames, which no later frame would reveal. The side that opened the channel sends its count of
+   * received frames in each heartbeat. If the other side has sent more, it replies with its own count, and the opener closes the
+   * channel.
    * @param count the other side's frame count; undefined if the frame is truncated
    */
   #compareCounts(count: number | undefined): void {

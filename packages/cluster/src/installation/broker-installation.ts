@@ -60,8 +60,8 @@ export async function bindToInstallation(directory: string, restoreId: string | 
 }
 
 /**
- * Throws if a contact point is a broker that does not take part in this restore. Such a restore would do no harm, but would wait
- * for its other brokers forever.
+ * Throws if a contact point is a broker that does not take part in this restore. The restore would otherwise wait for that broker
+ * forever.
  */
 async function refuseRunningInstallation(settings: ClusterSettings, waiting: WaitingOptions): Promise<void> {
   const running = (await readGreetings(settings, waiting.runtime)).find(

@@ -1,11 +1,10 @@
 /**
- * Which replicas of this broker are damaged. The server erases the evidence when it cuts a block off at a bad record, so each
- * finding is stored in the folder `damaged`:
- *
- *     <name>.pending        the replica waits for its repair
- *     <name>.irreparable    no broker had an intact replica, so this one stays in use; an operator removes the file
- *     <name>.replaced/      its files before the latest repair
- *     <name>.<time>/        its files when it was found irreparable
+ * Tracks which replicas of this broker are damaged. `nats-server` truncates a block at a bad record, which hides the damage from
+ * later checks. Each finding is therefore stored in the folder `damaged`:
+ * - `<name>.pending`: the replica waits for its repair
+ * - `<name>.irreparable`: no broker had an intact replica, so this one stays in use; an operator removes the file
+ * - `<name>.replaced/`: the replica's files before the latest repair
+ * - `<name>.<time>/`: the replica's files when it was found irreparable
  */
 import { existsSync } from 'node:fs';
 import { copyFile, link, mkdir, rm } from 'node:fs/promises';

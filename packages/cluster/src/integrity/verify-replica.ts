@@ -33,7 +33,10 @@ export interface Verification {
   readonly isComplete: boolean;
   /** The last sequence in the files. For the meta group, this is a Raft index. */
   readonly lastSequence: number;
-  /** The sequence up to which all messages were committed. A replica that replaces this replica must have reached it. */
+  /**
+   * The sequence up to which all messages are known to be committed. A rebuilt replica must reach this sequence before it can
+   * replace this one.
+   */
   readonly committedSequence: number;
 }
 

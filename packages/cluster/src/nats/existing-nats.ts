@@ -162,7 +162,7 @@ async function refuseWithoutStreams(connection: NatsConnection): Promise<void> {
 
 /** Checks the settings of every server that is currently running. */
 async function refuseUnfitServers(system: NatsConnection, maxMessageSize: number): Promise<void> {
-  // A user of any account other than the system account gets no response.
+  // The servers respond only to a user of the system account, so an empty list points to a wrong user.
   const reports = await new SystemAccount(system).askAllServers('VARZ').catch(() => []);
   if (reports.length === 0) {
     throw refusal(

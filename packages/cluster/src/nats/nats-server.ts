@@ -150,8 +150,8 @@ export class NatsServer {
   }
 
   /**
-   * Restarts a newly admitted server with streams. Data that it has stored under another name belongs to a removed voter, and is
-   * deleted.
+   * Restarts the server with JetStream after the cluster has admitted it. If its directory has JetStream data from a server of
+   * another name, that server was removed from the cluster, so the data is deleted.
    */
   async admit(role: ServerRole): Promise<void> {
     const owner = await this.dataOwner();
@@ -191,7 +191,10 @@ export class NatsServer {
     return this.#settings.restoreId;
   }
 
-  /** Restarts a server without streams in another installation. */
+  /**
+   * Restarts the server as a member of another installation, which `restoreId` identifies. The server must be running without
+   * streams.
+   */
   async moveTo(restoreId: string | undefined, passwords: RoutePasswords): Promise<void> {
     this.#settings = { ...this.#settings, restoreId };
     await this.setPasswords(passwords);

@@ -1,6 +1,7 @@
 /**
- * The high-water mark is the newest batch that a replica has read or written. If a log loses its end and is then appended to, the
- * same positions have different records. Only the mark's hash shows at a start that the state does not match that log.
+ * Stores the high-water mark: the position and hash of the newest batch that a replica has read or written. If a log loses its
+ * end and then grows again, the same positions hold different records. At a start, comparing the hash reveals that the replica's
+ * state does not match such a log.
  */
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';

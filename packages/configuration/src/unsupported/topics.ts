@@ -92,7 +92,10 @@ const SECTIONS: NamesByTopic = [
 
 /** The words that mark a name as a security setting, even if the name is misplaced or the word is misspelled. */
 const SECURITY_WORDS = ['security', 'authentication', 'authorizations', 'multitenancy', 'interceptors'];
-/** Short security words. They count only below a server's prefixes, because clients use them too. */
+/**
+ * Short words that mark a name as a security setting. They do so only under `SERVER_PREFIXES`, because the names of client
+ * settings contain them too.
+ */
 const SHORT_SECURITY_WORDS = ['ssl', 'tls', 'auth', 'oidc', 'oauth'];
 const SERVER_PREFIXES = [BROKER, 'grevy', 'server', 'management.server', 'camunda.api'];
 /**
@@ -102,8 +105,8 @@ const SERVER_PREFIXES = [BROKER, 'grevy', 'server', 'management.server', 'camund
 const ROOTS = ['zeebe', 'camunda', 'grevy', 'server', 'management', 'broker', 'gateway', ...SECURITY_WORDS];
 
 /**
- * The known names for the typo search. A tree with a topic is compared as a prefix, because any name may follow it. Other trees
- * are not, because a short prefix would resemble everything.
+ * The known setting names, against which typos are detected. A setting with freely named children is compared as a prefix, but
+ * only if it has a topic. Doing that for all such settings would give too many false matches, because some prefixes are short.
  */
 const KNOWN_NAMES = [
   ...SETTING_ENTRIES.map(([path, setting]) => ({ name: path, path, setting })),

@@ -170,7 +170,10 @@ export function dataSize<Field extends string = never>(
   );
 }
 
-/** Declares a setting that takes a key of another engine. Its value is the counter above which Grevy issues its own keys. */
+/**
+ * Declares a setting that takes an entity key from another engine, and parses it to the key's counter. Grevy issues only keys
+ * with a higher counter.
+ */
 export function lowestKey<Field extends string = never>(
   entry: Entry<Field>,
 ): Setting<number | undefined, Field> {

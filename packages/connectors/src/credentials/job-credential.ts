@@ -24,10 +24,14 @@ import {
 import { writtenTextsOf } from './written-texts.js';
 
 export interface JobCredential {
-  /** The job's variables without the fields that the credential replaces, which are neither validated nor given secrets. */
+  /**
+   * The job's variables without the fields that the credential replaces. Those fields are left out so that they are not
+   * validated, and no secrets are inserted into them.
+   */
   readonly variables: JsonObject;
   /**
-   * Puts the credential into an input. It runs after connector secrets have been replaced, because only the model may name those.
+   * Puts the credential into an input. It runs after references to connector secrets have been replaced, so that a credential
+   * cannot refer to such a secret. Only the model may do that.
    */
   applyTo(name: string, value: JsonValue): JsonValue;
   /**
@@ -92,8 +96,8 @@ export async function credentialOfJob(
 }
 
 /**
- * Returns the credential's copy that the input mapping made when the task began. If that is unusable, the caller reads it from
- * the server, so that a retry succeeds once the credential has been created or corrected.
+ * Returns the copy of the credential that the input mapping made when the task began, or undefined if that copy is unusable. The
+ * caller then reads the credential from the server, so that a retry succeeds once the credential has been created or corrected.
  */
 function usableCopy(
   copy: JsonValue,

@@ -69,7 +69,8 @@ export async function callDocumentFunctions(
   if (typeof value !== 'object' || value === null) return value;
   const entries: [string, JsonValue][] = [];
   for (const [key, item] of childrenOf(value)) {
-    // The document type is never evaluated, or a call could compute the type `external` for data that has passed `markUntrusted`.
+    // Function calls in the field for the document type are not evaluated. Otherwise, untrusted data could compute the type
+    // `external` and so bypass `markUntrusted`.
     entries.push([
       key,
       key === TYPE_KEY ? item : await callDocumentFunctions(item, `${path}.${key}`, documents, runtime),

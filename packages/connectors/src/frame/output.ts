@@ -33,8 +33,8 @@ export function outputOf(
   const expression = settingOf(settings, 'resultExpression');
   if (expression === undefined) return variable === undefined ? undefined : { [variable]: response };
   const result = evaluateExpression('resultExpression', expression, namesOf(response), runtime) ?? {};
-  // `from json` can produce document references that were inside a string, and so were not marked as untrusted when the response
-  // arrived.
+  // Document references in a response are marked as untrusted when it arrives. `from json` can extract further references from a
+  // string, so its result is marked too.
   const parsesText = /from\s+json/.test(expression) && !expression.includes(TYPE_KEY);
   const entries = parsesText ? markUntrusted(result) : result;
   if (!isJsonObject(entries)) {

@@ -20,7 +20,7 @@ export interface ActiveElements {
 }
 
 export interface Seniority {
-  /** The key of the earliest process definition since which the process has had the element. */
+  /** The key of the earliest version of the process since which every version has had the element. */
   readonly key: bigint;
   /**
    * Whether `key` is certain. It is not if the preceding version was deleted, because the process may have had the element for
@@ -110,7 +110,10 @@ export class DeployedElements {
     return keys;
   }
 
-  /** Returns the earliest version since which the process has continuously had such an element, up to the given version. */
+  /**
+   * Searches back from the given version of a process for as long as each version has an element that satisfies `matches`.
+   * Returns the earliest version of that unbroken series.
+   */
   async seniorityOf(
     { processDefinitionId, tenantId, version, processDefinitionKey }: ProcessDefinition,
     matches: (element: InboundElement) => boolean,

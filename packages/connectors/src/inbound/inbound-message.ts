@@ -54,8 +54,8 @@ export async function sendMessage(
   try {
     return await send(inboundEventOf(receivers, knowledge), timeToLive).catch((error: unknown) => {
       if (!isUnsupported(error)) throw error;
-      // The fallback is a plain message, which reaches every version. So it must not be sent if any version is down or has not
-      // authenticated the sender.
+      // The gateway cannot address single process versions, so fall back to a plain message, which reaches all of them. That is
+      // not allowed if one version's listener is down or has not authenticated the sender.
       const bar = knowledge.verdicts.find((each) => !isAcceptance(each) && each.kind === 'barred');
       if (bar === undefined) return send(undefined, timeToLive);
       throw new GatewayError(

@@ -40,7 +40,9 @@ export class Chain {
     return { id, publishesMessages, finiteSteps: 0, repeatedSteps: 0, ...this.loops?.trace };
   }
 
-  /** Continues the chain on this partition, merging the trace that came with another partition's command. */
+  /**
+   * Continues the chain when one of its commands arrives from another partition. `trace` is the state that the chain had there.
+   */
   arrived(trace: ChainTrace): void {
     this.#steps += STEP_COSTS.stepsPerDelivery;
     this.publishesMessages ||= trace.publishesMessages;
@@ -65,8 +67,8 @@ export class Chain {
 }
 
 /**
- * Whether a batch repeats elements and leaves many commands on the log. Each of those commands would fill a batch of its own, and
- * all of them would delay the next request.
+ * Whether a batch looks like a loop that multiplies its tokens: many of its activations are repetitions, and it leaves many
+ * follow-up commands on the log. Each of these would fill another batch, and together they would delay client requests.
  */
 function multipliesInLoop(records: readonly AnyRecord[], state: EngineState): boolean {
   const left = records.filter(

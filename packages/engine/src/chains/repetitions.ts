@@ -18,7 +18,10 @@ interface FiniteScope {
   readonly activatedIds: Set<string> | undefined;
 }
 
-/** Everything inside a repeated scope is repeated too. */
+/**
+ * What is tracked for a scope. A scope that is itself a repetition needs no details, because everything inside it counts as
+ * repeated.
+ */
 type Scope = FiniteScope | 'repeated';
 
 const SCOPE_TYPES = /PROCESS|MULTI_INSTANCE_BODY|CALL_ACTIVITY/;
@@ -31,7 +34,10 @@ export function parentKeyOf(value: ProcessInstanceValue): Key {
 export class Repetitions {
   /** The virtual scope that contains all root instances. */
   readonly #top: FiniteScope = { processIds: [], activatedIds: new Set() };
-  /** The oldest scopes are never forgotten, because a loop around a very large activity lies in one of them. */
+  /**
+   * The scopes that were tracked first. They are never evicted, so that a loop is still detected if it encloses an activity with
+   * very many scopes.
+   */
   readonly #oldestScopes = new Map<Key, Scope>();
   readonly #recentScopes = new RecentMap<Key, Scope>(MAX_OBSERVED_SCOPES);
 

@@ -1,4 +1,7 @@
-/** Whether partition 1 has ready roles that an older version has granted, and that have gained permissions since (ADR 205). */
+/**
+ * Checks on partition 1 whether ready roles (predefined sets of permissions) need an upgrade, because an older release granted
+ * them with fewer permissions than they have in this one (ADR 205).
+ */
 import { NO_KEY, VALUE_TYPES } from '@grevy/protocol';
 import { allAssignments } from '../commands/identity/ready-roles.js';
 import type { EngineState } from '../state/engine-state.js';

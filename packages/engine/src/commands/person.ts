@@ -22,7 +22,10 @@ export const rememberPerson: CommandHandler<'PERSON'> = {
   },
 };
 
-/** Marks a person as having left, even without an entry, because a stored group member can get mail without ever signing in. */
+/**
+ * Marks a person as having left. This also works for a person without a directory entry, because a group member can get mail
+ * without ever having signed in.
+ */
 export const markAsLeft: CommandHandler<'PERSON'> = {
   process(processing, { value }) {
     const { people } = processing.state;
@@ -71,8 +74,9 @@ export const deleteExpiredPeople: CommandHandler<'PERSON'> = {
 };
 
 /**
- * Returns the next page of changed people.
- * @param leadership unique to each leader, because another leader's log may use the same keys for other changes
+ * Returns the next page of the directory entries that have changed after `query.lastKey`.
+ * @param leadership identifies the current leader. After a leader change, paging starts over, because the new leader may use the
+ * same keys for other changes.
  */
 export function queryPeople(
   { people }: EngineState,

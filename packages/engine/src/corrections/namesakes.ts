@@ -19,8 +19,8 @@ export interface Namesake {
 }
 
 /**
- * Returns the variables of one name in the given scopes, outermost first. A placeholder in the first scope is added if no scope
- * has the variable, or if a mapping tried to read it there.
+ * Returns the variables of one name in the given scopes, outermost first. The list begins with a placeholder for scope `first` if
+ * no scope has the variable, or if an input mapping looked for it in an outer scope and found none.
  */
 export function namesakesIn(
   first: ElementContext,
@@ -59,7 +59,8 @@ export function isLinked(outer: Namesake, inner: Namesake, { path, value }: Edit
   const { scope, copy } = inner;
   if (inner.isResult === true) return isSharedResult(outer, inner, name);
   if (passesUnchanged(scope, path)) return true;
-  // A mapping such as `get or else(amount, 0)` passes only some values unchanged, so it is evaluated with the new value.
+  // Whether a mapping such as `get or else(amount, 0)` passes its variable on unchanged depends on the value. So evaluate the
+  // mapping with the new value, and compare.
   const readsOnlyItsName = inputCopiesOf(scope).every(
     (each) => each.name !== name || (!each.isLoopItem && String(each.sources) === name),
   );

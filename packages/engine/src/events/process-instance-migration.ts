@@ -2,7 +2,10 @@
 import type { Applier } from './applier.js';
 import { messageStartsOf } from '../state/latest-versions.js';
 
-/** Renames the ids of other elements that an element instance stores. A trigger whose new id is empty is dropped. */
+/**
+ * Replaces the element ids that an element instance refers to, such as the targets of its event triggers, with their ids in the
+ * target process. A trigger whose new id is empty is dropped.
+ */
 export const referencesMigrated: Applier<'PROCESS_INSTANCE_MIGRATION'> = (state, key, value) => {
   const targetIds = new Map(
     value.mappingInstructions.map((each) => [each.sourceElementId, each.targetElementId]),

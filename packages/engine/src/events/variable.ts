@@ -32,8 +32,8 @@ export const itemUpdated: Applier<'VARIABLE'> = (state, key, { itemIndex, value 
 };
 
 /**
- * Remembers a scope that has variables before it exists, as in a modification, so that they are removed if the process instance
- * ends first.
+ * Remembers a scope whose variables were created before the scope itself, as happens in a modification. If the process instance
+ * ends before the scope is activated, these variables can then be removed.
  */
 function awaitScope(state: EngineState, processInstanceKey: Key, scopeKey: Key): void {
   const instance = state.elementInstances.get(processInstanceKey);

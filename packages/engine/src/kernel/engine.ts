@@ -74,8 +74,8 @@ export class Engine {
   ) {
     checkedLimits(environment.limits);
     this.chains = new Chains(environment);
-    // Apply the configured lowest key at once. LOWEST_KEY RAISED can be written only after every broker of the cluster has been
-    // heard from.
+    // Apply the configured lowest key at once instead of waiting for the event LOWEST_KEY RAISED, which can be written only after
+    // every broker of the cluster has been heard from.
     state.keys.setLowestCounter(environment.lowestKeyCounter ?? 0);
   }
 
@@ -104,7 +104,8 @@ export class Engine {
         return this.#commit(processing, repetitions);
       } catch (error) {
         this.state.rollback();
-        // The limit must shrink even if all commands have completed, which happens if only the batch's attachment does not fit.
+        // Retry with fewer commands. The limit shrinks by at least one, because all commands may have completed if only the
+        // batch's attachment did not fit.
         commandLimit = Math.min(processing.batch.completedCommands, commandLimit - 1);
         if (!(error instanceof BatchSizeExceededError) || commandLimit === 0) {
           return this.#handleError(processing, (isCompact) => begin(1, isCompact), error);
@@ -193,8 +194,8 @@ export class Engine {
         'INVALID_STATE',
         'Expected the scopes around the element to be active, but one is terminating.',
       );
-    // In a looping or costly chain, other commands run without their follow-ups, because the scheduler can postpone only element
-    // commands.
+    // The scheduler can postpone only element commands. In a looping or costly chain, any other command is therefore processed
+    // alone, and its follow-up commands are left for later batches.
     const runsAlone = isDoomed || (chain.isDemanding && !isElementCommand(initialCommand));
     for (
       let next: AnyRecord | undefined = processing.initialCommand;
@@ -309,7 +310,10 @@ function expressionMsOf(processing: Processing): number {
   return processing.expressionSteps / EXPRESSION_STEPS_PER_MS;
 }
 
-/** Rejects an element command that wrote nothing. Without a record, a replay could not distinguish it from postponed commands. */
+/**
+ * Rejects an element command that has written no record, so that the log shows that it was processed. A replay would otherwise
+ * take it for a command that is still postponed.
+ */
 function rejectIfWithoutRecord(processing: Processing): void {
   if (processing.batch.records.length === 0 && isElementCommand(processing.initialCommand))
     processing.reject('INVALID_STATE', 'Expected the command to have an effect, but nothing was left to do.');

@@ -32,8 +32,8 @@ export function boundVersion(
   const { definitions, versions } = TABLES[kind];
   const keys = state[versions].get(tenantScoped(tenantId, id))?.keys ?? [];
   if (binding.type === 'latest') return keys.at(-1);
-  // Search on both sides of the deployment's key: it is normally above its definitions' keys, but may be below them if imported
-  // from Camunda.
+  // A definition's key is normally just below its deployment's key, but may be above it if it was imported from Camunda. So the
+  // search begins at the last lower key and continues upwards.
   const deploymentKey = deploymentKeyOf(state, referrer);
   if (deploymentKey === NO_KEY) return undefined;
   const first = Math.max(

@@ -27,7 +27,10 @@ import type { Table } from './table/table.js';
 export const jobQueue = object((field) => ({
   tenantId: field.identifier(),
   jobType: field.identifier(),
-  /** Whether a policy pauses or limits jobs of the type. When none does any more, the queue stays until polls have emptied it. */
+  /**
+   * Whether a policy pauses or limits the jobs of this type. If that ends, the flag becomes false, but the queue stays until
+   * polls have emptied it.
+   */
   isRestricted: field.boolean(true),
   /** The cursor for filling the queue, copied from the last JOB_QUEUE FILLED event. */
   lastDeadline: field.long(-1),
@@ -103,7 +106,10 @@ export class JobPolicies {
   readonly #lastChange: StringTable<Infer<typeof lastChange>>;
   /** The job queues, by the id that `queueIdOf` returns. */
   readonly queues: StringTable<JobQueue>;
-  /** The permit accounts and ledgers, by the `limitKey` of their policy. Only the coordinator has ledgers. */
+  /**
+   * The partition's own permit account for each job policy, by the policy's `limitKey`. Only the coordinating partition also has
+   * ledgers, which cover all partitions.
+   */
   readonly accounts: Table<Infer<typeof permitAccount>>;
   readonly ledgers: Table<PermitLedger>;
   /** Not stored: the queues that the leader has to check. A new leader checks all. */

@@ -25,8 +25,9 @@ export class ProcessStartTriggers {
   }
 
   /**
-   * Returns the trigger that starts this instance. Zeebe reads only the definition's oldest trigger, so there an instance that is
-   * banned before it consumes its trigger keeps all later instances from starting.
+   * Returns the trigger that starts this instance. This deliberately differs from Zeebe, which always reads the definition's
+   * oldest trigger. In Zeebe, an instance that is banned before it consumes its trigger therefore keeps all later instances from
+   * starting.
    */
   of(processInstanceKey: Key): EventTrigger | undefined {
     const key = this.#byInstance.first(processInstanceKey);

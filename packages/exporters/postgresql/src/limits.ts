@@ -10,8 +10,8 @@ export const POLL_PERIOD_MS = 500;
 export const HEARTBEAT_PERIOD_MS = 3_000;
 
 /**
- * An installation that was restored from a backup takes over its schema only after no leader has sent a heartbeat to it for this
- * long.
+ * How long the schema must go without a leader's heartbeat before an installation that was restored from a backup may take it
+ * over.
  */
 export const LEASE_MS = 10_000;
 

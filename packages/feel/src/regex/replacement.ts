@@ -37,7 +37,7 @@ export function parseReplacement(text: string, pattern: Pattern): Replacement {
 
 /** Builds the replacement for one match. A group that did not take part in the match gives an empty string. */
 export function expandReplacement(replacement: Replacement, groups: Groups, text: string): string {
-  // Concatenation copies nothing yet, so the caller can check the length before the memory is taken.
+  // V8 concatenates strings lazily, so the caller can check the result's length before its memory is allocated.
   return replacement.reduce<string>((result, part) => {
     if (typeof part === 'string') return result + part;
     const start = groups[2 * part] ?? -1;

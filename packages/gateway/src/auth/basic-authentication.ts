@@ -56,7 +56,8 @@ export class BasicAuthentication implements PasswordSignIn {
       this.callers.isCurrent(last.user)
     )
       return this.identify(last.user);
-    // Forget the last call, or else an attacker on a proxy's shared connection could test unlimited guesses against its password.
+    // Forget the connection's cached credentials. A proxy shares its connections among clients, so an attacker could otherwise
+    // compare unlimited guesses with another user's cached password.
     this.#lastCalls.delete(connection);
     const admit = (user: User): Identified => {
       this.#lastCalls.set(connection, { authorization, address, user });

@@ -113,7 +113,8 @@ async function deleteWithHistory(
     caller,
     services.commands,
   );
-  // The partitions delete the history of each running instance when it ends, and finally the definition's history (ADR 119).
+  // A draining definition needs nothing more here. The partitions delete each running instance's history when it ends, and
+  // finally the definition's history (ADR 119).
   if (isDraining) return undefined;
   if (kind !== 'unknown') await forgetDefinition(request, caller, services);
   // Wait for the read model to show the operation. The operation runs even if this times out, so the caller always gets its key.

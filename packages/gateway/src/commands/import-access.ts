@@ -24,7 +24,7 @@ export function administratorCommand<Request, Result>(
 export function requireTenantsOf({ access }: Caller, entries: readonly ImportEntry[]): void {
   if (access.tenants.kind === 'all') return;
   for (const { value } of entries) {
-    // An entry without a tenant belongs to an element instance, and the tenant is checked on that instance's entry.
+    // Entries without a tenant ID are skipped. Each belongs to an element instance, whose own entry is checked.
     const owned = 'value' in value ? value.value : value;
     if ('tenantId' in owned && !hasAccessToTenant(access, owned.tenantId)) throw lacksTenant();
   }

@@ -64,8 +64,8 @@ export const restartProcessInstance: UnaryCommand<RestartProcessInstance, Restar
         repeatedValues,
         ...(isUpgraded && { notice, reportsConflict: true }),
       }),
-      // These two values are stored, and are the same for every caller. A client's hashed key contains no space, so it cannot
-      // collide with this one.
+      // The idempotency hash and the request hash are stored, and do not depend on the caller. The hash of a client's idempotency
+      // key never contains a space, so it cannot collide with `restart <key>`.
       idempotencyHash: `restart ${keyToText(sourceKey)}`,
       requestHash: from,
     });

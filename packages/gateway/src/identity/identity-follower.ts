@@ -53,7 +53,7 @@ export class IdentityFollower implements IdentityDirectory {
   readonly #initialData: InitialData | undefined;
   readonly #listeners = new Set<() => void>();
   #published: { readonly version: string; readonly data: IdentityData } | undefined;
-  /** The creation keys that belong to the published version. */
+  /** The keys of the events that created the identity entities, for the version of the data in `#published`. */
   #creationKeys: ReadonlyMap<string, Key> = new Map();
   #confirmedMs = -Infinity;
   /** The time since which all polls have failed; undefined after a successful poll. */
@@ -216,7 +216,8 @@ export class IdentityFollower implements IdentityDirectory {
     let outcome = await this.#setUp('APPLY', { entries, restoreToken, ...newerRoles });
     const isUpgrading = isDuringUpgrade(outcome);
     if (isUpgrading) {
-      // An older broker would recreate entries that were deleted, so postpone the setup until a later poll.
+      // During a rolling upgrade only the older setup command is available, which would recreate deleted entries. So postpone the
+      // setup if data already exists.
       if (!this.#copy.isUnwritten) return this.#postpone();
       const olderEntities = withoutReadyRoles(entities);
       outcome = await this.#setUp('INITIALIZE', { entries: olderEntities.map(entryOf) });
@@ -227,7 +228,8 @@ export class IdentityFollower implements IdentityDirectory {
     if (!this.#report(outcome)) return this.#copy.isUnwritten ? undefined : [];
     const { version } = this.#copy;
     if (!(await this.#fetch())) return undefined;
-    // With several partitions, a purge deletes the data twice, so it may have deleted the entries that were just stored.
+    // The data has changed but is still empty, so try again. With several partitions, a purge deletes the data twice, and may
+    // have deleted the entries that were just stored.
     if (this.#copy.isUnwritten && this.#copy.version !== version) return undefined;
     if (this.#copy.isUnwritten) this.#initialization = 'rejected';
     else this.#initialization = isUpgrading ? 'due' : 'stored';

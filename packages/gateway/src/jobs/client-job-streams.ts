@@ -169,7 +169,8 @@ export class ClientJobStreams {
   }
 
   #isTaken(isDelivered: boolean, startMs: number, leaseMs: number): boolean {
-    // Late in its lease, treat an undelivered job as taken: a yield could arrive after another worker has activated the job.
+    // An undelivered job is normally yielded. Late in its lease it counts as taken instead, because the yield could arrive after
+    // the job has timed out and another worker has activated it.
     const isTaken = isDelivered || this.runtime.monotonicMs() - startMs > leaseMs * LATEST_YIELD;
     this.observer?.jobPushed(isTaken);
     return isTaken;

@@ -80,8 +80,8 @@ export interface Finding extends ModelPlace {
 }
 
 /**
- * Returns the severity of a finding. A need for a built-in connector is only a note, because that connector just has to be
- * started.
+ * Returns the severity of a finding. That a model needs a built-in connector is only a note, because the user just has to start
+ * that connector.
  */
 export function severityOf({ kind, type = '', suspected, unproven, accepted }: Finding): Severity {
   if (suspected || accepted !== undefined) return 'note';

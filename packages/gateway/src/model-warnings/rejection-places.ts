@@ -13,8 +13,8 @@ import type { ModelFile } from './model-warnings.js';
 export const PLACES_HEADING = 'Where the errors are:';
 
 /**
- * The options for parsing the files again. The clock and cluster variables differ from the engine's, so only errors that its
- * reason confirms are reported.
+ * The options for parsing the rejected files again. Their clock and cluster variables differ from the engine's, so an error is
+ * reported only if the engine's rejection reason mentions it too.
  */
 const OPTIONS = {
   evaluation: { runtime: { nowMs: 0, zone: 'UTC', random: () => 0 }, variables: () => undefined },

@@ -190,7 +190,7 @@ export class People {
   /** Writes a person to partition 1. Resolves to false if the command has to be sent again. */
   async #write(intent: 'REMEMBER' | 'RETURN', person: PersonValue): Promise<boolean> {
     if (this.#isClosed) return false;
-    // Send a return in the person's own name, so that the audit log shows that they returned by signing in.
+    // Send RETURN with the person as its sender, so that the audit log shows that they came back by signing in.
     const sender = intent === 'RETURN' ? ({ kind: 'user', name: person.username } as const) : undefined;
     const outcome = await this.#copy.send(intent, person, sender);
     if (outcome.kind === 'rejected' && outcome.rejectionType !== 'ALREADY_EXISTS')

@@ -1,8 +1,8 @@
 /**
- * A FIFO queue for commands that a busy partition has refused. Each response from the partition wakes a command. Capacity can
- * also free up without a response, so a timer probes with twice as many commands each time until one is refused.
- * During a burst, commands may wait long. Once one has waited that long in vain, the overload counts as sustained, and commands
- * are rejected early ("controlled delay", Fail at Scale, ACM Queue 13/8).
+ * A FIFO queue for commands that a busy partition has refused. Each response from the partition wakes one command. Capacity can
+ * also free up without a response, so a timer wakes commands too, doubling their number until one is refused again.
+ * Commands may wait long during a burst. Once a command has timed out in the queue, the overload counts as sustained, and
+ * commands are rejected early ("controlled delay", Fail at Scale, ACM Queue 13/8).
  */
 import type { Runtime } from '@grevy/protocol';
 import { tooManyWaitingCommands } from '../errors.js';
@@ -28,8 +28,8 @@ export interface RefusedCommand {
 }
 
 /**
- * Stands for a command that is rejected at once because it would only time out in the queue, holding memory and a connection that
- * workers need.
+ * The result for a command that is not queued but rejected at once. It would only time out in the queue, while using memory and a
+ * connection that workers need.
  */
 const WITHOUT_TURN: RefusedCommand = { waitForCapacity: () => Promise.resolve(false) };
 
@@ -77,8 +77,8 @@ export class BackpressureQueue {
   }
 
   /**
-   * Whether the queue has recently given up commands. The partition has to be told, because it cannot distinguish that from a
-   * delay.
+   * Whether the queue has recently rejected commands. The partition has to be told, because it cannot see whether a refused
+   * command was rejected or is merely waiting.
    */
   get isRejecting(): boolean {
     return !this.#isBurst || this.runtime.monotonicMs() - this.#expiredAtMs < MAX_BURST_WAIT_MS;

@@ -1,8 +1,7 @@
 /**
- * Encodes header fields with HPACK (RFC 7541). A repeated field is sent as its table index. Strings are not Huffman-coded, since
- * most are sent only once; only fields whose values keep changing are sent in full each time.
- *
- * Callers often pass the same object again, so its block is cached until the table changes.
+ * Encodes header fields with HPACK (RFC 7541). A repeated field is sent as its table index, so most strings are sent only once,
+ * and Huffman coding is not used. Callers often pass the same header object again, so its encoded block is cached until the table
+ * changes.
  */
 import { HEADER_TABLE_BYTES, MAX_COUNTED_NAMES, MAX_INDEXED_VALUES } from '../limits.js';
 import { DynamicTable, fieldBytes } from './dynamic-table.js';

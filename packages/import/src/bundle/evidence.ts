@@ -1,6 +1,6 @@
 /**
- * `evidence.json` records which data a reader found its source to show completely (ADR 217). It is a separate file because the
- * manifest's fields are frozen.
+ * The file `evidence.json`, which records for which data the reader has verified that the source is complete (ADR 217). It is a
+ * separate file because no fields may be added to the manifest.
  */
 import { type Key, keyToText } from '@grevy/protocol';
 import { JsonFields } from './json-fields.js';

@@ -20,7 +20,10 @@ const RESOURCE_TYPES: Readonly<Record<ReferenceKind, ValueType>> = {
 
 export class ModelNeeds {
   readonly versions: DeployedVersions;
-  /** The targets of references that the source provably lacks too, or that the user skips. */
+  /**
+   * The resources that models refer to, but whose absence from the bundle is accepted: the source provably lacks them too, or the
+   * user skips them.
+   */
   readonly undeployed = new Set<string>();
   readonly #findingsOfFiles = new Map<Key, readonly Finding[]>();
 
@@ -91,8 +94,8 @@ export class ModelNeeds {
   }
 
   /**
-   * Creates a finding about state that the source does not show. For searches, all such findings have one kind and one remedy,
-   * because no setting makes searches show more.
+   * Creates a finding about state that the source does not show. If the source is read through REST searches, the kind is always
+   * `not-in-searches`, because no setting of the source makes those searches show more.
    */
   unseen(kind: FindingKind, reason: string): Finding {
     return finding(this.reader === 'rest' ? 'not-in-searches' : kind, reason);

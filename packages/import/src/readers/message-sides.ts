@@ -19,14 +19,17 @@ export interface MessageSide {
 }
 
 export class MessageSides {
-  /** The message sides of the instances that have not been joined yet, by process instance key. */
+  /** The subscriptions on the message partitions that `join` has not matched with their instance yet, by process instance key. */
   readonly #byInstance: Map<Key, MessageSide[]>;
 
   constructor(sides: Iterable<MessageSide>) {
     this.#byInstance = groupBy(sides, ({ processInstanceKey }) => processInstanceKey);
   }
 
-  /** Matches an instance's subscriptions with their sides on the message partitions, and stores the keys of those sides. */
+  /**
+   * Finds, for each of an instance's message subscriptions, its counterpart on the message partition, and stores the
+   * counterpart's key. Returns a finding if a message is still being correlated.
+   */
   join({ key, elements }: RunningInstance): readonly Finding[] {
     const sides = this.#byInstance.get(key);
     if (sides === undefined) return [];
@@ -47,8 +50,8 @@ export class MessageSides {
   }
 
   /**
-   * Reports messages that are being correlated to an ended instance. Such a message would be rejected, and could then reach
-   * another instance.
+   * Reports the messages that are still being correlated to an instance that has ended. That correlation would be rejected, and
+   * the message could then reach another instance.
    */
   remainingFindings(): readonly Finding[] {
     const correlating = [...this.#byInstance.values()].flat().filter(({ isCorrelating }) => isCorrelating);

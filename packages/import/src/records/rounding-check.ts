@@ -18,8 +18,8 @@ export class RoundingCheck {
   }
 
   /**
-   * Checks the keys after a partition's last record.
-   * @throws UnreadableSource if they have been rounded
+   * Finishes the check after a partition's last record has been read.
+   * @throws UnreadableSource if the partition's keys have been rounded
    */
   end(partitionId: number): void {
     if (this.#hasTarget && !this.#hasOddKey)

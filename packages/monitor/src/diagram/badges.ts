@@ -99,8 +99,8 @@ export function badgePosition(shape: Shape): {
 }
 
 /**
- * Badges keep their size while the diagram shrinks, so neighbours can overlap. A group that would cover another moves a row up or
- * down. If neither row is free, a group of the heat map or a flow's count is hidden until the person zooms in.
+ * Moves overlapping groups of badges apart. They can overlap because badges keep their size when the diagram is zoomed out. A
+ * group moves one row up or down. If neither row is free, heat map badges and flow counts are hidden until the user zooms in.
  */
 export function separateBadges(groups: readonly HTMLElement[]): void {
   for (const { style } of groups) style.translate = style.visibility = '';

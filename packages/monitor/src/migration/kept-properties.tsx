@@ -20,9 +20,12 @@ export interface Choice {
 }
 
 interface KeptPropertiesProps {
-  /** The kept properties that the dry run reports. It omits those whose remedy is already chosen. */
+  /**
+   * The properties that would keep their old value after the migration, as the dry run reports them. The dry run omits a property
+   * whose remedy is already chosen.
+   */
   readonly properties: readonly KeptProperty[];
-  /** The remedies that are offered even without a kept property. */
+  /** The remedies that the dialog offers even if the dry run reports no property that needs them. */
   readonly offered: readonly Choice[];
   readonly chosen: readonly Choice[];
   readonly onChange: (chosen: readonly Choice[]) => void;

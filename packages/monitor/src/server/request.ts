@@ -49,7 +49,7 @@ const batcher = new QueryBatcher(async (questions) => {
   return answers;
 });
 
-/** The queries that `work` sends before its first `await` may go to the server together with other queries of this page. */
+/** Runs `work`, and lets the queries that it sends before its first `await` share one request with other queries of the page. */
 export function askTogether<Result>(work: () => Result): Result {
   return batcher.collect(work);
 }

@@ -13,8 +13,9 @@ export const VIEWS_KEY = `grevy.monitor.views${BASE_PATH}` as const;
 /** The storage key of the name that the user typed on a server without sign-in. */
 export const PERSON_KEY = 'grevy-person';
 /**
- * The prefix of the storage keys that list the instances that each typed name has started on a server without sign-in. The lists
- * outlast a change of name, because everybody may read those instances anyway and testers switch between roles.
+ * On a server without sign-in, the browser stores a list of started instances for each name that the user types. This is the
+ * prefix of those storage keys. The lists survive a change of name, because testers switch between roles, and everybody may read
+ * the instances anyway.
  */
 export const REQUESTS_PREFIX = `grevy-requests${BASE_PATH}:` as const;
 const OWNER_KEY = `grevy-owner${BASE_PATH}`;

@@ -141,8 +141,8 @@ export class FiringAlerts {
   }
 
   /**
-   * Fires or updates the summary alert. A growing summary fires again at most once per period, because it would otherwise hide
-   * every new cause.
+   * Fires or updates the summary alert, which stands for the conditions beyond the alert quota. If its count grows, it fires
+   * again, so that new causes are noticed, but at most once per period.
    */
   #summarize(
     content: Omit<Alert, 'id'>,

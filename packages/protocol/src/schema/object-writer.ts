@@ -98,7 +98,8 @@ export function objectWriter(fields: readonly NamedField[]): (writer: BatchWrite
       `if (${anyDiffersFrom(FIELDS_PER_MASK)}) { writeRest(writer, value); mask |= ${MASK_CONTINUES}; }`,
     );
   }
-  // A field that was added after 1.0.0 widens the mask only if it is set, so the encoding of all other values stays the same.
+  // The bit mask gets extra bytes for fields added after 1.0.0 only if one of them is set. A value that sets none of them keeps
+  // its original encoding.
   const usualBytes = maskBytesOf(
     covered.filter(([, { since }]) => since.featureLevel < FEATURE_LEVELS.GREVY_1_1),
   );

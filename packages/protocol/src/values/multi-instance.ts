@@ -11,7 +11,10 @@ export const multiInstance = object((field) => ({
   inputCollection: field.identifiers(),
   processInstanceKey: field.key(),
   tenantId: field.identifier(DEFAULT_TENANT_ID),
-  /** Whether the items are too large for a record. The variables from which they are computed are then kept instead (ADR 271). */
+  /**
+   * Whether the items are too large for a record. In that case, `sourceVariables` holds the variables from which the items can be
+   * computed again (ADR 271).
+   */
   isTooLarge: field.boolean(false, STORED_ONLY_SINCE_8_9),
   sourceVariables: field.identifiers(STORED_ONLY_SINCE_8_9),
 }));

@@ -31,7 +31,7 @@ export const readyRoleIntents = {
   GRANTED: event(1),
   REVOKE: command(2),
   REVOKED: event(3),
-  /** The owner has the role for one more scope. */
+  /** The owner has been given the role for one more scope. */
   ASSIGNED: event(4),
   UNASSIGNED: event(5),
   /** Gives the owners of ready roles the permissions that their roles have gained with Camunda 8.10 (ADR 205). */

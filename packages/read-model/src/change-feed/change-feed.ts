@@ -70,8 +70,8 @@ export class ChangeFeed {
   }
 
   /**
-   * Checks whether the record at this position can have this timestamp. A mismatch means that the position belongs to another
-   * log.
+   * Returns whether the timestamp fits the record that the feed has seen at this position. If it does not, the caller's position
+   * comes from another log.
    * @returns undefined if the feed does not cover the position
    */
   hasRecord(position: number, timestamp: number): boolean | undefined {
@@ -85,7 +85,8 @@ export class ChangeFeed {
   }
 
   /**
-   * Returns the skip that has replaced the lost record at this position, or undefined if the record belongs to the current log.
+   * Checks whether the record at this position was lost from the log. If so, it returns the skip, which is the range of positions
+   * that the log has jumped over. Otherwise it returns undefined.
    */
   skipOver(position: number, timestamp: number | null): FeedSkipRow | undefined {
     return this.database
@@ -96,8 +97,8 @@ export class ChangeFeed {
   }
 
   /**
-   * Returns the next step, whose size is bounded. For positions before the feed's own `fromPosition`, a step contains only
-   * deletions.
+   * Returns a bounded batch of the deletions and changes after `fromPosition`. For the part of the log before the feed's own
+   * start, only deletions are returned.
    */
   stepAfter(fromPosition: number): FeedStep {
     const { database, partitionId } = this;
@@ -135,7 +136,7 @@ export class ChangeFeed {
     const { database, partitionId } = this;
     inTransaction(database, () => {
       const feed = feedOf(database, partitionId);
-      // The feed may have been restarted since the exporter read its state.
+      // Ignore an outdated acknowledgement: the feed may have been restarted since the exporter read the feed's state.
       if (feed === undefined || feed.phase === 'OFF' || position < feed.fromPosition) return;
       const followed = 'FROM feedChanges WHERE partition = ?1 AND untilPosition <= ?2';
       database

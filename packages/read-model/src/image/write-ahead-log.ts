@@ -17,8 +17,9 @@ export interface Frame {
 }
 
 /**
- * The frames that the database file lacks, newest first. The caller must keep the log from restarting.
- * SQLite has no lock on the log's file, so closing a descriptor of that file is safe.
+ * Yields the frames of the write-ahead log that are not in the database file yet, newest first. The caller must keep SQLite from
+ * resetting the log meanwhile. Closing a file releases all of the process's locks on it, which is harmless here because SQLite
+ * does not lock the log file.
  */
 export function* pendingFrames(file: string, pageBytes: number, counts: FrameCounts): Generator<Frame> {
   const descriptor = openSync(`${file}-wal`, 'r');

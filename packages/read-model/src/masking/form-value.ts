@@ -1,6 +1,6 @@
 /**
- * Decides which masked values a form may be opened with. A form submits whole objects, and the server can put a hidden value back
- * only if it was masked by name.
+ * Decides which partly masked values may be loaded into a form. A form submits whole objects, so the server has to put the hidden
+ * parts back. It can do that for a field that is masked by its name, but not for one that is masked as a copy of a hidden value.
  */
 import { hasPlaceholder } from '@grevy/protocol/masked-placeholder';
 import { splitAtFields } from './json-tokens.js';

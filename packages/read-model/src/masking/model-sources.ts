@@ -35,8 +35,8 @@ export function namesIn(expression: string): readonly string[] {
 }
 
 /**
- * Caches the sources of models, because parsing a model takes longer than masking a page of its instances. The cache key is the
- * file's content, because a purge reuses resource keys.
+ * Caches the values that each model produces by itself, because parsing a model takes longer than masking a page of its
+ * instances. The cache is keyed by the file's content, because resource keys are reused after a purge.
  */
 const keptSources = new BoundedMap<string, ModelSources>(MAX_KEPT_MODEL_SOURCES);
 

@@ -28,7 +28,7 @@ interface InstanceToken {
   /** The id of an active element, or of a sequence flow on which a token waits. */
   readonly elementId: string;
   readonly isMultiInstanceBody: boolean;
-  /** Whether the element has an incident of its own, rather than an incident of its job. */
+  /** Whether a retry would run the element again. That is so if the element itself has an incident, rather than its job. */
   readonly isRepeated: boolean;
   readonly locals: readonly { readonly name: string; readonly elementId: string }[];
 }

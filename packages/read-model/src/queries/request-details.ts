@@ -39,8 +39,8 @@ const ACTIVE_ELEMENTS = `
   WHERE e.state = ${ACTIVE} ORDER BY e.key LIMIT ${MAX_ELEMENTS_OF_REQUEST}`;
 
 /**
- * Selects the variables that may name a case. A variable that merely looks like an identifier counts only with its start value,
- * which is written before the instance is activated. The requester must not see later values, such as a worker's `apiKey`.
+ * Selects the variables from which a case may get its name: the display name variable, and the variables with which the instance
+ * was started. Later values are excluded, because the requester must not see data such as a worker's `apiKey`.
  */
 const CASE_VARIABLES = `
   SELECT n.name, v.value, v.scope FROM variables v INDEXED BY variablesByInstance CROSS JOIN names n ON n.id = v.name

@@ -140,8 +140,8 @@ export class InstanceRecordBuilder {
   }
 
   /**
-   * Adds the start of the instance. Returns the command that has started it, if that command may have reached other instances
-   * too.
+   * Adds the records that show the start of the instance. Returns the starting command if it may have reached other instances
+   * too, as a signal does.
    */
   #addStart(): object | undefined {
     const { since: at, startedMs: timestamp } = this.#times;
@@ -218,7 +218,8 @@ export class InstanceRecordBuilder {
       if (state === TERMINATED)
         this.list.add({ ...life, at: until, timestamp: endedMs, intent: 'ELEMENT_TERMINATED' });
     }
-    // The events are processed from last to first, because each signal takes the variables that were written after its position.
+    // Go from the last event to the first. A signal claims all remaining variable writes after its position, so later signals
+    // must claim theirs first.
     for (const element of [...this.#elements].reverse()) {
       const event = this.awaited.get(element.elementId);
       // A conditional event needs no record, because it follows from the variables.

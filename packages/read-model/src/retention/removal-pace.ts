@@ -1,12 +1,12 @@
 /**
- * Sizes the sets that the cleanup removes. New records wait for each step, and a row takes several times as long on a slow disk
- * or in a large block of values, so the sets shrink while their removal is slow.
+ * Decides how many rows the cleanup removes in one step. New records have to wait during a step, and removing a row can take
+ * several times as long, for example on a slow disk. So the steps shrink while they are slow.
  */
 import { MAX_REMOVAL_MS, MIN_REMOVAL_SHARE } from '../limits.js';
 import { type SetBound, USUAL_BOUND } from './bounded-set.js';
 
 export class RemovalPace {
-  /** The share of the usual bound that can be removed in `MAX_REMOVAL_MS`. */
+  /** The fraction of `USUAL_BOUND`, the usual size of one removal step, that is estimated to fit into `MAX_REMOVAL_MS`. */
   #share = 1;
 
   /**

@@ -1,7 +1,7 @@
 /**
- * Masking recognizes a copy by the value that it repeats (ADR 149). When the old values of a running instance are removed, the
- * strings and numbers that its remaining history repeats are therefore kept. This happens regardless of the masks, because they
- * can change later.
+ * Preserves the values that masking needs when old variable values of a running instance are removed (ADR 149). Masking finds
+ * copies of a masked value by comparing them with the original. So a string or number is kept if the remaining history still
+ * contains it. This is done for all variables, because the masks can change later.
  */
 import { TABLE_RULES } from '../entities/table-rules.js';
 import { CALLED_INSTANCES } from '../entities/variables/removed-callers.js';
@@ -22,8 +22,8 @@ const IS_TRIMMED_FORMER = `(${IS_TRIMMED_VARIABLE} OR ${IS_OVERWRITTEN})`;
 const TRIMMED_VALUES = selectWrittenValues(IS_TRIMMED_VARIABLE, IS_TRIMMED_FORMER);
 
 /**
- * Selects the rows that remain of an instance, by narrowing the rules of the tables to that instance. All columns are selected,
- * so that a new text column cannot be forgotten.
+ * The queries for all rows of an instance that remain after a trim. They are derived from the tables' retention rules, and select
+ * all columns, so that a new text column cannot be forgotten.
  */
 const REMAINING_ROWS = [
   `SELECT value FROM (${selectWrittenValues(`NOT ${IS_TRIMMED_VARIABLE}`, `NOT ${IS_TRIMMED_FORMER}`)})`,
@@ -35,7 +35,10 @@ const REMAINING_ROWS = [
   ),
 ];
 
-/** Returns the trimmed values that the remaining history repeats, as a JSON list of `WrittenValue`. */
+/**
+ * Returns the variable values that a trim removes, but of which the remaining history still contains copies. Masking needs them
+ * to recognize those copies. The result is a JSON list of `WrittenValue`.
+ */
 export function repeatedTrimmedValues(tables: Tables, instance: number, beforeMs: number): string {
   const kept = new Map<string, string>();
   for (const page of trimmedValues(tables, instance, beforeMs)) {
@@ -48,8 +51,8 @@ export function repeatedTrimmedValues(tables: Tables, instance: number, beforeMs
     for (const written of page) {
       const parts = scalarsIn(written.value).map((scalar) => repeated.commonStart(scalar));
       if (parts.every((part) => part === '')) continue;
-      // Only one of the values that hide the same parts is kept. Values such as tokens all begin alike, and would otherwise pile
-      // up.
+      // Values that would mask the same text in the remaining history are interchangeable, so only one of them is kept.
+      // Otherwise, values with a common prefix, such as access tokens, would pile up.
       const likeness = JSON.stringify({ ...written, value: keepScalars(written.value, () => false), parts });
       const rest = JSON.stringify({
         ...written,
@@ -62,8 +65,8 @@ export function repeatedTrimmedValues(tables: Tables, instance: number, beforeMs
 }
 
 /**
- * Yields the values that a trim removes, in pages. The values that earlier trims have kept are included, because their last copy
- * may be gone by now.
+ * Yields, in pages, the old variable values that this trim removes from the history. It also yields the values that earlier trims
+ * kept for masking, so that they are dropped once the history has no copy of them any more.
  */
 function* trimmedValues(
   { statements }: Tables,

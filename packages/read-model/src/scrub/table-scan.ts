@@ -11,7 +11,7 @@ import { parameterSql, type Place, placeAt, placeSql } from './places.js';
 export interface ScannedRows {
   readonly count: number;
   readonly bytes: number;
-  /** For each index that was not looked up, the entries that the rows should have. */
+  /** For each index that the scan has not checked by lookups, the index entries that the scanned rows should have. */
   readonly entries: readonly Uint8Array[];
   /** The place of the last row that was read, or undefined at the end of the table. */
   readonly last: Place | undefined;

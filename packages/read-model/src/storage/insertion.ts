@@ -27,7 +27,8 @@ export class Insertion<Row> {
   readonly #plans = new Map<number, Plan<Row>>();
   #differences: ((one: Row, other: Row) => ColumnMask) | undefined;
   /**
-   * The columns in which rows have differed so far. The set only grows, so a statement is prepared at most once for each column.
+   * The columns whose values have differed between rows so far. The statements are prepared again whenever this set grows. It
+   * never shrinks, so that happens at most once per column.
    */
   #varying: ColumnMask = 1;
 

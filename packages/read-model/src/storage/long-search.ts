@@ -20,8 +20,8 @@ const ROWS_PER_CALL = 64;
 const COUNT_ROWS = abortingCall('countRows');
 
 /**
- * An always-true condition that counts the rows read. It must be the first condition. It samples randomly, because keys may
- * follow a pattern.
+ * An always-true SQL condition that counts the rows read, and so must come first in the WHERE clause. It counts a random sample
+ * of the rows, because a sample by key could be skewed by patterns in the keys.
  */
 export const IS_READ = `(random() & ${ROWS_PER_CALL - 1} OR ${COUNT_ROWS})`;
 

@@ -189,8 +189,8 @@ CREATE TABLE batchOperationItems (
 `;
 
 /**
- * Adds the tenants of a batch operation, which only its plan had, as a JSON list that is null for all tenants. Also adds indexes
- * for searches that scanned whole tables.
+ * Adds the column `tenantIds` to batch operations, and fills it from their plans. It holds a JSON list, or null for all tenants.
+ * Also adds indexes for searches that scanned whole tables.
  */
 const VERSION_2 = `
 ALTER TABLE batchOperations ADD COLUMN tenantIds TEXT;

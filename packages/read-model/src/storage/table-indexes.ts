@@ -1,4 +1,4 @@
-/** The indexes of a table that can be compared with its rows. */
+/** Reads the definitions of a table's indexes, so that the indexes can be checked against the table's rows. */
 import type { Database } from './sqlite.js';
 
 export interface IndexDefinition {
@@ -14,8 +14,8 @@ export interface IndexDefinition {
 const INEXACT_INDEX = 'numericVariables';
 
 /**
- * Returns the indexes of a table. Their expressions and conditions are parsed from their SQL, which the index of a constraint
- * lacks.
+ * Returns the indexes of a table. Their expressions and conditions are parsed from their CREATE INDEX statement. The automatic
+ * index of a constraint has no such statement, so its columns are used.
  */
 export function indexesOf(database: Database, table: string): readonly IndexDefinition[] {
   return database

@@ -34,7 +34,7 @@ export class EventStreams {
       return;
     }
     this.#open.add(response);
-    // A browser reconnects by itself, and its session renews the token then.
+    // End the stream when the caller's access ends. A browser then reconnects by itself, and its session renews the token.
     const cancelExpiry = onAccessEnd(caller, this.runtime, () => {
       write(`retry: ${EVENT_RECONNECT_MS}`);
       response.end();

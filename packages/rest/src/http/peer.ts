@@ -26,8 +26,8 @@ export function isFromThisMachine(
   // Check the host name, because a page of another site can reach this machine under its own name (DNS rebinding).
   const hostName = hostNameOf(headers.host);
   if (hostName === undefined || !isOwnHostName(hostName, [])) return false;
-  // Assume a proxy for HTTP/1.0, which nginx speaks by default without adding a header, and if a public address is configured
-  // without trusted proxies.
+  // The request may have passed a proxy in two cases: it uses HTTP/1.0, which nginx sends by default without adding a header, or
+  // the server has a public address but no trusted proxies are configured.
   if (httpVersion === '1.0' || (serverAddress !== undefined && proxies.isEmpty)) return false;
   return LOOPBACK.test(socket.remoteAddress ?? '') && !hasProxyHeader((name) => headers[name]);
 }

@@ -1,7 +1,7 @@
 /**
- * Keeps web pages of other sites out. Without sign-in, whoever can reach the port may do everything, and a browser on
- * this machine can reach it for any page: directly, or by a host name that its owner points to this machine (DNS
- * rebinding).
+ * Blocks requests from web pages of other sites. Without sign-in, anybody who can reach the port may do everything. Any page in a
+ * browser on this machine can reach the port, either directly or through a host name that the attacker points to this machine
+ * (DNS rebinding).
  */
 import type { IncomingHttpHeaders } from 'node:http';
 import { hostNameOf, isFromOtherOrigin, isOwnHostName, isPrivateName } from '@grevy/runtime';

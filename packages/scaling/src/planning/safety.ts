@@ -64,8 +64,8 @@ function problemOfMajorities(configuration: ClusterConfiguration, up: readonly n
 }
 
 /**
- * Reports a partition whose brokers are all down. With an external NATS, which has the logs and the configuration, the brokers
- * store only the history and need no majority.
+ * Reports a partition whose brokers are all down. This check is for an external NATS, which stores the logs and the
+ * configuration. The brokers then store only the history, so a partition needs just one of them instead of a majority.
  */
 function problemOfLostReplicas(
   { partitions }: ClusterConfiguration,

@@ -51,8 +51,8 @@ export class BackupSpace {
   }
 
   /**
-   * Checks the space for a copy of the state. A broker that has already paused for lack of space may use its lower threshold, so
-   * that it can be backed up before history is deleted.
+   * Checks that the disk has space for a temporary copy of the state. If the broker has already paused for lack of space, the
+   * copy only has to leave the lower watermark free. An operator can thus take a backup before deleting history.
    */
   async #requireForState(bytes: number): Promise<void> {
     const purpose = 'a temporary copy of the state';

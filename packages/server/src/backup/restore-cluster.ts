@@ -32,7 +32,7 @@ export const SCRATCH = 'restore.tmp';
 const STEPS = { checked: 1, copied: 2, done: 3 } as const;
 const NOTE = 'restore';
 
-/** The partition metadata that is written before the first record. */
+/** The partition metadata that a restore writes before the first record, to identify the backup that is being restored. */
 interface RestoreNote extends Pick<Manifest, 'backupId' | 'createdAt'> {
   readonly skip: Skip;
 }

@@ -34,8 +34,8 @@ export interface AcceptLossOptions extends SkipOptions, StoppableCommand {
 }
 
 /**
- * The steps at which the brokers wait for each other. The records that skip the lost positions are appended before any state is
- * moved aside, because until then a state with lost records must keep its broker from starting.
+ * The steps at which the brokers wait for each other. The logs skip the lost positions first, and only then is any state moved
+ * aside. Until the skip is written, a state that contains lost records must stay in place to keep its broker from starting.
  */
 const STEPS = { present: 1, checked: 2, skipped: 3, done: 4 } as const;
 
@@ -117,7 +117,7 @@ async function moveLostAside(log: PartitionLog, { dataDirectory, report }: Accep
   const { partitionId } = log;
   const history = readModelDirectory(dataDirectory, partitionId);
   const state = partitionRoot(dataDirectory, partitionId);
-  // A file that cannot be read cannot be shown to match the log, so it is moved too.
+  // A failed check counts as a mismatch with the log, so an unreadable file is moved aside too.
   const proves = (check: () => Promise<boolean>) =>
     despiteElections(SYSTEM_RUNTIME, check).catch(() => false);
   const keepsHistory = !existsSync(history) || (await proves(() => isHistoryOfLog(log, history)));

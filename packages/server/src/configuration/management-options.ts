@@ -31,7 +31,8 @@ export function isEndpointEnabled(configuration: Configuration): (id: string) =>
   const names = (ids: readonly string[], id: string): boolean =>
     ids.includes('*') || ids.includes(relaxed(id));
   return (asked) => {
-    // Cluster changes use the settings of the endpoint `cluster`, but have other defaults.
+    // The operations that change the cluster are enabled by the settings of the endpoint `cluster`. They have their own IDs only
+    // because their defaults differ.
     const id = Object.values<string>(CLUSTER_CHANGES_IDS).includes(asked) ? 'cluster' : asked;
     const isExposed = (included.length === 0 || names(included, id)) && !names(excluded, id);
     // `health` is always exposed, because probes need it and it reveals nothing about processes.

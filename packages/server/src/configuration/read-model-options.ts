@@ -66,7 +66,10 @@ function retentionOfProcesses(configuration: Configuration, afterEndMs: number |
   }, new Map(applied));
 }
 
-/** Parses an overridden entry. Such an entry has never prevented a start, so an invalid duration means "for ever". */
+/**
+ * Parses the retention period of a configuration entry that another entry overrides. An invalid duration in such an entry must
+ * not stop the start, so it is read as "forever" (null).
+ */
 function writtenPeriod(raw: GivenValue['raw']): number | null {
   try {
     return periodOf('', raw);

@@ -90,7 +90,10 @@ function replicaStores(partition: PartitionPort, reservedBytes: number): readonl
   return status.isFollower === true ? [storeOf('checkpoint')] : [storeOf('log'), storeOf('checkpoint')];
 }
 
-/** Returns the store of the read model. Its pass first waits until the deletions in the log have reached the file. */
+/**
+ * Returns the read model as a store from which deleted values are erased. An erasure pass runs only after the read model has
+ * caught up with the deletions in the log.
+ */
 function historyStore(broker: Broker, history: ServerReadModel): ErasedStore {
   const logEnds = async (): Promise<ReadonlyMap<number, number>> => {
     for (const partition of broker.partitions) await partition.refreshStatus?.();

@@ -1,4 +1,6 @@
-/** Where the exporters that come with the server are. Each is a module beside this one, in a bundle as well. */
+/**
+ * The module paths of the built-in exporters. Each module lies in the same folder as this one, also when the server is bundled.
+ */
 import { fileURLToPath } from 'node:url';
 
 const BUILT_IN = {

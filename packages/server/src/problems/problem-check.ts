@@ -59,7 +59,7 @@ export interface CheckContext extends Omit<ProblemSources, 'readModel' | 'clock'
     name: Name,
     query: Omit<Queries[Name]['query'], 'limit'>,
   ) => Promise<Queries[Name]['result']>;
-  /** The findings of another kind; none unless it is checked together with this one. */
+  /** Returns the findings of another kind of problem. The list is empty unless that kind is checked in the same run. */
   readonly findingsOf: (kind: ProblemKind) => Promise<readonly Finding[]>;
 }
 

@@ -13,7 +13,7 @@ import type { Pace } from '@grevy/runtime';
 import { SCRUB_SAVE_PERIOD_MS } from '../limits.js';
 
 export interface ScrubbedPart {
-  /** An ID that changes when the part is replaced. */
+  /** Identifies this part of the store. The ID changes when the part is replaced, so that its scrub starts again. */
   readonly id: string;
   /**
    * Scrubs the part, and resolves to whether it was read to its end.

@@ -82,7 +82,8 @@ export function replay(text: string, options: ReplayOptions = {}): ReplayedInsta
     };
   } catch (cause) {
     if (!(cause instanceof NotRepeatable)) throw cause;
-    // The advice is reworded, because without `--all` the files are plain arguments and not given with `--models`.
+    // The error advises `--models`, but that option is only used with `--all`. For a single instance the model files are plain
+    // arguments, so reword the advice.
     throw new RefusedStep(cause.message.replace('with --models', 'as well'), { cause });
   }
 }
@@ -130,7 +131,8 @@ function bestAttempt(source: TestSource, givenZone: string | undefined, isTrunca
 
 function attempt(source: TestSource, timeZone: string, seed: number, mayGoFurther: boolean): Attempt {
   const writer = new TestWriter(source, timeZone, seed);
-  // Incidents are not compared for a download, which lacks the open ones, or with given files, which are often meant to fix them.
+  // Incidents are not compared in two cases: downloaded records lack the open incidents, and model files given by the user are
+  // often meant to fix the incidents.
   const comparesIncidents = source.givenFiles === undefined && !isDownload(source.records);
   const valueTypes = comparesIncidents
     ? (['PROCESS_INSTANCE', 'INCIDENT'] as const)

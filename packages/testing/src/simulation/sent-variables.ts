@@ -10,7 +10,7 @@ import { RefusedStep } from '../scenario/scenario-engine.js';
 import type { ModelValues } from './model-values.js';
 import type { Random } from './values/domain.js';
 
-/** The variables of one path, as JSON text. */
+/** Generates the variables, as JSON text, that clients and workers send during one simulated path through a process. */
 export class SentVariables {
   /**
    * The variables that the contract declares. Workers and senders that the contract omits must not overwrite them with guesses.
@@ -47,8 +47,8 @@ export class SentVariables {
   ofJob({ type, elementId }: JobValue): string {
     if (type === USER_TASK_JOB_TYPE) return this.#result(this.contract?.userTasks.get(elementId), elementId);
     const payload = this.contract?.jobs.get(type)?.returns;
-    // The element id is omitted for a job that the contract declares, so that a user task's listener does not fill in the task's
-    // form.
+    // Pass no element id if the contract declares the job's result. The job may be a listener of a user task, and the id would
+    // add the values of that task's form.
     return this.#result(payload, payload === undefined ? elementId : '');
   }
 

@@ -12,8 +12,8 @@ export interface Comparison {
   readonly of: 'value' | 'text' | 'items' | 'count' | 'length';
   readonly isOrdered: boolean;
   /**
-   * Whether the value is an operand of a calculation. If so, the bound that decides the comparison may lie anywhere between two
-   * constants.
+   * Whether the value goes through a calculation before it is compared, as in `x * 2 > 10`. The result of the comparison may then
+   * change at a value that is not one of the constants.
    */
   readonly isOperand?: boolean;
 }
@@ -25,7 +25,10 @@ export interface Comparison {
 const MAX_NUMBER_LENGTH = 12;
 /** An arbitrary number that is tried in place of a value that is not constant. */
 const SOME_NUMBER = 1;
-/** A number far from the constants. It is tried too, because a factor or a divisor shifts the bound of a variable. */
+/**
+ * A very large sample value. It is tried too, because in a comparison such as `x / 1000 > 5` the result changes far from the
+ * constants.
+ */
 const LARGE_NUMBER = 1_000_000_000;
 
 const MEASURES: ReadonlyMap<string, Comparison['of']> = new Map([
@@ -214,8 +217,8 @@ function hasBound(test: Node): boolean {
 }
 
 /**
- * Whether sample values around a constant give an exact result. That is not so for long numbers, nor for temporal values, because
- * a variable stores those as strings, which never equal a temporal value.
+ * Whether trying sample values around this constant gives an exact result for a comparison. It does not for a very long number.
+ * Nor does it for a date or time, because variables store these as strings, which never equal a temporal constant.
  */
 function isPlain(constant: FeelValue): boolean {
   if (!isNumber(constant)) return !isTemporal(constant);

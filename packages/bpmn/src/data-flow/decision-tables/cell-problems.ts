@@ -102,8 +102,8 @@ function misreadSyntax(cell: Cell): string | undefined {
 }
 
 /**
- * Describes a constant whose type differs from its column's. An output column without a declared type may mix types, as in 5 and
- * "none", so there only a quoted number or boolean is reported.
+ * Returns a message if a cell has a constant whose type differs from its column's type. An output column without a declared type
+ * may mix types, such as 5 and "none". In such a column, only a quoted number or boolean is reported.
  */
 function wrongType(cell: Cell, type: string | undefined, isDeclared: boolean): string | undefined {
   const value = constantsOf(cell).find((each) => typeOf(each) !== type);

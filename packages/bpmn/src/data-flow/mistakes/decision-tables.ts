@@ -84,8 +84,8 @@ function variablesOf(
   );
   const known = new Set([...declared, ...readElsewhere]);
   const byCell = groupBy(reads, ({ place }) => place.xml);
-  // A cell without reads is in a knowledge model that no decision requires. A known string value without quotes is reported as an
-  // impossible comparison instead.
+  // A word is given the benefit of the doubt in two cases. Its cell may have no analysed reads, because it is in a knowledge
+  // model that no decision requires. Or the word is a known string value, which is reported as an impossible comparison instead.
   return (name, cell) =>
     known.has(name) ||
     (byCell

@@ -21,8 +21,8 @@ export interface KeptMisfit {
   /** A sentence that describes the misfit. It begins with "It", which means the kept form or called instance. */
   readonly message: string;
   /**
-   * Whether a reader certainly needs a different value. If false, the value merely differs from what the current form or process
-   * would give.
+   * Whether an element that reads the value is certain to need a different one. If false, the value merely differs from what the
+   * current version of the form or process would give.
    */
   readonly isProven: boolean;
 }
@@ -68,7 +68,8 @@ export function keptMisfits(
 }
 
 /**
- * Returns the element that has a kept link, or undefined if the current version of the called process does not have that element.
+ * Returns the user task or call activity that keeps an old form or called instance. Returns undefined if the current version of
+ * its process does not have that element.
  */
 export function elementOf(
   { calledProcessId, elementId }: KeptLink,
@@ -145,13 +146,14 @@ function* differences(
 }
 
 /**
- * Whether the kept value has the wrong type for an operator or a function in the reader's expression. An operation behind a
- * condition does not count, and neither does a variable whose type the process tests, because both may accept the old type.
+ * Whether a value from an old form or called process has the wrong type for an operator or function in an expression that reads
+ * it. The expression may be prepared for the old type, so it is not reported if the operation is conditional or the process tests
+ * the variable with `instance of`.
  */
 function breaksOperation({ name, by, place, feel }: Need, { needs }: RunningFlow, results: Fields): boolean {
   const isTypeTested = needs.some((other) => other.name === name && other.feel?.includes('instance of'));
   if (feel === undefined || place.field || isTypeTested) return false;
-  // Each other variable of the expression may have either its kept type or its current one.
+  // The expression's other variables may come from either the old or the current version, so each gets the union of both types.
   const others = needs
     .filter((other) => other.by === by && other.place.xml === place.xml)
     .map(
@@ -178,8 +180,8 @@ function submitsField({ writes }: Need, [name = '', ...keys]: readonly string[])
 }
 
 /**
- * Finds the errors and escalations that a kept called instance throws and nothing catches. Codes that the current version also
- * throws are skipped, because an outer caller may catch them, or the incident is intended.
+ * Finds the errors and escalations that the old version of a called process can throw, and that the caller does not catch. Codes
+ * that the current version throws too are skipped, because an outer caller may catch them or the incident may be intended.
  */
 function* uncaughtEvents(
   { model }: KeptLink,

@@ -71,8 +71,9 @@ export class RunningFlow {
 }
 
 /**
- * Returns the contract as it applies to running instances. An old form submits its own fields, and an old caller passes on its
- * own variables, whatever the current contract declares.
+ * Returns the contract without the declarations that do not apply to running instances: those of user tasks with a form, and
+ * those of processes that no client starts. An older form or calling process sends its own variables, whatever the contract
+ * declares.
  * @param isStarted whether clients start the process with this ID
  */
 export function contractOfRunning(

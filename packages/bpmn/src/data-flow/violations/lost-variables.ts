@@ -1,4 +1,7 @@
-/** Finds misspelt targets that no read reveals, because the intended variable is optional or keeps an older value. */
+/**
+ * Finds variables that are written but never read, probably because their name is misspelled. The check of reads misses such a
+ * typo if the intended variable is optional or already has a value.
+ */
 import type { ContractFlow } from '../contract-flow.js';
 import type { ElementData } from '../element-data.js';
 import type { Exchanges } from '../exchanges.js';
@@ -23,8 +26,8 @@ export function* lostVariables(flow: ContractFlow, { all, byElement }: Exchanges
   for (const [name, writes] of flow.writes) {
     for (const write of used.has(name) ? [] : writes) {
       const { by, source, point } = write;
-      // An input mapping counts as read if its job is a connector's or an undeclared worker's, because the contract does not list
-      // their inputs.
+      // The target of an input mapping counts as read if the contract does not list the job's inputs, as for a connector or an
+      // undeclared worker.
       const hasReader =
         point.stage === 'input' && byElement.get(by)?.some(({ job, supplies }) => job && !supplies);
       const evidence = hasReader === true ? undefined : evidenceOf(name, write, used, flow);

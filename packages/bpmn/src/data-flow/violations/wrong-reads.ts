@@ -27,8 +27,8 @@ export function* wrongReads(flow: ContractFlow): Generator<Violation> {
       return { placed, violation: { ...problem, place, position, read, isUnproven } };
     });
     for (const same of groupBy(found, ({ placed }) => subjectOf(placed.read)).values()) {
-      // A shared form or decision may read a variable or test a value that only some of its users have, so such a read is
-      // reported only if it is wrong for all users.
+      // Several elements may share a form or decision, and each may provide only some of the variables or values that it reads.
+      // Such a read is therefore reported only if it is wrong for all of these elements.
       const isWrongForAll = new Set(same.map(({ placed }) => placed.by)).size === users.size;
       const wrong = same.filter(
         ({ violation: { kind, place } }) => isWrongForAll || (!place.field && kind !== 'impossible-option'),
@@ -169,8 +169,8 @@ function missingVariable(
 }
 
 /**
- * Whether null is harmless for a read. A form shows nothing for null, a decision rule may test for it, and a copied value is
- * checked where it is used.
+ * Whether it is harmless if a variable is null where it is read. For example, a form just shows nothing, a decision rule may test
+ * for null, and a mapping that only copies the value is checked where the copy is used.
  */
 export function toleratesNull(
   name: string,

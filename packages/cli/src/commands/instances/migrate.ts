@@ -130,7 +130,8 @@ export async function migrate(
           if (options.strict === true || !(error instanceof CommandFailure)) throw error;
         });
         if (found === undefined || accepted.openIn(found).length === 0) return;
-        // A worker can activate a recreated job at once, so a warning in the final report would come too late.
+        // Warn about missing variables before migrating. A worker can activate a recreated job at once, so the final report would
+        // be too late.
         const readsInputs = options.recreateJob !== undefined || options.updateTask !== undefined;
         if (readsInputs && options.json !== true && !asksOnTerminal(options))
           for (const line of formatMissingVariables(found.missingVariables, before))

@@ -86,7 +86,8 @@ export async function restart(
     rest,
     {
       path: '/process-instances/search',
-      // The user's search terms override these defaults. The server then explains why it cannot restart an instance.
+      // The user's search terms override the default filter. If they select an instance that cannot be restarted, the server
+      // explains why.
       filter: isSearch ? { ...endedRoots, ...selection } : selection,
       keyField: 'processInstanceKey',
       columns: INSTANCE_COLUMNS,

@@ -46,7 +46,8 @@ export async function setVariables(
 ): Promise<void> {
   const edits = new EditArguments(options);
   const key = words.length === 1 ? words.find(isInt64) : undefined;
-  // The placeholder of a masked value is allowed only for a single key, because it was copied from one instance.
+  // A value may contain the placeholder of a masked value only if a single instance is given by its key, because the placeholder
+  // stands for the stored value of that one instance.
   const variables = await (key === undefined
     ? variablesArgument(options.variables, rest)
     : jsonObjectArgument(options.variables ?? '{}', '--variables'));

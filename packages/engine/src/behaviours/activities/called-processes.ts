@@ -167,7 +167,8 @@ function continueTerminatingCaller(caller: ElementContext): void {
   const { state, batch } = processing;
   const depth = ++processing.terminatedCallDepth;
   if (state.hasLostDefinition(value)) {
-    // The caller's definition is lost, so its scopes can end only through the termination of its whole process instance.
+    // The caller's process definition is missing from the state, so its scopes cannot end one by one. Continue the termination of
+    // its whole process instance instead.
     const instance = state.instanceOf(value.processInstanceKey);
     if (isTerminating(instance)) requestTermination(processing, instance);
   } else if (depth > MAX_TERMINATED_CALL_DEPTH || (depth > 1 && !batch.hasCapacityFor(BATCH_RESERVE_BYTES))) {

@@ -30,7 +30,7 @@ export interface Caught {
 export interface UncaughtError {
   /** Every code that was checked, inner scopes first. */
   readonly availableCodes: readonly string[];
-  /** Explains why an event with a matching code was not checked, if there is one. */
+  /** If a catch event has the matching code but could not catch the error, the reason for that. */
   readonly reason: string | undefined;
 }
 
@@ -111,8 +111,9 @@ function isOpen(scope: ElementInstance): boolean {
 }
 
 /**
- * Whether the search must skip this start event, because its scope was interrupted and then continued by a modification. Such a
- * scope starts no more event sub-processes, so the throwing element would never be terminated.
+ * Whether the search must skip the start event of an event sub-process. That is so if its scope was interrupted and a
+ * modification has since made it active again. Such a scope starts no more event sub-processes, so the element that throws the
+ * error would never be terminated.
  */
 function isDisabled(event: CodedCatchEvent, scope: ElementInstance): boolean {
   const { accepting, interrupted } = scope.eventScope;

@@ -34,8 +34,9 @@ export function triggerEventSubProcess(scope: ElementContext, start: StartEvent)
 }
 
 /**
- * Activates the event sub-process that has interrupted the scope, so that the scope does not stay empty for ever. This does not
- * rely on the event trigger, because an instance that a client has activated may already have consumed it.
+ * Activates the event sub-process that has interrupted the scope, so that the scope does not stay empty forever. The sub-process
+ * is found by the scope's `interruptingElementId`, because its event trigger may already have been consumed by an instance that a
+ * client activated.
  */
 export function activateInterruptingEventSubProcess(scope: ElementContext): void {
   const { interruptingElementId } = scope.processing.state.instanceOf(scope.key);

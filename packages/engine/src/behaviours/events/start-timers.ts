@@ -22,8 +22,9 @@ interface PlannedTimer {
 }
 
 /**
- * Plans the start timers of a version that becomes the latest. If it has the same file as its predecessor, it continues the
- * predecessor's pending timers, so a finished timer does not run again. Call this before those timers are canceled.
+ * Plans the start timers of a version that becomes the latest. If its file is identical to its predecessor's, only the
+ * predecessor's pending timers are continued, so a finished timer does not run again. Call this before the predecessor's timers
+ * are canceled.
  */
 export function planStartTimers(
   state: EngineState,
@@ -88,8 +89,8 @@ function occurrenceOf(
   { definition, kept }: PlannedTimer,
   scopeKey: Key,
 ): TimerOccurrence {
-  // A parked timer is scheduled anew instead of kept, because resolving its incident would search only the previous version for
-  // it.
+  // A timer that is parked on an incident is not carried over, but scheduled anew. Resolving the incident would look for the
+  // timer only in the previous version, and so would never release it.
   if (kept !== undefined && !isParked(kept))
     return { dueDateMs: kept.dueDate, repetitions: kept.repetitions };
   const first = evaluateFirstOccurrence(processing, definition, scopeKey);

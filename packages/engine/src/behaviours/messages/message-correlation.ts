@@ -56,8 +56,8 @@ export function passMessageOn(processing: Processing, ended: MessageSubscription
   const { messageSubscriptions } = processing.state;
   const { value } = ended;
   const { messageKey, variables, offeredTo, bpmnProcessId } = value;
-  // A message without a time to live is no longer stored. Use the ended subscription's business id then, which the message may
-  // have targeted.
+  // A message without a time to live is not stored, so the business id that it targeted is unknown. Assume that it targeted the
+  // business id of the ended subscription.
   const message = processing.state.messages.table.get(messageKey)?.value;
   const { businessId } = message ?? value;
   const next = messageSubscriptions.firstWaitingOf(value, businessId, bpmnProcessId, (fingerprint) =>
@@ -75,17 +75,17 @@ export function passMessageOn(processing: Processing, ended: MessageSubscription
 }
 
 /**
- * Handles the end of a subscription like `subscriptionHasEnded`, but passes an unconsumed unbuffered message on to the next
- * instance. Such a message exists only in the subscription, whose element on another partition may have ended before it was
- * published.
+ * Like `subscriptionHasEnded`, but also passes an unconsumed message on to the next instance if that message is not buffered. An
+ * unbuffered message exists only in the subscription. It would otherwise be lost if the subscribed element, on another partition,
+ * had already ended.
  * @param ended the subscription before it ended
  */
 export function passUnbufferedMessageOn(processing: Processing, ended: MessageSubscription): void {
   const { state } = processing;
   const { processInstanceKey, messageKey } = ended.value;
   const isRemote = partitionOfKey(processInstanceKey) !== state.partitionId;
-  // A correlating subscription proves that the message is unconsumed only with the outbox. Without it, an acknowledgement may be
-  // lost.
+  // With exactly-once delivery, a subscription that is still correlating proves that its message was not consumed. Without it,
+  // the message may have been consumed and only the acknowledgement lost.
   const isUntaken = ended.correlating && state.featureLevel.has('EXACTLY_ONCE_DELIVERY');
   if (isRemote && isUntaken && !state.messages.table.has(messageKey)) passMessageOn(processing, ended);
   else subscriptionHasEnded(processing, ended);

@@ -70,8 +70,9 @@ export function evaluateIdentifier(
 }
 
 /**
- * Opens message subscriptions. If several events share a message name, the instance keeps the last subscription, but the message
- * partition keeps the first. So every command for that name describes the last event, and both sides agree (spec 11 §11.3.3).
+ * Opens message subscriptions (spec 11 §11.3.3). If several events share a message name, the instance keeps only the last
+ * subscription, while the message partition keeps the first one that it receives. To make both sides agree, every command for
+ * that name describes the last event.
  */
 export function openMessageSubscriptions(context: ElementContext, awaited: readonly AwaitedMessage[]): void {
   const subscriptions = awaited.map((each) => subscriptionOf(context, each));

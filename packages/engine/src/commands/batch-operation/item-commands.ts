@@ -129,8 +129,8 @@ function modification(
 }
 
 /**
- * Whether a sub-process around the target has several instances. If so, each moved token must stay in its own instance; otherwise
- * a token enters the single existing instance.
+ * Whether a sub-process that encloses the target element has several active instances. If so, each moved token must stay in the
+ * sub-process instance where it is now.
  */
 function hasSeveralRunsAround(state: EngineState, processInstanceKey: Key, targetId: string): boolean {
   const target = state.modelOf(state.instanceOf(processInstanceKey).value).elementsById.get(targetId);

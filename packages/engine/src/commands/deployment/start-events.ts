@@ -52,8 +52,8 @@ export function replaceStartEventSubscriptions(processing: Processing, processDe
 }
 
 /**
- * Returns the keys of the two newest versions. Older versions have no start events, because each version closes its
- * predecessor's.
+ * Returns the keys of the two newest versions. Older versions have no open start event subscriptions, because each new version
+ * closes those of its predecessor.
  */
 function versions({ state }: Processing, { bpmnProcessId, tenantId }: ValueOf<'PROCESS'>): readonly Key[] {
   return state.processVersions.get(tenantScoped(tenantId, bpmnProcessId))?.keys.slice(-2) ?? [];

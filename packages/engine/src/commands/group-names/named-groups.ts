@@ -18,7 +18,8 @@ export function changedGroup(
   const groupId = groupIdIn(entity);
   if (groupId === undefined || !state.featureLevel.has('HARDENING')) return undefined;
   const knownName = state.groupNames.nameOf(groupId);
-  // An existing group with an unknown name was stored by an older version. GROUP_NAMES PUBLISH distributes all such groups.
+  // Skip a change of a group whose name was never published, because an older version stored it. GROUP_NAMES PUBLISH distributes
+  // all such groups.
   if (entity.type === 'CONTAINER' && change !== 'CREATE' && knownName === undefined) return undefined;
   if (change === 'DELETE')
     return entity.type === 'CONTAINER' ? { key, groupId, name: '', isDeleted: true } : undefined;

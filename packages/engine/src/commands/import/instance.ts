@@ -44,7 +44,7 @@ export const importInstance = contentHandler((processing, value, hash) => {
     return processing.respond('IMPORT', 'PART_STORED', rootKey, importValue.create({}));
   }
   if (isComplete) return answer(processing, 'REJECTED', { findings: [conflictingContent(subject)] });
-  // Part 1 is always accepted: if its content differs, the incomplete hierarchy starts again.
+  // Parts must arrive in order. Part 1 is always accepted: with different content, it discards the parts received so far.
   const isNext = part === 1 || (receipt?.partCount === partCount && receipt.hashes.length === part - 1);
   if (!isNext || part > partCount) {
     const finding = importFinding('missing-part', `${subject} cannot take part ${part} of ${partCount} now.`);
@@ -109,7 +109,8 @@ function evaluateCollection(processing: Processing, key: Key, findings: Findings
         ? null
         : { type: 'MULTI_INSTANCE', value: collection.event },
   });
-  // The event is omitted if it does not fit into the batch. The body then evaluates its input collection again for each item.
+  // Store the evaluated input collection only if it fits into the batch. Without it, the multi-instance body evaluates the
+  // collection again for each item.
   if (
     batch.hasCapacityFor(
       estimateRecordSize({ valueType: 'IMPORT', value, rejectionReason: '' }) + BATCH_RESERVE_BYTES,
@@ -119,8 +120,8 @@ function evaluateCollection(processing: Processing, key: Key, findings: Findings
 }
 
 /**
- * Wakes the long polls that began before the hold, because the release would not notify them. They are rejected now, and their
- * workers poll again.
+ * Wakes the long polls that began before the import hold, because the end of the hold would not notify them. The woken polls are
+ * rejected because of the hold, and their workers poll again.
  */
 function wakeWaitingWorkers(processing: Processing, entries: readonly InstanceEntry[]): void {
   const types = entries.flatMap(({ type, value }) => (type === 'JOB' ? [value.value.type] : []));

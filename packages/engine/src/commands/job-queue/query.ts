@@ -35,8 +35,8 @@ function querySecrets(state: EngineState, query: JobQueueValue): JobQueueValue {
     // JOB COMPLETE also takes the key of a native user task, which has no secrets.
     const task = state.userTasks.native.get(query.reportedJobKey)?.value;
     if (task !== undefined) return { ...query, tenantId: task.tenantId };
-    // A missing job has ended only if this leader has issued its key. A deposed leader does not know newer jobs, and reports for
-    // those jobs must keep their variables.
+    // A job that is not in the state has ended only if this leader has issued its key. A higher key may belong to a running job
+    // that a newer leader has created, so a worker's report for that job must keep its variables.
     return { ...query, hasJobEnded: counterOfKey(query.reportedJobKey) <= state.keys.counter };
   }
   const names = secretPlacesOfJob(state, job, []).flatMap(({ references }) =>

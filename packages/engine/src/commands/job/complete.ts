@@ -51,7 +51,7 @@ export const completeJob = guarded<'JOB', Completed>({
     if (isUserTask(subject) && value.businessId !== '')
       processing.rejectAndRespond('INVALID_ARGUMENT', NO_ID_WITH_USER_TASK);
     else if (isUserTask(subject)) completeNativeUserTask(processing, subject, value.variables, '');
-    // The person who completes a job-based user task has not activated its job.
+    // A command with a job type completes a job-based user task. Its sender has not activated the job, so no lease is checked.
     else if (value.type !== '' || checkLease(processing, subject, 'complete', value))
       completeCheckedJob(processing, subject, value);
   },

@@ -67,7 +67,8 @@ function creationHandler(
     needs: (target) => [
       onProcess('CREATE_PROCESS_INSTANCE', 'earlier' in target ? target.earlier : target.value),
     ],
-    // A repeated start skips the form check. The original start passed it, and a newer process version could fail it.
+    // A start that repeats an idempotency key skips the form check. The original start passed the check, but the form of a newer
+    // process version might reject the same variables.
     checkForTaskList: (processing, target, { value }) =>
       'earlier' in target ? undefined : startRejection(processing, target, value.variables),
     process(processing, target, { value }) {

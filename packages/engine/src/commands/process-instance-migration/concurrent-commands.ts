@@ -39,7 +39,8 @@ export function hasCommandInFlight(migration: Migration, mapped: MappedInstance)
   if (isTerminating(instance)) return !waitsForCancelingListeners(state, instance);
   if (isInterruptedByInstruction(state, instance.key)) return true;
   if (!isActive(instance)) return false;
-  // An interruption or a completion condition has terminated the children, and the scope continues after their listeners.
+  // After an interruption or a met completion condition, the scope waits for the cancel listeners of its children. That is a wait
+  // state, and not a command in flight.
   const endsChildren =
     instance.interruptingElementId !== '' || instance.value.bpmnElementType === 'MULTI_INSTANCE_BODY';
   if (endsChildren && waitsForCancelingListeners(state, instance))

@@ -52,8 +52,8 @@ export function applyRemedies({ context, inputs, newJob, userTask }: ElementPlan
 }
 
 /**
- * Records the process id that the instance leaves. Each process gets a buffered message once, so later subscriptions must name
- * all ids under which the instance has run.
+ * Records the source's process id if the instance migrates to another process. A buffered message is correlated once per process
+ * id, so the instance's later subscriptions must list its former ids too, or it could get a message twice.
  */
 function noteFormerProcess(
   { processing, source, target }: Migration,

@@ -1,6 +1,6 @@
 /**
- * Compares the input mappings with which an element instance was activated to those of the target (spec 30 §8.6). The order of the
- * mappings matters only where a name comes to mean an earlier input instead of a variable, or the reverse.
+ * Compares the input mappings with which an element instance was activated to those of the migration's target (spec 30 §8.6). A
+ * different order counts only if it changes what a name refers to: an earlier input instead of a variable, or the reverse.
  */
 import { leavesOf, mappedTargetsOf, originOf, type MappedRead, type MappedTarget } from '@grevy/bpmn';
 import { isSameExpression } from '@grevy/feel/syntax';
@@ -50,7 +50,7 @@ export function inputDifferences(
     property: 'INPUT',
     remedy,
     remedyElementId: target.id,
-    // The first difference carries the stored declarations of all inputs, because all inputs share one remedy.
+    // All inputs share one remedy, so only the first difference carries the declarations to store for all of them.
     notes: index === 0 ? notes : [],
   }));
 }
@@ -88,8 +88,8 @@ function withNotes(model: readonly MappedTarget[], notes: readonly Declaration[]
 }
 
 /**
- * Returns the declarations to store so that `withNotes` can restore the kept inputs. These are the differing inputs, or all
- * inputs if their order would otherwise be lost.
+ * Returns the declarations that a migration stores so that `withNotes` can later reconstruct the element's old input mappings.
+ * Usually only the mappings that differ from the target's are needed. All are stored if their order would otherwise be lost.
  */
 function notesOf({ kept, wanted, findings }: InputComparison): readonly Declaration[] {
   if (findings.length === 0) return [];
@@ -148,8 +148,8 @@ interface Redirection {
 }
 
 /**
- * Returns the names that an input resolves differently in the target. An input such as `iban` from `iban` only copies its
- * variable, so reading one instead of the other is not a difference.
+ * Returns the names in an input's expression that refer to something else after the migration, such as an earlier input instead
+ * of a variable. A name is not reported if both have the same value, as with a mapping that only copies `iban` to `iban`.
  */
 function redirectionsOf(former: MappedTarget, input: MappedTarget): readonly Redirection[] {
   return input.reads.flatMap((after, index) => {

@@ -72,9 +72,9 @@ export class PartialInputs {
   }
 
   /**
-   * Marks a target as outdated if it has changed or depends on a change. Targets read only earlier targets, so one pass is
-   * enough.
-   * @param isForced whether the enclosing context has been overwritten by another value, so that it has no fields to keep
+   * Marks a mapping's target as outdated if its mapping has changed or it reads an outdated target. Targets read only earlier
+   * targets, so one pass is enough.
+   * @param isForced marks the target in any case, because the stored value of its enclosing context is not an object any more
    */
   #mark(target: MappedTarget, stored: JsonText | undefined, isForced = false): void {
     const { fields } = target;

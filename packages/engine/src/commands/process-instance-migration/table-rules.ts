@@ -25,7 +25,8 @@ export const MIGRATION_RULES = {
   'input-collections': 'inputCollection',
   'process-message-subscriptions': 'subscriptions',
   'message-subscriptions': 'subscriptions',
-  // A buffered message lists the processes that have received it. The start lock and later subscriptions also update that list.
+  // A buffered message lists the processes that have received it. That list is updated when the subscriptions and the start lock
+  // are migrated, and by later subscriptions.
   messages: 'subscriptions',
   timers: 'subscriptions',
   'signal-subscriptions': 'subscriptions',

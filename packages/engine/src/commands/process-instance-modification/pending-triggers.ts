@@ -54,8 +54,8 @@ export function dropUntakenTriggers(
     const triggers = scope.eventScope.triggers.filter(
       ({ targetElementId }) => targetElementId === handler.startEvent.id,
     );
-    // Find the instance's trigger by position, as triggers are in the order of their instances. A client-activated instance has
-    // no trigger.
+    // Triggers are stored in the same order as the instances that they start, so the nth waiting instance owns the nth trigger.
+    // An instance that a client has activated has no trigger.
     const own = triggers[waiting.filter((child) => child.key < key).length];
     if (own !== undefined && triggers.length > waiting.length)
       writeTriggered(contextOfInstance(root, scope), own);

@@ -18,9 +18,9 @@ import type { EngineState } from '../../state/engine-state.js';
 import { isBatchFull } from './forced-termination.js';
 
 /**
- * Skips the listeners with an incident in the instance and its called instances, and returns whether there were any. A batch
- * command continues when the batch is full. During a rolling upgrade it cannot be written, so each further cancellation skips the
- * next part.
+ * Skips the listeners that have an incident, in the instance and its called instances, and returns whether there were any. If the
+ * batch becomes full, a follow-up command skips the rest. That command is not available during a rolling upgrade, so the user
+ * then has to cancel again.
  */
 export function skipStuckListeners(processing: Processing, instance: ElementInstance): boolean {
   const { state } = processing;
@@ -46,8 +46,8 @@ export function skipStuckListeners(processing: Processing, instance: ElementInst
 }
 
 /**
- * Skips one listener. Listeners are counted by their jobs, so skipping one that never got a job also skips the element's later
- * listeners.
+ * Skips one listener. The element finds its next listener by counting the listener jobs so far. If the skipped listener never got
+ * a job, that count cannot advance, so the element's later listeners are skipped too.
  */
 function skipListener(context: ElementContext, hasJob: boolean): void {
   const { processing, key, value } = context;

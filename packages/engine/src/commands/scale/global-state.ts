@@ -123,8 +123,8 @@ function startEvents(state: EngineState): CopiedTable {
 }
 
 /**
- * Caches the ascending keys of the current copy pass. The list may have keys that were deleted since, which a new leader's list
- * lacks. No key below `endKey` is ever added.
+ * Caches the sorted keys of the entities that are being copied to a new partition. The cache cannot miss an entity, because no
+ * key below `endKey` is ever added. It may still list keys that have been deleted since.
  */
 const KEYS_OF_PASS = new WeakMap<EngineState, { readonly endKey: Key; readonly keys: readonly Key[] }>();
 

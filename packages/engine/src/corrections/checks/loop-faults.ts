@@ -1,4 +1,7 @@
-/** Rejects a plan for what it would do to the rows of a running loop (spec 13 §9.7). */
+/**
+ * Finds the reasons to reject a correction because of its effect on the input items of a running multi-instance loop (spec 13
+ * §9.7).
+ */
 import type { CorrectionReason } from '@grevy/protocol/correction-reason';
 import { isWithin } from '@grevy/protocol/variable-path';
 import { differencesOf } from '../differences.js';
@@ -21,8 +24,8 @@ export function findLoopFault({ loops }: ChangePlan): CorrectionReason | undefin
 }
 
 /**
- * Finds an edit that overwrites a masked value in a finished row of a loop while it leaves the failed row unchanged. It is
- * rejected, because the sender could not enter the masked value again.
+ * Finds an edit that overwrites a masked value in an item that a loop has already processed, while the failed item stays
+ * unchanged. Such an edit is rejected, because the sender cannot see the old value and so could not restore it.
  */
 export function findOverwrittenMask(plan: ChangePlan): CorrectionReason | undefined {
   for (const loop of plan.loops.values()) {
@@ -43,7 +46,8 @@ export function missesFailedItems(plan: ChangePlan, { body, editedRows, finished
     const at = all.findIndex(({ key }) => key === body.key);
     return at < 0 ? [] : all.slice(at + 1).flatMap(({ key }) => plan.scopes.get(key) ?? []);
   });
-  // Variables that a called process has received wholesale do not count as inputs, because no mapping names them.
+  // The local variables of a called process are skipped. They were copied from the caller without a mapping, so they do not count
+  // as inputs.
   const inputs = inside.flatMap(({ scope, own, repeatedInputs }) =>
     scope.element.elementType === 'PROCESS' ? [] : [...own, ...repeatedInputs],
   );

@@ -10,7 +10,7 @@ export interface ChangedRow {
   readonly before: Row | undefined;
   /** The row after the change, or undefined for a removed row. */
   readonly after: Row | undefined;
-  /** The parts of the row that the request reaches. */
+  /** The parts of the row that the requested edits affect. */
   readonly parts: readonly Part[];
   /**
    * Whether the row changes or an edit names it. An edit without effect counts too, so that a guess of a masked value is not
@@ -60,8 +60,8 @@ export function changedRows(
 }
 
 /**
- * Returns the new index of each row, as far as the paths of the edits determine it. Edits that replace a row with another object,
- * or that only reorder rows, determine no index.
+ * Maps each row's index before the edits to its index afterwards, where the paths of the edits make that certain. It is uncertain
+ * for a row that was replaced with another object, and if the edits only reorder the rows.
  */
 function namedSuccessors(
   before: readonly Row[],

@@ -1,4 +1,4 @@
-/** Builds the report on a plan, before any of it is written (spec 13 §9.7). */
+/** Builds the report on a planned correction of variables, before any change is written (spec 13 §9.7). */
 import { mappedTargetsOf } from '@grevy/bpmn';
 import { CAMUNDA_VARIABLE } from '@grevy/feel';
 import type {
@@ -76,8 +76,8 @@ class ReportedVariables {
   }
 
   /**
-   * Adds a variable to the report and returns a reference to its part, or undefined if the report is full.
-   * @param computed an input that is not stored
+   * Adds a variable to the report, and returns a reference to the given path within it. Returns undefined if the report is full.
+   * @param computed the variable's values, if it is the result of an input mapping and is not stored
    */
   partOf(
     scope: ElementContext,
@@ -230,7 +230,7 @@ function copiesSeenBy({
   return scopes.toReversed().flatMap((scope) => {
     const copies = new Set(inputCopiesOf(scope).map(({ name }) => name));
     const names = scope.processing.state.localVariables(scope.key).map(({ name }) => name);
-    // A repeated activation computes the copies of its step anew, so editing them has no effect.
+    // If the retry activates the failed element again, its local copies are recomputed, so editing them would have no effect.
     const isEditable = (name: string) => (scope === context ? !repeatsActivation : copies.has(name));
     const seen = names.filter((name) => !hidden.has(name) && isEditable(name));
     for (const name of names) hidden.add(name);

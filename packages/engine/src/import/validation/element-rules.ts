@@ -50,7 +50,8 @@ function nodeOf(
   const reject = (kind: FindingKind, problem: string): undefined => {
     hierarchy.report(kind, entry, problem);
   };
-  // The key must not be that of a definition either, because timers and subscriptions use one field for both kinds of owner.
+  // The key must not equal that of a process definition either, because timers and subscriptions store their owner, an element
+  // instance or a definition, in the same field.
   const isInState =
     state.elementInstances.has(key) ||
     state.processDefinitions.has(key) ||
@@ -97,7 +98,8 @@ function elementIn(
   if (found === undefined || found.elementType === 'SEQUENCE_FLOW') return undefined;
   const isInner = found.elementType === 'MULTI_INSTANCE_BODY' && bpmnElementType !== 'MULTI_INSTANCE_BODY';
   const element = isInner ? found.innerActivity : found;
-  // Versions of Zeebe record different event types, so only the two types that the engine acts on are compared.
+  // Zeebe's versions differ in the event type that they record for an element. Only TERMINATE and LINK affect execution, so only
+  // these are compared.
   const agrees = (['TERMINATE', 'LINK'] as const).every(
     (type) => (bpmnEventType === type) === (element.eventType === type),
   );
@@ -123,7 +125,8 @@ function checkProcessInstance(hierarchy: Hierarchy, node: Node, caller: Node | u
       );
     if (environment.enforcesUniqueBusinessIds !== true || value.businessId === '') return;
     const owner = subscriptionPartition(value.businessId, environment.partitionCount);
-    // From feature level 6 on, another partition may own the business id, because releasing the import claims the id from it.
+    // If another partition is responsible for the business id, the release of the import claims the id there. That needs the
+    // feature level GREVY_1_1, so report the instance at lower levels.
     if (owner !== environment.partitionId && !hierarchy.state.featureLevel.has('GREVY_1_1'))
       hierarchy.report(
         'routing-differs',

@@ -336,7 +336,10 @@ export abstract class EntityTable<K extends number | string, S extends number | 
     else this.#keepPage(page);
   }
 
-  /** Keeps the page that was last written to, even if it is empty, because the next key will most likely need it. */
+  /**
+   * Exempts the page that was last written to from being dropped when it becomes empty, because the next new key will most likely
+   * go into it.
+   */
   #keepPage(page: Page<S, V>): void {
     const kept = this.#keptPage;
     if (kept === page) return;
@@ -368,8 +371,8 @@ export abstract class EntityTable<K extends number | string, S extends number | 
   }
 
   /**
-   * Removes an empty page from the dirty list, if it was listed recently. Most pages become empty that soon, and need not be
-   * kept.
+   * Removes an empty page from the list of dirty pages. Only the end of the list is searched, because most pages become empty
+   * soon after they were listed.
    */
   #unlist(page: Page<S, V>): void {
     const pages = this.#dirtyPages[this.#generation];

@@ -31,7 +31,8 @@ export class Page<S, V extends Entity> {
   /** Whether the page stands in the table's list of dirty pages, by generation. */
   readonly listed: [boolean, boolean] = [false, false];
   /**
-   * The frozen values of slots that changed before they were encoded. `undefined` means that the slot was deleted at the freeze.
+   * The values that slots had when the running checkpoint began, for slots that have changed again before the checkpoint encoded
+   * them. `undefined` means that the slot was deleted at that time.
    */
   preserved: Map<S, V | undefined> | undefined;
   /** Whether the frozen slots have been taken for the running checkpoint. */

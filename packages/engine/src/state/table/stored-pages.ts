@@ -32,7 +32,10 @@ export class StoredPages implements IndexPart, PageStorage<number> {
   readonly hotBytes = 0;
   readonly numbers = new Set<number>();
   entityCount = 0;
-  /** The offset that is added to a page's number, which is negative for keys of lower partitions. */
+  /**
+   * The offset that is added to a page's number to get the page's key in the checkpoint. Page numbers are negative for entity
+   * keys of lower partitions.
+   */
   readonly #firstKey: number;
   readonly #pageSize: number;
   #read = NOTHING_STORED;

@@ -70,7 +70,8 @@ export class MigrationTarget {
     const keptModels = this.#open.keptAgainst(this.#linked, links).flatMap((link) => {
       const { calledProcessId, elementId, kind, id } = link;
       const misfits = this.#skipped.misfitsOf(link, state);
-      // Report a link inside a called instance only if it causes a mismatch with the migrated instance.
+      // An old form or process that is kept inside a called instance is reported only if its results do not fit the migrated
+      // instance.
       return calledProcessId !== null && misfits.length === 0
         ? []
         : { calledProcessId, elementId, kind, id, misfits };

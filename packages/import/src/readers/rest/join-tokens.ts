@@ -50,14 +50,15 @@ export async function addTokens(scope: SearchedElement, derivation: Derivation):
   }
 }
 
-/** Returns the incoming flows on which one token waits, or undefined if that cannot be determined. */
+/** Returns the join's incoming flows on which a token waits, or undefined if that cannot be determined. */
 function waitingFlows(join: FlowNode, past: Past): readonly SequenceFlow[] | undefined {
   const firings = past.own.get(join.id)?.length ?? 0;
   const arrivals = join.incoming.map((flow) => arrivalsOn(flow, past));
   if (arrivals.includes(undefined)) return undefined;
   const most = Math.max(...arrivals.map(Number));
   if (firings === 0) return most > 1 ? undefined : join.incoming.filter((_, index) => arrivals[index] === 1);
-  // An inclusive join does not wait for all flows, so only its first firing is known to have taken every token.
+  // Decide whether the join has consumed all tokens. An inclusive join fires with a varying number of tokens, so that is certain
+  // only if no flow was taken more than once.
   const isEmpty =
     join.elementType === 'PARALLEL_GATEWAY' ? arrivals.every((count) => count === firings) : most === 1;
   return isEmpty && !hasLateArrival(join, past) ? [] : undefined;

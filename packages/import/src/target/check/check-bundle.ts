@@ -19,11 +19,16 @@ import { findingsOfPlan, findingsOfState, findingsOfStores, findingsOfTenants } 
 
 export interface CheckOptions {
   readonly nowMs: number;
-  /** The kinds of derived findings that do not stop the import. */
+  /**
+   * The kinds of findings that the user accepts, so that they do not stop the import. Only findings with the verdict `derived`
+   * can be accepted.
+   */
   readonly accept?: readonly string[] | undefined;
   /** Keys of process instances, resources and messages that are left out. */
   readonly skip?: ReadonlySet<Key> | undefined;
-  /** How many process instances run in the source, including called ones, as counted elsewhere. */
+  /**
+   * The number of running process instances in the source, including called ones, as the user gave it with `--running-instances`.
+   */
   readonly runningInstances?: number | undefined;
   readonly onProgress?: OnProgress | undefined;
 }
@@ -88,8 +93,8 @@ class BundleCheck {
     clusterVariables: readonly BundleLists['clusterVariables'][],
   ) {
     const { partitions, routingPartitionCount } = bundle.source;
-    // A server with too few partitions causes one finding, so the dry run uses the source's count instead of rejecting each
-    // instance.
+    // If the server has too few partitions, that is reported once. The dry run then uses the source's partition count, so that it
+    // does not reject every instance for the same reason.
     const fits = state !== undefined && state.status.partitions.length >= partitions.length;
     this.#dryRun = startImportDryRun({
       ...state?.status,
@@ -209,7 +214,8 @@ class BundleCheck {
   }
 
   /**
-   * Returns the findings about the source. An instance count given for this check replaces the reader's findings about the count.
+   * Returns the findings about the source. If the user has given the number of running instances for this check, it is compared
+   * with the bundle, and the reader's own findings about that number are dropped.
    */
   #sourceFindings(): readonly Finding[] {
     const { findings } = this.bundle.source;

@@ -15,7 +15,7 @@ export interface AuditRule<V extends ValueType> {
   /** The operation of each command that is audited. */
   readonly operations: { readonly [Intent in CommandIntentOf<V>]?: AuditedOperation };
   readonly entityType: AuditedEntity;
-  /** The kind of the entity, for entities that have no type in the published API. */
+  /** A more specific kind than `entityType`, for entities that have no type of their own in the published API. */
   readonly kind?: AuditedKind;
   /** Whether the command is audited, which is the default. The copies of a command that other partitions get are not audited. */
   readonly isAudited?: (command: RecordOf<V>) => boolean;
@@ -25,8 +25,8 @@ export interface AuditRule<V extends ValueType> {
    */
   readonly isRoutine?: (command: RecordOf<V>) => boolean;
   /**
-   * If set, the entry is completed by the event of the command's own value type, which names the created entity. Other entries
-   * are completed by the first record that follows from their command.
+   * If set, the audit entry waits for the event of the command's own value type, because only that event names the created
+   * entity. By default, the first record that results from the command completes the entry.
    */
   readonly awaitsOwnEvent?: true;
 }

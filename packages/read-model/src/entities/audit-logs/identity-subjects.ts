@@ -62,8 +62,8 @@ export function entityKeyOfId(id: string): number | string | null {
 }
 
 /**
- * Converts an entity key or id to its stored form. An id that looks like a key is stored as that key, because a filter does not
- * say which of the two it names.
+ * Converts an entity key or id to its stored form. An id that looks like a key is stored as a number like a key, because a search
+ * filter does not say whether its value is a key or an id.
  */
 export function storedEntityKey(text: string): number | string {
   const key = keyFromText(text);

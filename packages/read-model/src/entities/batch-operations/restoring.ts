@@ -1,6 +1,6 @@
 /**
- * Restores the batch operations of a partition. The outcomes of items in a gap are unknown, and so is the end of an operation that
- * has ended there. Those rows are removed, because any state would be a guess.
+ * Restores the batch operations of a partition after a gap in the history. It is unknown how an item or an operation ended during
+ * the gap, so such rows are removed instead of getting a guessed state.
  */
 import type { Restoration } from '../../restoring/restoration.js';
 import type { Restoring } from '../../restoring/restoring.js';

@@ -7,8 +7,8 @@ import { ACTIVE } from '../../storage/states.js';
 import { IS_OPEN_JOB } from '../jobs/row.js';
 
 /**
- * Selects the roots of hierarchies with a stopped loop. Its incident has the type UNKNOWN, and pauses the tokens of the whole
- * hierarchy between two elements (ADR 266).
+ * Selects the root instances of the call hierarchies in which the engine has stopped a loop. Such a hierarchy has an incident of
+ * type UNKNOWN, and all its tokens are paused between two elements (ADR 266).
  */
 const STOPPED_ROOTS = `SELECT coalesce(o.root, o.key) FROM incidents n INDEXED BY activeIncidents
   CROSS JOIN processInstances o ON o.key = n.instance WHERE n.state = ${ACTIVE} AND errorType = ${ERROR_TYPES.indexOf('UNKNOWN')}`;

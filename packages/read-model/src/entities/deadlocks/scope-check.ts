@@ -42,7 +42,8 @@ export class ScopeCheck {
     const nodes = this.#nodesOf(definition);
     const flows = [...waitingTokens(tokens).keys()];
     const nodesAt = (ids: readonly number[]) => ids.flatMap((id) => nodes.get(id) ?? []);
-    // While a large migration is applied in parts, some elements belong to another definition. No deadlock is reported then.
+    // Report no deadlock if an element is not in this definition's graph. That happens while a large migration is applied in
+    // parts.
     const joinsWith = (active: readonly number[]) =>
       [...flows, ...active].every((id) => nodes.get(id) !== undefined)
         ? deadlockedJoins(nodesAt(flows), nodesAt(active))

@@ -25,7 +25,10 @@ export interface DocumentReferenceRow {
   readonly isErased: number;
 }
 
-/** The value of `document` that stands for all documents whose metadata name the holder as their process instance. */
+/**
+ * A special value of `document`. It stands for all documents that were uploaded for the row's process instance, according to
+ * their metadata.
+ */
 export const UPLOADED_FOR_HOLDER = '';
 
 /** The position up to which `documentReferences` is complete. */

@@ -72,8 +72,8 @@ export function projectHierarchy(
 }
 
 /**
- * Projects an imported element instance. Its rows look like those of an instance that began before the kept history, as after a
- * gap.
+ * Writes the rows of an imported element instance. They look like the rows of an instance whose beginning is missing from the
+ * history.
  */
 function projectElement(rows: ImportedRows, entry: ImportedElementInstance): void {
   const { tables } = rows;

@@ -1,4 +1,7 @@
-/** A note is removed with its process instance. The sender of a signal belongs to no instance, and expires by itself. */
+/**
+ * Retention rules: a note is removed with its process instance. The row for the sender of a signal belongs to no instance, so it
+ * expires by age.
+ */
 import { PART_OF_INSTANCE, partitionOf, type TableRules } from '../../retention/table-rule.js';
 import type { InstanceNoteTables } from './row.js';
 

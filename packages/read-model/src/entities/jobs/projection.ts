@@ -186,7 +186,8 @@ function createJob(tables: Tables, { key, value, timestamp }: ProjectedEvent<'JO
 }
 
 /**
- * Returns the element id of a job or an incident. After an uncaught error, the record has a placeholder, so the id is looked up.
+ * Returns the element id of a job or an incident. After an uncaught BPMN error, the record has the placeholder
+ * `NO_CATCH_EVENT_FOUND` instead, so the id is looked up through the element instance.
  */
 export function elementIdOf(
   tables: Tables,

@@ -1,7 +1,7 @@
 /**
- * A message belongs to no instance, so nothing says whether its correlation key repeats a masked variable. The key and the id of a
- * message are therefore shown only if the message has reached or nearly reached an instance that masks neither. A key that the
- * caller has typed is shown too.
+ * Masks the correlation keys and ids of messages. A message belongs to no instance, so it is unknown whether they repeat a masked
+ * variable. They are shown only if the message matched or almost matched a subscription of an instance in which neither is
+ * masked. A key that the caller has typed is shown too.
  */
 import type { ListedMessage, MessageOverview } from '@grevy/api';
 import type { NearMiss, Subscription } from '@grevy/api/near-misses';

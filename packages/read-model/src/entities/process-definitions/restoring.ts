@@ -20,8 +20,8 @@ export const PROCESS_DEFINITION_RESTORING: Restoring<ProcessDefinitionTables> = 
     elements: { kind: 'numbered', id: 'id', uniqueKey: ['definition', 'elementId'] },
     inboundElements: HISTORY,
   },
-  // Take element names and types from the older file. For a definition that was deleted in a gap, the current file has only the
-  // ids.
+  // Take element names and types from the older file. If a definition was deleted during a gap in the history, the current file
+  // has only the ids of its elements.
   completeRows: (database) =>
     database.exec(`
       UPDATE main.elements AS n SET name = o.name, type = o.type, source = o.source, target = o.target

@@ -29,8 +29,8 @@ import {
 const COMPLETE_SINCE = `(SELECT completeSinceMs FROM partitions WHERE id = processInstances.key / ${2 ** 45})`;
 
 /**
- * Returns an element id field that searches only one definition, if the filters ask for active elements of that definition. It
- * does not apply to ended elements, which may belong to the definition from before a migration.
+ * If the filters ask for active elements of one definition, returns a variant of the element id field that searches only that
+ * definition's elements. This is not possible for ended elements, which may belong to another definition from before a migration.
  */
 function elementIdWithinDefinition(filters: readonly Filter[]): Field | undefined {
   const valueOf = (name: string) =>

@@ -22,7 +22,10 @@ import { assignBusinessId, instanceOf, keepStarter } from './projection.js';
 import type { ProcessInstanceTables } from './row.js';
 import { applySuspension } from './suspension.js';
 
-/** Restores the invariant of `start-order.ts`. */
+/**
+ * Recomputes `startsBackMs` for each partition: the largest amount by which an instance's start time lies before that of an
+ * instance with a lower key (see `start-order.ts`).
+ */
 const START_ORDER = `UPDATE main.partitions SET startsBackMs = coalesce((
   SELECT max(latestMs - startedMs) FROM (
     SELECT startedMs, max(startedMs) OVER (ORDER BY key) AS latestMs FROM main.processInstances
@@ -110,7 +113,7 @@ function restoreInstance(restoration: Restoration, element: RunningElement): voi
   if (row.businessId === null) assignBusinessId(tables, row, element.value);
   if (row.startedMs !== 0) return;
   changeInstance(tables, row, { startedMs: element.startedMs });
-  // The start is a fixed column, which is written only with the whole row.
+  // Updates do not write the start time column, so the whole row is written again.
   tables.processInstances.put(row);
   keepStarter(tables, row, element.value.startedBy);
 }

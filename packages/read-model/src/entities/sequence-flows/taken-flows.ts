@@ -6,8 +6,8 @@ import type { Database, Statement } from '../../storage/sqlite.js';
 import type { TakenFlowRow } from './row.js';
 
 /**
- * The lowest `since` of imported flows. Their values are negative, which sorts them before local flows and marks them as
- * imported.
+ * The lowest `since` position for flows that were taken before an import. All such positions are negative, which marks the flows
+ * as imported and sorts them before the flows taken in Grevy.
  */
 const FIRST_PAST_POSITION = -(2 ** 32);
 

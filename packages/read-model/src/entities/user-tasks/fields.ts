@@ -82,8 +82,8 @@ export const USER_TASK_FIELDS = searchableOf('user-tasks', {
     tags: json(ofInstance('tags'), []),
   },
   hidden: {
-    // These fields make SQLite use the index of due dates. With `dueDate` and `userTaskKey`, it would read all open tasks or a
-    // range of keys.
+    // Variants of `dueDate` and `userTaskKey` that make SQLite use the index of due dates. With the ordinary fields, SQLite would
+    // scan all open tasks or a range of keys.
     indexedDueMs: integer(`coalesce(dueMs, ${NO_DATE_MS})`),
     unindexedKey: key('+key'),
   },

@@ -1,6 +1,6 @@
 /**
- * Names the cases of the process instances or user tasks that a filter selects, and keeps those with certain words (ADR 189). No
- * index finds a part of a name, so the query reads the rows in the order of its sort, and stops at a limit.
+ * Computes the case names of the process instances or user tasks that a filter selects, and returns those that contain the
+ * searched words (ADR 189). No index can find a part of a name, so the query scans the rows in sort order, up to a limit.
  */
 import type { ValueMatch } from '@grevy/api';
 import { containsWords } from '@grevy/api/search';
@@ -27,7 +27,10 @@ export interface CasesQuery {
   readonly sort: readonly SortField[];
   /** Words that the name must contain. For a user task they may also be in its own name or in that of its process. */
   readonly text: string;
-  /** Searches the words in all values of process instances, in the order of `casesByValue`, and does not name the cases. */
+  /**
+   * Whether the words are searched in all values of the process instances instead of in their names. `casesByValue` then
+   * determines the order, and the results have no case names.
+   */
   readonly isInValues?: boolean;
   readonly limit: number;
   /** The maximum number of rows that are read. It cannot exceed `MAX_SEARCHED_CASES`. */
@@ -69,7 +72,8 @@ export const CASES: QueryDefinition<CasesQuery, Cases> = {
       }),
     };
   },
-  // The masks apply before words are matched. Otherwise `isComplete` would reveal that many hidden values contain a word.
+  // Masked values are excluded before the search instead of afterwards. Otherwise `isComplete` could reveal that hidden values
+  // contain the searched word.
   maskQuery: async (query, masking) => ({
     ...query,
     filter: await maskedFilter(query.kind, query.filter, masking),
@@ -109,8 +113,9 @@ export function cases(database: Database, query: CasesQuery, access: Access): Ca
 }
 
 /**
- * Returns a function that reads the roots of called instances. A reader of a task may see the name of its case, because clerks
- * have no permission on instances. A reader of a called instance also needs the permission for the root.
+ * Returns a function that reads the root instances of rows, which give the cases their names. For a user task, no further
+ * permission is needed, because clerks have no permissions on instances. For a called instance, the caller must be permitted to
+ * read the root.
  */
 function rootReader(
   database: Database,

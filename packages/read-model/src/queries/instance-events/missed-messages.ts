@@ -1,6 +1,7 @@
 /**
- * Finds the messages that had exactly the name, key and tenant for which a case waited, but arrived at the wrong time. The case's
- * readers need no permission on messages for this, because they learn only the time and the sender.
+ * Finds the messages that had exactly the name, correlation key and tenant for which a case waited, but arrived at the wrong
+ * time. A user who may read the case needs no permission on messages for this, because the result shows only their time and
+ * sender.
  */
 import type { Actor } from '@grevy/api';
 import { describeNearMiss, nearMisses, type SentMessage, type Subscription } from '@grevy/api/near-misses';
@@ -53,7 +54,10 @@ const MESSAGES = `
 
 const WRONG_MOMENTS: ReadonlySet<string> = new Set(['EXPIRED_BEFORE', 'EXPIRED_SUSPENDED', 'SENT_AFTER']);
 
-/** This query is a step of `instance-events`, which masks its own result. A caller with masks who runs it directly gets nothing. */
+/**
+ * An internal step of the query `instance-events`, which masks the combined result. This query cannot mask its own result, so it
+ * returns nothing if a caller with masked variables runs it directly.
+ */
 export const MISSED_MESSAGES: QueryDefinition<MissedMessagesQuery, readonly MissedMessage[]> = {
   permission: READ_INSTANCES,
   run: missedMessages,
@@ -120,8 +124,8 @@ function missOf(
   const misses = nearMisses([message], subscriptions).filter(({ reasons }) =>
     reasons.every((reason) => WRONG_MOMENTS.has(reason)),
   );
-  // The message is attributed to the next subscription after it. If there is none and another instance has received the message,
-  // it was meant for that instance.
+  // Attribute the message to the first subscription that opened after it. If it came after all subscriptions, attribute it to the
+  // last one, unless another instance has received it and so was its real addressee.
   const isLate = misses[0]?.reasons[0] === 'SENT_AFTER';
   const miss = isLate ? misses.at(-1) : misses[0];
   if (miss === undefined || (isLate && message.receivers.length > 0)) return undefined;

@@ -127,7 +127,8 @@ function ofPeriod(
   nowMs: number,
 ): ElementTimes {
   const selectStarted = database.prepare<{ keys: string | null }>(STARTED_IN_HOUR);
-  // The sample takes the instances from the middle of an hour, because scheduled instances start at its beginning.
+  // Sample the instances from the middle of each hour. Scheduled instances start on the hour, and would otherwise dominate the
+  // sample.
   const { total, instances } = sampleOf(
     hourlyCountsOf(database, versions, period, `measure = ${Measure.STARTED}`),
     ({ definition, hour, n }, size) =>

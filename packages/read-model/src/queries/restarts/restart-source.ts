@@ -81,8 +81,8 @@ const END_OF_EVENT_VARIABLES = `
   WHERE changedMs = ?`;
 
 /**
- * Selects a running instance that a message with the source's correlation key has started. Such an instance can have started only
- * after the source ended.
+ * Selects a running instance that was started by a message with the same correlation key as the source. The source held the lock
+ * on that key, so only instances that started after its end are searched.
  */
 const MESSAGE_LOCK = `
   SELECT (
@@ -121,7 +121,8 @@ function readSource(database: Database, row: SourceRow, from: RestartPoint): Res
   const firstElement = firstElementOf(database, key);
   const [businessId, tags] = [row.businessId ?? '', JSON.parse(row.tags ?? '[]') as readonly string[]];
   const eventVariables = from === 'BEGINNING' ? (firstElement?.variables ?? []) : [];
-  // The variables of loops are left out, because a loop that runs again gets none of them.
+  // Collect the variables that the new instance certainly gets. Those of loops are left out, because a restarted loop begins
+  // without them.
   const certain = [
     firstVariables,
     eventVariables,

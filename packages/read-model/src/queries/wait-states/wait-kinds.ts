@@ -16,7 +16,7 @@ export interface WaitKind {
   /** The table of this kind. It must have the columns `key` and `elementInstance`. */
   readonly table: string;
   readonly hasInstanceColumn: boolean;
-  /** The condition for the rows `s` that an element waits for. */
+  /** The SQL condition under which a row of the table, with the alias `s`, is something that its element still waits for. */
   readonly isAwaited: string;
   detailsOf(database: Database, key: number): Row;
 }

@@ -24,7 +24,10 @@ export function terminatedUnseen(nowMs: number): string {
   return `state = ${TERMINATED}, isOutcomeUnknown = 1, endedMs = ${nowMs}, ${UNTIL_NOW}, incidents = 0, tokens = NULL`;
 }
 
-/** Selects the keys of the process or element instances whose outcome only the older file knows. */
+/**
+ * Selects the keys of the process or element instances whose outcome is unknown in the current file, but recorded in the older
+ * file.
+ */
 export function guessedKeys(table: 'processInstances' | 'elementInstances'): string {
   return `SELECT key FROM main.${table} n JOIN older.${table} o USING (key)
     WHERE n.isOutcomeUnknown AND NOT o.isOutcomeUnknown AND o.state <> ${ACTIVE}`;
@@ -47,8 +50,8 @@ export function updateFromOlder(database: Database, table: string, changes: stri
 export const LACKS_START = 'n.since = 0 AND o.since > 0';
 
 /**
- * Replaces the placeholder that the record of an uncaught error has instead of an element id. The placeholder was stored if the
- * element instance had begun in the gap.
+ * Sets the real element of the rows that have the placeholder `NO_CATCH_EVENT_FOUND`. The record of an uncaught error has this
+ * placeholder, and it could not be resolved if the element instance had begun during the gap in the history.
  * @returns the keys of the changed rows
  */
 export function nameUnknownElements(

@@ -31,7 +31,7 @@ export const BATCH_COUNT_OPERATIONS = COUNTS.map(([name, type, summary]) =>
     summary,
     writes: false,
     permission: perResource(ITEM_PERMISSIONS[type]),
-    // A viewer may count, because the permission only selects which instances are counted.
+    // A viewer may call this, because nothing is changed. The permission above only determines which instances are counted.
     leastRole: 'viewer',
     body: jsonBody(processInstanceBatchOperationRequest),
     response: ok(object({ count: int64 })),

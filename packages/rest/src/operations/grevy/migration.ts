@@ -41,7 +41,7 @@ export const MIGRATION_OPERATIONS = [
         fingerprint: body.fingerprint ?? '',
       });
       const result = migrationResultOf(path.processInstanceKey, changes, call);
-      // An older client that knows only about changed events may rely on a 204 when there are none.
+      // A request without `recreateJobElementIds` may come from an older client, which expects a 204 unless events have changed.
       const reported =
         body.recreateJobElementIds === undefined
           ? result.changedEvents

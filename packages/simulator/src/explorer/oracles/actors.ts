@@ -44,8 +44,8 @@ class ActorCheck {
   readonly #completers = new Map<Key, Person>();
   readonly #completions: Completion[] = [];
   /**
-   * The process instances whose completions are not checked, because a migration may have renamed their tasks or found
-   * completions unrecorded.
+   * The migrated process instances, whose completions are not checked. A migration may have renamed their tasks, and the old
+   * version may not have recorded who completed a task.
    */
   readonly #unjudged = new Set<Key>();
   #lastElementEvent: RecordOf<'PROCESS_INSTANCE'> | undefined;

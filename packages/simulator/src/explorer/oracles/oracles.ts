@@ -51,8 +51,8 @@ export const ORACLES: readonly CreateOracle[] = [
 ];
 
 /**
- * The oracles for scenarios with round trips, which omit the expensive ones. The dead-end oracle cancels the instances in both
- * the source and the imported copy.
+ * The oracles for scenarios that export the instances and import them into another installation. The expensive oracles are left
+ * out. The dead-end oracle cancels the instances in both installations.
  */
 export const ROUND_TRIP_ORACLES: readonly CreateOracle[] = [errorsOracle, deadEndsOracle];
 

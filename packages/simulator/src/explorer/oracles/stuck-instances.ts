@@ -127,8 +127,8 @@ function servicesOf(product: Product): readonly Service[] {
 }
 
 /**
- * Returns the instances that wait for nothing. Waiting for a resumption, in a stopped loop, or for a client to activate an ad-hoc
- * element also counts as waiting.
+ * Returns the running instances that have no wait state. An instance is not stuck if it is suspended, is paused in a stopped
+ * loop, or waits for a client to activate an ad-hoc element.
  */
 function stuckInstances(product: Product): readonly Key[] {
   const owners = new Set([

@@ -13,7 +13,7 @@ export function withWrongKey({ dice, keys }: Situation, request: Request): Reque
   if (match === undefined || right === undefined) return request;
   const isWrong = dice.oneOf<(other: KnownKey) => boolean>([
     ({ kind, last }) => kind === right.kind && ENDINGS.test(last.intent),
-    // A foreign key belongs to another instance, and often to another process or tenant.
+    // Choose the key of another entity of the same kind, which often belongs to another instance, process or tenant.
     ({ kind, key }) => kind === right.kind && key !== right.key,
     ({ kind }) => kind !== right.kind,
     ({ kind, last }) =>

@@ -45,7 +45,8 @@ const WITHOUT_EFFECT: ReadonlySet<string> = new Set([
     (intent) => `JOB ${intent}`,
   ),
   ...['CREATED', 'DELETED'].map((intent) => `PROCESS_MESSAGE_SUBSCRIPTION ${intent}`),
-  // Exporters do not get this event either. The preceding update has already set the value that expressions see.
+  // Exporters do not get this event. A replay does not need it, because the preceding update has already set the value that
+  // expressions see.
   'VARIABLE DELETED',
 ]);
 
@@ -85,7 +86,8 @@ export function batchesOf(events: readonly AnyRecord[]): readonly RecordedBatch[
   let firstFollowUp = Infinity;
   for (const group of groups.toReversed()) {
     const last = group.filter((event) => isWrittenLast(event, group) && !taskUpdates.has(event.key));
-    // All variable document events move to the front, because a correction updates several scopes in one batch.
+    // Move the input that the engine wrote last to the front of the batch. A correction updates several scopes in one batch, so
+    // all variable document events move too.
     const late = last.filter((event, index) => index === 0 || event.valueType === 'VARIABLE_DOCUMENT');
     const [first = group[0], ...others] = new Set([...late, ...group]);
     const ordered = [first, ...others] as const;
@@ -143,8 +145,8 @@ function inputsOf(
       // For a job-based user task, these events are inputs themselves, because it has no listeners and each change writes only
       // one event.
       (jobKeys.has(event.key) && /^USER_TASK (ASSIGNED|UPDATED)$/.test(kindOf(event))) ||
-      // A resolution can be an input even after other inputs, because a batch operation updates a job's retries and resolves its
-      // incident in one batch.
+      // Resolving an incident counts as an input even if other inputs precede it in the batch, because a batch operation updates
+      // a job's retries and resolves its incident in one batch.
       (kindOf(event) === 'INCIDENT RESOLVED' && late.length === 0 && inputs.size === index) ||
       (index === 0 && (LEADING_INPUTS.has(kindOf(event)) || isCancellation(event)));
     if (isInput) inputs.add(event);

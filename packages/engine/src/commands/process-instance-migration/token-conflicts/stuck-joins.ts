@@ -4,8 +4,9 @@ import { type Marking, type ScopeTokens, waitsAtJoin } from './scope-tokens.js';
 import { closure, forkedFlowsOf, type TokenNode } from './token-node.js';
 
 /**
- * Returns the incoming flows of joins that no token can reach. A model may leave tokens at a join on purpose, for example on the
- * way to a terminate end event. So a join that is also stuck in the source counts only if it is certainly deadlocked.
+ * Returns the incoming flows of joins that no token could reach after the migration. A model may leave tokens at a join on
+ * purpose, for example if a terminate end event removes them later. So a join that is already stuck in the source process counts
+ * only if it is certainly deadlocked.
  * @param targetIdOf maps a source id to its target id
  */
 export function starvedFlows(
@@ -21,7 +22,7 @@ export function starvedFlows(
         (each) => each.join === join,
       ),
   );
-  // Flows after another stuck join are not reported, because they get their token once that join fires.
+  // A flow downstream of another stuck join is not reported, because it would get its token once that join fires.
   const behind = closure(
     stuck.map(({ join }) => join),
     'later',

@@ -69,7 +69,7 @@ export const EFFECT_RULES: { readonly [V in ValueType]?: Rules<V> } = {
   JOB: {
     // A job-based user task may be completed with either permission: a worker's on the process, or a person's on the task.
     COMPLETED: (event, context) => updatesItsProcess(event, context) || onTask('COMPLETE')(event, context),
-    // A job result for a suspended instance is rejected and yields the job, so the rule is the same as for a completion.
+    // Completing a job of a suspended instance is rejected and yields the job, so YIELDED needs the same permission as COMPLETED.
     YIELDED: (event, context) => updatesItsProcess(event, context) || onTask('COMPLETE')(event, context),
     FAILED: updatesItsProcess,
     ERROR_THROWN: updatesItsProcess,
@@ -283,7 +283,8 @@ function createsBatch({ value }: RecordOf<'BATCH_OPERATION_CREATION'>, context: 
     .filter(({ messageType }) => !value.isErasure || messageType === 'NONE');
   // Deleting a resource's history uses the same operation type, but has its own permission.
   const kinds = type.startsWith('DELETE') ? [type, type.replace('INSTANCE', 'DEFINITION')] : [type];
-  // A target that is not a process of the caller's tenants needs no permission, because every item will fail.
+  // A migration's target needs a permission only if it is a process in one of the caller's tenants. With any other target, every
+  // item fails anyway.
   const targetProcess = context.entities.get(target);
   const hasTarget = targetProcess?.kind === 'process' && context.rights.hasTenant(targetProcess.tenantId);
   const needsReading = filtersByBusinessData(context.fields) && type !== 'DELETE_DECISION_INSTANCE';

@@ -1,4 +1,7 @@
-/** The effects of the commands that change identity data through events of other value types. */
+/**
+ * The access rules for commands that change identity data indirectly, such as granting a ready role, which creates
+ * authorizations.
+ */
 import type { AnyRecord, RecordOf } from '@grevy/protocol';
 import type { Rights } from './rights.js';
 

@@ -131,8 +131,8 @@ class CorrectedCase {
   }
 
   /**
-   * Generates random edits. A path that the step reads may omit its scope, while any other path names the root instance as its
-   * scope.
+   * Generates random edits. An edit names the root instance as its scope, but may omit the scope if the failed step reads the
+   * edited path.
    */
   #drawEdits(fields: readonly Item[], scopeKey: string): readonly Edit[] {
     const { dice } = this;
@@ -145,7 +145,8 @@ class CorrectedCase {
       dice.times(1, 3, () => (dice.chance(0.7) ? dice.anyOf(read) : undefined) ?? dice.oneOf(PATHS)),
     );
     return [...paths].map((path) => {
-      // A price may become equal to the other row's price, which the engine must not mistake for a moved row.
+      // The new price may equal the price in the other row. This tests that the engine does not mistake such an edit for a
+      // reordering of the rows.
       const value = path.endsWith('price') ? dice.oneOf([10, 20, 30]) : dice.oneOf(['right', '030', 'Ulm']);
       const isRemoved = path !== 'customer.bic' && !path.endsWith('price') && dice.chance(0.15);
       const hasScope = !read.includes(path) || dice.chance(0.5);

@@ -69,7 +69,10 @@ export const hasValues: Condition = (instance, operand) =>
     });
   });
 
-/** Whether a variable has the path, or an empty list along it, but none of the values at the path equals the operand. */
+/**
+ * Whether a variable matches `$neq` or `$notIn` at a path. The path must exist or run into an empty list, and no value at the
+ * path may equal the operand.
+ */
 function lacksValue(variable: Item, path: string, operand: Json): boolean {
   const found = valuesOfPath(variable, path);
   const steps = path.split('.');

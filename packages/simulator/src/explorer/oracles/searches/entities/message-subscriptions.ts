@@ -11,8 +11,8 @@ type ElementEvent = RecordOf<'PROCESS_MESSAGE_SUBSCRIPTION'>;
 type StartEvent = RecordOf<'MESSAGE_START_EVENT_SUBSCRIPTION'>;
 
 /**
- * Returns a condition that ignores the copies of a start event's subscription on other partitions, because a filter on this field
- * finds it only once.
+ * Returns a filter condition on a field. Every partition has a copy of a start event's subscription, but a search by this field
+ * returns the subscription only once, so the condition ignores the copies.
  */
 const withoutCopies =
   (field: string): Condition =>
