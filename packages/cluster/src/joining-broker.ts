@@ -24,7 +24,10 @@ export interface JoiningBroker {
    * `Cluster.bootstrap`.
    */
   readonly bringsData?: boolean;
-  /** The restore that a single broker's data came from, when that data is shared with gateways or brought into a cluster. */
+  /**
+   * Set if a single broker's data was restored from a backup. It identifies that restore when the broker serves standalone
+   * gateways or is converted into a cluster.
+   */
   readonly restore?: Restore | undefined;
   /** Called after the broker's admission, before the broker uses any stream. */
   readonly prepare?: (cluster: Cluster) => Promise<void>;

@@ -32,8 +32,8 @@ export const MAX_CHECKED_FORM_CHARACTERS = 200_000;
 export const FORM_UPDATE_STEPS = 20 * FORM_CHECK_STEPS.total;
 
 /**
- * An edited row with masked values is identified by its unchanged fields, but only if at most this many rows share the rarest of
- * these fields.
+ * To restore the masked values in an edited list item, the item is matched with its stored version by its unchanged fields. The
+ * match is given up if each of these fields occurs in more than this many items.
  */
 export const MAX_COMPARED_ROWS = 1_000;
 

@@ -123,8 +123,8 @@ export function noReadModel(): GrpcError {
 }
 
 /**
- * The error for a job report whose secrets cannot be masked. It names no secret, because the caller's permission has not been
- * checked yet.
+ * The error for a worker's report on a job if the gateway cannot read the job's secrets, and so cannot mask them in the report.
+ * It names no secret, because the caller's permission has not been checked yet.
  */
 export function secretOfJobUnreadable(): GrpcError {
   return unavailable(

@@ -57,7 +57,8 @@ export const MAX_USELESS_FRAMES = 10_000;
 export const USELESS_FRAMES_PERIOD_MS = 10_000;
 
 /**
- * The maximum number of CONTINUATION frames per header block. The largest block needs half as many; `node:http2` also allows 8.
+ * The maximum number of CONTINUATION frames per header block, the same as in `node:http2`. The largest accepted header block fits
+ * into half as many.
  */
 export const MAX_CONTINUATIONS = 8;
 

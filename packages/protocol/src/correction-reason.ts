@@ -62,7 +62,8 @@ export type CorrectionObstacle = { readonly stepId: string } & (
   | { readonly kind: 'OUTDATED_COPIES'; readonly copies: readonly OutdatedCopy[] }
   | { readonly kind: 'DROPPED_FIELD'; readonly name: string; readonly variable: string }
   | { readonly kind: 'RECOMPUTED_COPY'; readonly name: string; readonly sources: readonly string[] }
-  // A loop would keep its old items. A leader of 1.6 does not report `rows`.
+  // A running multi-instance loop would continue with its old items. `rows` is missing if the partition's leader runs version
+  // 1.6.
   | { readonly kind: 'KEPT_LOOP_ITEM'; readonly name: string; readonly rows?: readonly NamedRows[] }
   | { readonly kind: 'MASKED_ROW'; readonly rows: NamedRows }
   | {

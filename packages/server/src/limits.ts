@@ -3,7 +3,7 @@
 /** The maximum number of loggers that have their own level. */
 export const MAX_CONFIGURED_LOGGERS = 1_000;
 
-/** Incidents that the log names one by one in a period; the others are counted. */
+/** The maximum number of incidents that the server's log lists in one period. Further ones are only counted. */
 export const INCIDENT_LINES_PER_PERIOD = 10;
 export const INCIDENT_LOG_PERIOD_MS = 60_000;
 
@@ -20,7 +20,8 @@ export const READ_MODEL_PIECE_BYTES = 1024 * 1024;
 export const READ_MODEL_SYNC_BYTES = 16 * READ_MODEL_PIECE_BYTES;
 
 /**
- * The minimum time for which a piece is requested again while its broker is unreachable. After that, another replica is tried.
+ * The minimum time for which a replica retries fetching a piece of a read model from an unreachable broker. After that, it tries
+ * another broker.
  */
 export const READ_MODEL_PIECE_RETRY_MS = 10_000;
 
@@ -36,7 +37,7 @@ export const READ_MODEL_NO_SPACE_RETRY_MS = 60_000;
 /** Merging an older history takes this multiple of its size: for its copy, the write-ahead log and the growth of the file. */
 export const HISTORY_MERGE_SPACE_FACTOR = 3;
 
-/** The memory for the entities of the engine's state while they fill a gap in the history. */
+/** The memory budget of the temporary engine state from which a gap in the history is filled. */
 export const GAP_STATE_BUDGET_BYTES = 16 * 1024 * 1024;
 
 /**
@@ -131,7 +132,7 @@ export const CASE_SWEEP_FAILURES_PER_WARNING = 10;
 /** A running scrub stores its position with this period, so a restart repeats at most this much of its work. */
 export const SCRUB_SAVE_PERIOD_MS = 15_000;
 
-/** Damaged documents that the log names after a scrub. The others are counted. */
+/** The maximum number of damaged documents that the server's log lists after a scrub. Further ones are only counted. */
 export const MAX_NAMED_DAMAGED_DOCUMENTS = 20;
 
 /** The age at which chunks without a document are removed, and also the interval of the search for them. */
@@ -141,7 +142,7 @@ export const ABANDONED_UPLOAD_MS = 3_600_000;
 export const BACKUP_SLICE_BYTES = 2 * 1024 * 1024;
 /** A running backup updates its progress with this period. */
 export const BACKUP_PROGRESS_PERIOD_MS = 2_000;
-/** Documents that a backup reads at once, if they fit into a slice. */
+/** The maximum number of documents that a backup reads concurrently. Together they must fit into `BACKUP_SLICE_BYTES`. */
 export const BACKUP_DOCUMENTS_AT_ONCE = 64;
 
 /** The schedule that removes deleted values from the files (ADR 278). */
@@ -200,7 +201,7 @@ export const PURGE_TIMEOUT_MS = 15_000;
 /** How long the topology waits for the id of the last change or purge, before it reports the last one that it knows. */
 export const LAST_CHANGE_TIMEOUT_MS = 1000;
 
-/** Ended changes and purges that a broker remembers for `GET /actuator/cluster/changes`. */
+/** The maximum number of ended cluster changes and purges that a broker remembers for `GET /actuator/cluster/changes`. */
 export const MAX_REMEMBERED_CHANGES = 100;
 
 /** The pause before a restore tries again to store the routing of a cluster. */

@@ -97,7 +97,10 @@ export interface SourceStep {
 
 /** The relevant changes on all partitions since the source instance ended. */
 export interface SinceCancellation {
-  /** The first other root instance of the process that has started with the same business ID. */
+  /**
+   * The key of the first other root instance of the process that has since started with the same business ID. The list is empty
+   * if there is none.
+   */
   readonly sameBusinessId: readonly string[];
   readonly newestVersion: number;
   readonly messages: readonly (Omit<AwaitedMessage, 'correlationKey'> & { readonly isBuffered: boolean })[];

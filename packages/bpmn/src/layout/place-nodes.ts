@@ -67,7 +67,8 @@ export function placeNodes(
   const insert = (first: XmlElement, size: Size, sources: readonly Shape[]): Box | undefined => {
     const [before, after] = [cheapest(sources, ({ box }) => -endOf(box, 'x')), drawnAfter.get(first)];
     if (before === undefined || after === undefined) return undefined;
-    // A new branch is aligned with the neighbour that is neither its fork nor its join.
+    // Choose whether the new node is aligned with its predecessor or its successor. If the predecessor is a fork and the
+    // successor is not a join, the successor is preferred.
     const isAtBoundary = graph.hosts.has(before.element);
     const isBranching = sources.length > 1 || successorsOf(graph, before.element).length > 1;
     const prefersAfter = isBranching && inflows.get(after.element)?.length === 1;

@@ -46,7 +46,10 @@ type Entries = VariableMapping['targets'];
 
 const TARGETS = new WeakMap<Entries, readonly MappedTarget[]>();
 
-/** One target for each variable, in the order of evaluation. A nested output has no fields, because it merges with its variable. */
+/**
+ * Returns one target for each variable that the mapping writes, in the order of evaluation. An output mapping to `a.b` gives a
+ * target `a` without fields, because its result is merged into the existing variable.
+ */
 export function mappedTargetsOf(mapping: { readonly targets: Entries } | undefined): readonly MappedTarget[] {
   if (mapping === undefined) return [];
   const targets = TARGETS.get(mapping.targets) ?? readTargets(mapping.targets);

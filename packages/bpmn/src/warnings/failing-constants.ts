@@ -28,8 +28,8 @@ interface Expectation {
   readonly words: string;
   readonly isMet: (value: FeelValue) => boolean;
   /**
-   * Whether static text is checked too, because the deployment does not check it here. Text that looks like a number is then read
-   * as a number.
+   * Whether a static value, which is not an expression, is checked too. It is set for attributes whose static values the
+   * deployment does not validate. A value that looks like a number is then read as a number.
    */
   readonly judgesStaticText?: true;
 }

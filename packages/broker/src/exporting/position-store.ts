@@ -17,8 +17,8 @@ export interface StoredPosition {
   readonly position: number;
   readonly metadata: Uint8Array | undefined;
   /**
-   * The position of the last record that a batch exporter received. The exporter's filter has excluded the records from there up
-   * to `position`.
+   * The position of the last record that a batch exporter received. It is below `position` if the exporter's filter has excluded
+   * the records in between.
    */
   readonly deliveredPosition?: number;
   /** The oldest position that is needed to rebuild lists whose later changes refer to a record up to `position` (ADR 244). */

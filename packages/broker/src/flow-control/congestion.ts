@@ -1,6 +1,6 @@
 /**
- * Whether commands queue at a partition (spec 15 §7). As in CoDel, only the time in the queue counts, and each interval starts
- * anew. The wait for a sync is no part of that time, so a slow disk alone causes no congestion.
+ * Detects congestion at a partition (spec 15 §7). As in CoDel, it measures only how long commands wait in the queue, separately
+ * for each interval. Waiting for a disk sync is not included, so a slow disk alone does not count as congestion.
  */
 import { BURST, CONGESTED_SHARE, FLOW_WINDOW_MS, RELIEVED_SHARE } from '../limits.js';
 

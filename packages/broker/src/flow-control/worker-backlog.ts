@@ -100,8 +100,8 @@ export class WorkerBacklog {
     for (const [id, type] of this.#types) {
       type.isQuick = type.quickLead > 0;
       type.quickLead = Math.floor(type.quickLead / 2);
-      // A job type without completions loses its quick status soon if the partition is not congested, because its workers are
-      // then probably not waiting for the partition.
+      // If a job type has had no completions although the partition is not congested, its workers are probably not waiting for
+      // the partition. So let it lose its status as a quick job type soon.
       if (!isCongested && type.completions === 0) type.quickLead = Math.min(type.quickLead, 1);
       type.completions = 0;
       if (!type.isQuick) this.#types.delete(id);

@@ -49,7 +49,7 @@ export class PartitionMetrics {
     this.log.observeSegments(count);
   }
 
-  /** Adds the size of the newest checkpoint in bytes; call it once. */
+  /** Registers the metric for the size of the newest checkpoint in bytes. Call this only once. */
   observeCheckpoint(sizeBytes: () => number): void {
     this.#checkpoints.observeSize(sizeBytes);
   }

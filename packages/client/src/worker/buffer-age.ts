@@ -19,7 +19,11 @@ export class BufferAge {
   #isBusy = false;
   #timer: Timer | undefined;
 
-  /** @param stopped ends the periodic checks, which would otherwise keep the process alive if a closed worker's handlers hang */
+  /**
+   * Creates the estimator for one stream.
+   * @param stopped ends the periodic checks when it aborts. They would otherwise keep the process alive if the handlers of a
+   * closed worker hang.
+   */
   constructor(
     private readonly runtime: Runtime,
     private readonly stopped: AbortSignal,

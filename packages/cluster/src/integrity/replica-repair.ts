@@ -58,8 +58,8 @@ export class ReplicaRepair {
         await store.damaged.keep(replica, (await store.verify(replica, Infinity)).damagedFiles);
       else if (store.isQuarantined) await this.#setAside(replica);
       else {
-        // The replica may have stored more messages since the verdict, so the server restarts in quarantine and the verdict is
-        // repeated.
+        // While the server runs with streams, the replica may store more messages and so outdate the verdict. Restart it in
+        // quarantine, without streams, and throw so that the next attempt decides again.
         await restartServer();
         throw new Error('nats-server has been restarted without streams');
       }
@@ -117,8 +117,8 @@ export class ReplicaRepair {
 
   async #setAside(replica: ReplicaFiles): Promise<void> {
     const { store, server } = this.options;
-    // The routes are padded so that two servers without a meta group cannot bootstrap a new cluster, which would delete all
-    // streams as orphans.
+    // Pad the route list before the server loses its meta group. Otherwise two such empty servers could form a majority and
+    // bootstrap a new cluster, which would delete all streams as orphans.
     if (replica.name === META_GROUP && server.role !== undefined)
       await server.setRole(withPaddedRoutes(server.role));
     await store.damaged.setAside(replica);

@@ -20,8 +20,8 @@ export class HeartbeatRate {
   /** Counts the consecutive heartbeats whose content is unchanged. Call this before each heartbeat is sent. */
   reports(partitions: readonly PartitionHeartbeat[]): void {
     const report = JSON.stringify(partitions);
-    // The broker is not idle while a replica is catching up. That replica may not know the leader yet, and would try to lead
-    // sooner than an idle heartbeat arrives.
+    // The broker is not idle while one of its replicas is catching up. That replica may not know the leader yet. At the reduced
+    // heartbeat rate, it would try to become the leader before it heard from the current one.
     const isUnchanged = report === this.#lastReport && partitions.every(({ isCaughtUp }) => isCaughtUp);
     this.#unchangedHeartbeats = isUnchanged ? this.#unchangedHeartbeats + 1 : 0;
     this.#lastReport = report;

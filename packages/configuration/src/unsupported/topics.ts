@@ -99,8 +99,8 @@ const SECURITY_WORDS = ['security', 'authentication', 'authorizations', 'multite
 const SHORT_SECURITY_WORDS = ['ssl', 'tls', 'auth', 'oidc', 'oauth'];
 const SERVER_PREFIXES = [BROKER, 'grevy', 'server', 'management.server', 'camunda.api'];
 /**
- * The first segments under which the security words count. The words themselves are included, because a lost YAML indentation
- * moves them to the top level.
+ * A name is searched for `SECURITY_WORDS` only if it begins with one of these segments. The words themselves are included,
+ * because a missing indentation in YAML moves such a section to the top level.
  */
 const ROOTS = ['zeebe', 'camunda', 'grevy', 'server', 'management', 'broker', 'gateway', ...SECURITY_WORDS];
 

@@ -43,8 +43,8 @@ function namesakeAt(scope: ElementContext, name: string, step: FailedStep): Name
   const result = isStep ? step.result.get(name) : undefined;
   const value = scope.processing.state.localVariable(scope.key, name)?.value ?? result;
   const copy = inputCopiesOf(scope).findLast((each) => each.name === name);
-  // A repeated activation recomputes the step's inputs. An input whose mapping reads the same name is skipped, so that the edit
-  // goes to its source.
+  // If the retry activates the element again, its input mappings are evaluated anew. A local variable that is mapped from an
+  // outer variable of the same name is then ignored, so that the edit goes to the outer variable.
   const exists =
     isStep && step.repeatsActivation && copy !== undefined ? !readsOuter(scope, name) : value !== undefined;
   return exists ? { scope, value, copy, isResult: result !== undefined } : undefined;

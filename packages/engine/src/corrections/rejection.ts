@@ -1,4 +1,4 @@
-/** The rejection of a correction, whose reason is typed (spec 13 §9.7). */
+/** Builds the rejection of a correction from its structured reason (spec 13 §9.7). */
 import type { RejectionType } from '@grevy/protocol';
 import type { CorrectionReason } from '@grevy/protocol/correction-reason';
 import { formatCorrectionReason } from '@grevy/protocol/correction-words';

@@ -325,8 +325,9 @@ function isLeftFromBeforePurge({ purges }: EngineState, { sourceRecordPosition }
 }
 
 /**
- * Rejects a command that was on the log before a hold began, and returns whether it did. During an export, the engine's own
- * commands still run to their end. During an import, only commands that other partitions have distributed are exempt.
+ * Rejects a command if the partition is on hold for an import or export, and returns whether it did. Such a command was on the
+ * log before the hold began. An export hold exempts the engine's own commands, and an import hold only those that other
+ * partitions have distributed.
  */
 function rejectIfHeld(processing: Processing): boolean {
   const { state, initialCommand, hasRequest } = processing;

@@ -20,7 +20,10 @@ export function administratorCommand<Request, Result>(
   };
 }
 
-/** @throws GrpcError (PERMISSION_DENIED) unless the caller belongs to the tenant of every entry */
+/**
+ * Checks that the caller belongs to the tenant of every entry.
+ * @throws GrpcError (PERMISSION_DENIED) if not
+ */
 export function requireTenantsOf({ access }: Caller, entries: readonly ImportEntry[]): void {
   if (access.tenants.kind === 'all') return;
   for (const { value } of entries) {
@@ -30,12 +33,15 @@ export function requireTenantsOf({ access }: Caller, entries: readonly ImportEnt
   }
 }
 
-/** @throws GrpcError (PERMISSION_DENIED) unless the caller belongs to all these tenants */
+/**
+ * Checks that the caller belongs to all these tenants.
+ * @throws GrpcError (PERMISSION_DENIED) if not
+ */
 export function requireTenants({ access }: Caller, tenantIds: readonly string[]): void {
   if (!tenantIds.every((tenantId) => hasAccessToTenant(access, tenantId))) throw lacksTenant();
 }
 
-/** The message names no tenant, because the caller must not learn which ones exist. */
+/** Returns the error for a caller who lacks a tenant. It names no tenant, because the caller must not learn which ones exist. */
 function lacksTenant(): Error {
   return permissionDenied(
     'Expected the administrator to belong to the default tenant, and to every tenant that has or gets definitions or messages',

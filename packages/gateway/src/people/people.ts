@@ -181,7 +181,8 @@ export class People {
    */
   #supersedes(person: PersonValue, stored: PersonValue): boolean {
     const laterMs = person.signedInAt - stored.signedInAt;
-    // Cap the period, so that the sign-in time stays recent enough if an unlimited retention is shortened later.
+    // The stored sign-in time is renewed after a share of the retention period. That period is capped, so that active people do
+    // not expire if a long or unlimited retention is shortened later.
     const periodMs = Math.min(this.#retentionMs, DEFAULT_PEOPLE_RETENTION_MS);
     if (laterMs >= periodMs * PERSON_RENEWAL_SHARE) return true;
     return laterMs >= 0 && !isDeepStrictEqual({ ...person, signedInAt: 0 }, { ...stored, signedInAt: 0 });

@@ -118,7 +118,8 @@ function startEventOf(
   if (firstElement.type !== 'START_EVENT') return undefined;
   const event = startEvents.find(({ id }) => id === firstElement.elementId);
   if (!isMigrated || (event !== undefined && event !== noneStartEvent)) return event;
-  // Before its migration, the instance may have had another start event, whose variables a none start event would lose.
+  // A migrated instance may have begun at a start event of its old version. Use the none start event only if the original event
+  // set no variables and held no message lock, which the restart would lose.
   return firstElement.variables.length === 0 && messageLock === null ? (event ?? onlyStart) : undefined;
 }
 

@@ -116,7 +116,7 @@ export class BackpressureQueue {
     if (this.#size === 0) return;
     this.#movedAtMs = this.runtime.monotonicMs();
     this.#recentAnswers += 1;
-    // Wake two commands as long as none is refused again, because the capacity may have grown.
+    // As long as no woken command is refused again, wake two per response, because the partition's capacity may have grown.
     this.#wake(this.#areProbesTaken ? 2 : 1);
   }
 

@@ -82,7 +82,7 @@ export function noteSignedIn(name: string): void {
   if (owner !== null && owner !== name) removePersonalData();
   // Views that were saved before owners were recorded belong to the first person who signs in.
   if (localStorage.getItem(VIEWS_KEY) !== null) localStorage.setItem(OWNER_KEY, name);
-  // Somebody else has signed in in another tab.
+  // Reload the page if a different user has signed in from another tab.
   if (username !== undefined && username !== name) reloadForNobody();
   username = name;
 }

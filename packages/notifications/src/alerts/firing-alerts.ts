@@ -97,8 +97,8 @@ export class FiringAlerts {
   }
 
   /**
-   * Fires an alert again if its count has grown enough. After a quiet period, growth is measured from the lowest count, so that
-   * leftovers of one outage cannot hide the next.
+   * Fires an alert again if its count has grown by `ALERT_GROWTH_FACTOR`. Once the alert has been quiet for a period, its stored
+   * count follows the real count down. A new outage thus fires again even if a few problems from the last one remain.
    */
   #repeatIfGrown(alert: Alert, condition: Condition | undefined): readonly Alert[] {
     if (condition === undefined || condition.isUncertain === true) return [];

@@ -60,7 +60,8 @@ export class TaskEventReader {
       case 'ASSIGNING':
       case 'CLAIMING':
       case 'UPDATING':
-        // With this action the assignment continues an update, and may be caused by the job of a listener (ADR 205).
+        // Keep the actor of the update that hands the task to a group. This ASSIGNING only continues that update, and may come
+        // from a listener's job instead of the user (ADR 205).
         if (record.intent === 'ASSIGNING' && value.action === GROUP_ASSIGNMENT_ACTION) return [];
         this.#actorsOfChanges.set(key, this.#actorsOfCommands.get(record.sourceRecordPosition));
         return [];

@@ -7,7 +7,7 @@ import { utf8Bytes } from './text-encoding.js';
 
 const ZERO = 0x30;
 
-/** An integer of the pattern. */
+/** One of the changing integers in the JSON text. */
 interface Place {
   /** The integer that is currently written. For a key, this is its in-memory form. */
   value: number;

@@ -92,8 +92,8 @@ export class Tables {
     this.#elementId = database.prepare('SELECT elementId FROM elements WHERE id = ?');
     this.processInstances = new RowTable<ProcessInstanceRow>(database, PROCESS_INSTANCES_TABLE, partitionId);
     this.elementInstances = new RowTable<ElementInstanceRow>(database, ELEMENT_INSTANCES_TABLE, partitionId);
-    // Evict the variables of ended instances. `written` handles the instances first, so ended ones are no longer cached at this
-    // point.
+    // Evict long values and the variables of ended instances from the cache. `written` evicts the ended instances first, so an
+    // instance that is not cached counts as ended.
     const isFinished = ({ instance, value }: VariableRow): boolean =>
       value.length > MAX_CACHED_VALUE_LENGTH || !this.processInstances.isCached(instance);
     this.variables = new RowTable<VariableRow>(database, { ...VARIABLES_TABLE, isFinished }, partitionId);

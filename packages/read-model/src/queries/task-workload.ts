@@ -73,7 +73,8 @@ const IS_OPEN = `endedMs IS NULL AND state IN (${WORKABLE_STATES.map((state) => 
 
 function taskWorkload(database: Database, { now }: TaskWorkloadQuery, access: Access): WorkloadCounts {
   const readable = matchingCondition(database, USER_TASK_FIELDS, { kind: 'all', filters: [] }, access);
-  // Without iif(), a condition that never holds would replace the whole clause, and SQLite would refuse the partial index.
+  // `iif()` keeps SQLite from simplifying the whole WHERE clause to false if the caller may read nothing. SQLite would then
+  // refuse to use the partial index.
   const openTasks = `userTasks INDEXED BY openUserTasksByUrgency WHERE ${IS_OPEN} AND iif(${readable.sql}, 1, 0)`;
   const shares = database
     .prepare<ShareRow>(

@@ -10,9 +10,9 @@ export class RemovalPace {
   #share = 1;
 
   /**
-   * Returns the bound of the next set.
-   * @param addedRows the rows written since the last step. They are always added in full, so that the cleanup keeps up with any
-   * load.
+   * Returns how many instances and rows the next cleanup step may remove.
+   * @param addedRows the number of rows written since the last step. The limit is raised by this number, so that the cleanup
+   * keeps up with any load.
    */
   boundFor(addedRows: number): SetBound {
     return {
@@ -23,7 +23,7 @@ export class RemovalPace {
 
   removed({ rows }: SetBound, durationMs: number): void {
     const fitting = (rows / USUAL_BOUND.rows) * (MAX_REMOVAL_MS / durationMs);
-    // The share at most doubles, because a step may be quick only because the last set of a round is not full.
+    // Grow by at most a factor of two. A step may have been quick only because few rows were left to remove.
     this.#share = Math.max(MIN_REMOVAL_SHARE, Math.min(fitting, 2 * this.#share, 1));
   }
 }

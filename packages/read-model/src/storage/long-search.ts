@@ -33,8 +33,8 @@ const ENTRIES_PER_CALL = 509;
 export const IS_PASSED = `(key % ${ENTRIES_PER_CALL} OR ${COUNT_ROWS})`;
 
 /**
- * Returns `IS_READ` for the rows of an inner query, which SQLite may merge into the outer query. Without a column of the inner
- * table, the condition would be evaluated only for the outer rows.
+ * Returns a variant of the row-counting condition `IS_READ` for an inner query. It mentions a column of the inner table, because
+ * SQLite may merge the two queries, and would then evaluate the condition only once per outer row.
  */
 export function isReadFrom(table: string): string {
   return `(random() & ${ROWS_PER_CALL - 1} OR ${COUNT_ROWS} OR ${table}.key)`;
@@ -138,8 +138,9 @@ export function withinRows<Result>(rows: number, work: () => Result): Result | u
 }
 
 /**
- * Tries two plans for the same result in turn, with a growing limit of rows, until one finishes. That takes little longer than
- * the better plan alone. A plan whose rows are scattered over the file has to account for that with `requireRows`.
+ * Runs two query plans for the same result alternately, with a growing limit on the rows read, until one finishes. This takes
+ * little longer than the better plan alone. A plan whose rows are costly to read, because they are scattered over the file, must
+ * report that with `requireRows`.
  */
 export function soonerOf<Result>(first: () => Result, second: () => Result): Result {
   for (let rows = MAX_TRIED_ROWS; ; rows *= 4) {

@@ -266,8 +266,9 @@ CREATE INDEX commandsByTenant ON commands (tenantId, sentMs);
 `;
 
 /**
- * Adds covering indexes for the elements of many instances, and for the instances that have a variable. Puts the counts of finished
- * instances into one row for each process (`finished-counts.ts`), and adds the bound of `start-order.ts`.
+ * Adds covering indexes for searches of element instances and of variable values. Stores the counts of finished instances in one
+ * row per process (`finished-counts.ts`). Adds `startsBackMs`, which bounds how far start times deviate from key order
+ * (`start-order.ts`).
  */
 const VERSION_7 = `
 DROP INDEX elementInstancesByScope;

@@ -68,8 +68,8 @@ function ownTaskKey(
 }
 
 /**
- * Reads the instances that the calling user has started, and none for a client. Without a sign-in, it reads the given keys under
- * the ordinary permissions.
+ * Reads the process instances that the calling user has started. A caller that is a client application gets none. On a server
+ * without sign-in, it reads the instances with the given keys, under the ordinary permissions.
  */
 async function readRequests(
   call: Call,

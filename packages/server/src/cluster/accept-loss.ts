@@ -40,8 +40,9 @@ export interface AcceptLossOptions extends SkipOptions, StoppableCommand {
 const STEPS = { present: 1, checked: 2, skipped: 3, done: 4 } as const;
 
 /**
- * Waits for all brokers. A state or history with lost records is moved aside, and the next start rebuilds it.
- * @throws Error which says why no state can be rebuilt, or that the broker still runs
+ * Runs this broker's part of accepting the loss, in step with the other brokers, which must run the same command. A state or
+ * history that contains lost records is moved aside, and the next start rebuilds it.
+ * @throws Error if no state can be rebuilt, or if the broker is still running
  */
 export async function acceptLoss(options: AcceptLossOptions): Promise<void> {
   const { dataDirectory, cluster, partitionId = 'all' } = options;

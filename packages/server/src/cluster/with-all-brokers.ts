@@ -8,8 +8,9 @@ import type { ConfiguredCluster } from '../configuration/cluster-options.js';
 
 export interface StoppableCommand {
   /**
-   * Wraps the part of the command that runs a `nats-server`, which would otherwise outlive the process. When `stopped` aborts,
-   * that server is stopped and `run` rejects. The work is abandoned as after a kill, so the caller must then end the process.
+   * Wraps the part of the command during which a `nats-server` runs, so that the caller can keep that server from outliving the
+   * process. Aborting `stopped` stops the server and makes `run` reject. The unfinished work is not cleaned up, so the caller
+   * must then exit.
    */
   readonly whileConnected?: ((run: (stopped: AbortSignal) => Promise<void>) => Promise<void>) | undefined;
 }

@@ -54,8 +54,9 @@ export function retentionWarnings(configuration: Configuration): readonly string
 }
 
 /**
- * Returns the retention of each process. The settings let `Order` or `order.v2` override `order`, although these may be different
- * processes. Such an overridden entry counts only if it lengthens the retention, because earlier releases ignored it.
+ * Returns the retention of each process. Setting names are matched loosely, so an entry for `Order` or `order.v2` overrides one
+ * for `order`, although these may be different processes. The overridden entry is applied only if it lengthens the retention, so
+ * that an upgrade deletes nothing that earlier releases kept.
  */
 function retentionOfProcesses(configuration: Configuration, afterEndMs: number | null) {
   const leaves = configuration.givenLeaves(SETTINGS[OF_PROCESS]);

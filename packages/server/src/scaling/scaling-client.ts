@@ -53,7 +53,7 @@ export class ScalingClient implements ManagedScaling {
     return this.#send(this.#brokerIds()[0], { operation: 'cancel', changeId });
   }
 
-  /** Purges the partitions only. */
+  /** Asks the coordinator to purge the state of all partitions. It does not wait for the read model to follow. */
   purge(isDryRun: boolean): Promise<{ readonly changeId: number } | Refusal> {
     return this.#send(this.#brokerIds()[0], { operation: 'purge', isDryRun });
   }

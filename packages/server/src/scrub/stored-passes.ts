@@ -73,8 +73,8 @@ export class StoredPasses {
   }
 
   /**
-   * Returns whether a part is due for a scrub. The period counts from the start of the last pass, so if a long stop has stretched
-   * that pass, the next one begins at once.
+   * Returns whether a part is due for a scrub. The period counts from the start of the last pass. So if that pass took very long,
+   * for example because the server was down, the next one begins at once.
    */
   #isDue(id: string): boolean {
     const last = this.#lastOf(id);

@@ -19,8 +19,8 @@ export interface Comparison {
 }
 
 /**
- * The length limit for numeric constants. Calculated fractions are stored as doubles, which can represent values between numbers
- * of this length.
+ * The maximum length of a numeric constant for which the analysis is exact. Sample values between two constants are stored as
+ * doubles, which are precise enough only for numbers up to this length.
  */
 const MAX_NUMBER_LENGTH = 12;
 /** An arbitrary number that is tried in place of a value that is not constant. */

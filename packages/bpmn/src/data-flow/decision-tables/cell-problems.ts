@@ -13,7 +13,10 @@ import {
   type TableProblem,
 } from './table.js';
 
-/** The column types that are trusted. `string` is not among them, because modelers give it to each new column by default. */
+/**
+ * The declared column types that the check relies on. `string` is not among them, because modelers give it to each new column by
+ * default, so it says nothing about the author's intent.
+ */
 const DECLARED_TYPES: ReadonlyMap<string | undefined, string> = new Map([
   ['boolean', 'boolean'],
   ...['number', 'integer', 'long', 'double'].map((name) => [name, 'number'] as const),

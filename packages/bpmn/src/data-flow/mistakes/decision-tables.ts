@@ -46,7 +46,7 @@ export function* decisionTableMistakes(flow: DataFlow): Generator<Mistake> {
       yield { kind: 'incomplete', place: { file, xml: table.xml }, message };
     }
     for (const [xml, message, evidence] of problems) {
-      // The finding is certain only with a contract, so that a project without one still passes a strict check.
+      // Report the finding as certain only if the project has a contract. In other projects, it must not fail a strict check.
       const isCertain = evidence === 'proven' && flow.models.contract !== undefined;
       yield { kind: 'decision-table', place: { file, xml }, message, isCertain };
     }
@@ -64,7 +64,10 @@ function integerInputsOf({ reads }: DataFlow, budget: Budget): (input: Column) =
     }) === true;
 }
 
-/** A word is a variable if a model writes it, declares it as input data, or reads it where no string can be meant. */
+/**
+ * Returns a test for whether an unquoted word in a cell is a variable, and not a string that lacks its quotes. It is a variable
+ * if a model writes it, declares it as input data, or reads it in a place where it cannot be meant as a string.
+ */
 function variablesOf(
   { reads }: DataFlow,
   roots: readonly XmlElement[],

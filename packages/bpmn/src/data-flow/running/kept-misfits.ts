@@ -16,7 +16,7 @@ import type { Outlook } from './outlook.js';
 import type { RunningFlow } from './running-flow.js';
 
 export interface KeptMisfit {
-  /** The task or the call activity. */
+  /** The user task or call activity that keeps the old form or called instance. */
   readonly by: ElementData;
   /** A sentence that describes the misfit. It begins with "It", which means the kept form or called instance. */
   readonly message: string;
@@ -138,7 +138,8 @@ function* differences(
   for (const [key, field] of fields) {
     if (!isInput && !version.needs.some(({ feel }) => feel?.includes(key))) continue;
     const keptField = kept.object.fields.get(key);
-    // A form edits single fields of an object, so the object may have the other fields from an earlier step.
+    // A form may submit only some fields of an object, and the others may come from an earlier step. A field of such an object
+    // counts as missing only if the current form submits it.
     const isMissing = kept.object.extent !== 'partial' || submitsField(need, [...path, key]);
     if (keptField) yield* differences([...path, key], keptField.shape, field.shape, need, version, results);
     else if (isMissing && !(isInput && field.isOptional)) yield unwritten(`${name}.${key}`, need, isRenamed);

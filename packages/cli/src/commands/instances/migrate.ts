@@ -164,7 +164,8 @@ export async function migrate(
     },
     options,
   );
-  // Open conflicts can remain after a strict migration only if the server returns no fingerprints.
+  // The server normally refuses to migrate an instance that has changed since the dry run. An older server returns no
+  // fingerprints for that check, so conflicts may have arisen unnoticed.
   if (options.strict === true && findings !== undefined && accepted.openIn(findings).length > 0)
     throw new CommandFailure(
       'Some instances have moved on since the check, and were migrated with the conflicts above.',

@@ -64,9 +64,9 @@ export function findErrorCatchEvent(
 }
 
 /**
- * Finds the catch event for an escalation. Unlike for an error, the events of the first interrupted scope are included. When an
- * escalation leaves an interrupting event sub-process, events that can no longer be triggered are skipped, because the throw
- * event would otherwise never end.
+ * Finds the catch event for an escalation. Unlike an error, an escalation can also be caught in the first interrupted scope. If
+ * it comes out of an interrupting event sub-process, however, the events that can no longer be triggered there are skipped,
+ * because the throw event would otherwise never end.
  */
 export function findEscalationCatchEvent(
   state: EngineState,

@@ -59,8 +59,8 @@ function needsActivation(state: EngineState, poll: QueriedPoll, nowMs: number): 
   const tenantIds = tenantsOf(poll);
   pollQueues(state, poll, { processIds, withLease, skipsLastAttempts }, nowMs);
   if (nextJobFor(state, { jobType: type, tenantIds, processIds, withLease }) !== undefined) return true;
-  // A worker that takes no leases misses leased jobs. An activation is needed then too, because only an activation counts such
-  // jobs.
+  // A worker that does not use leases cannot get jobs that were leased before. If such jobs wait, its poll must still reach the
+  // engine, which counts them as skipped.
   return !withLease && state.activatableJobs.countLeased(type, tenantIds, 1) > 0;
 }
 

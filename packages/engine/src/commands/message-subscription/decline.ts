@@ -1,7 +1,7 @@
 /**
- * MESSAGE_SUBSCRIPTION DECLINE: the element's process instance is suspended (spec 36 §2, ADR 221), or a connector has made the
- * message for other settings than the element has (ADR 160). The message goes to the next
- * instance of the process as if this one had not been waiting, also if it has no time to live.
+ * MESSAGE_SUBSCRIPTION DECLINE: an element does not take the message that was sent to it. Either its process instance is
+ * suspended (spec 36 §2, ADR 221), or a connector created the message for settings that the element does not have (ADR 160). The
+ * message goes to the next waiting instance of the process, even if it has no time to live.
  */
 import { keyToText } from '@grevy/protocol';
 import { passMessageOn } from '../../behaviours/messages/message-correlation.js';

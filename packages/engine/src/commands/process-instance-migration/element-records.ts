@@ -42,8 +42,8 @@ export function migrateElement(migration: Migration, plan: ElementPlan, skipped?
 }
 
 /**
- * Applies the requested remedies. This runs last, with the inputs before the job, because a new job may be pushed to a worker at
- * once.
+ * Applies the requested remedies: new inputs, a new job and an updated user task. A new job may be pushed to a worker at once, so
+ * it is created only after the element and its inputs have been migrated.
  */
 export function applyRemedies({ context, inputs, newJob, userTask }: ElementPlan): void {
   migrateInputs(context, inputs);

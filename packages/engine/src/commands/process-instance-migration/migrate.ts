@@ -65,7 +65,8 @@ export function migrateOrReject(
   // In the target process, an inclusive join may have no token left to wait for, so it must fire now.
   for (const { instance, tokens } of plan.elements)
     if (tokens.length > 0) fireInclusiveJoins(processing, instance.key);
-  // The instance's business id is now free in the source process.
+  // The migration has freed the instance's business id in the source process, so a buffered message with that id may start an
+  // instance.
   startByBufferedMessageWithId(processing, subject.instance.value);
   const { key } = subject.instance;
   const migrated = withReport(value, plan);

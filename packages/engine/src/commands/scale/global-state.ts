@@ -101,8 +101,8 @@ function copied<Row>(
 }
 
 /**
- * Lists the start event subscriptions by definition. They are copied, not derived, because a name may come from a changed cluster
- * variable.
+ * Lists the start event subscriptions of each definition, for copying to a new partition. That partition cannot derive them from
+ * the model, because a message or signal name may come from a cluster variable that has changed since.
  */
 function startEvents(state: EngineState): CopiedTable {
   return {

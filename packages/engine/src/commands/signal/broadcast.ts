@@ -111,8 +111,8 @@ function startBySignal(processing: Processing, { value }: SignalSubscription, si
 }
 
 /**
- * Distributes a signal with the sender's permitted processes. The client already has its response, so other partitions skip the
- * instances that it may not update instead of rejecting the signal.
+ * Distributes a signal to the other partitions, together with the processes that the sender may update. Those partitions cannot
+ * reject the signal, because the client already has its response. They skip the instances of all other processes instead.
  */
 function distributeSignal(processing: Processing, signalKey: Key, signal: Signal): void {
   const permittedProcessIds = processing.permittedProcessIds('UPDATE_PROCESS_INSTANCE');

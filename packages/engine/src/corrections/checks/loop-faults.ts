@@ -55,8 +55,8 @@ export function missesFailedItems(plan: ChangePlan, { body, editedRows, finished
     ({ previous, value, parts }) => value !== previous || parts.some(({ overwritesMask }) => overwritesMask),
   );
   if (inside.length === 0 || changesInput) return false;
-  // The items of a computed collection have no path, so any edit may concern them. Only a request with one variable is
-  // unambiguous.
+  // If the collection is computed, its items cannot be traced to a variable path. The edit is then known to affect only the items
+  // if the request changes a single variable.
   if (list === undefined) return plan.request.given.length === 1;
   const [origin] = originsOf(scopesAround(body.processing, body.key), [...list, position]);
   const ofList = typeof origin?.path.at(-1) === 'number' ? origin.path.slice(0, -1) : (origin?.path ?? list);

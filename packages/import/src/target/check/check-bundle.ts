@@ -301,8 +301,8 @@ const REPEATED_HIERARCHY: Finding = {
 };
 
 /**
- * Combines both lists of findings. If the source hides some state, `not-at-rest` becomes `incomplete`: the element only seems to
- * be in progress, so resuming the source would not help.
+ * Combines the findings about missing data with those of the engine. If the source hides some state, an element may only seem to
+ * be in progress. `not-at-rest` then becomes `incomplete`, because letting the source run on would not help.
  */
 function withCause(missing: readonly Finding[], ofEngine: readonly Finding[]): readonly Finding[] {
   const isUnseen = missing.some(({ kind }) => kind === 'unseen-state' || kind === 'incomplete-source');

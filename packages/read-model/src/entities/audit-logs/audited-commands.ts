@@ -97,8 +97,8 @@ export const AUDIT_RULES: {
       FAIL: 'UPDATE',
       THROW_ERROR: 'UPDATE',
     },
-    // The decision of an agent, which is the result of an ad-hoc sub-process's job, is audited like the work of a person.
-    // So is every report that ignores a lease or assigns a business id.
+    // A completion is always audited if it comes from a user or carries an agent's decision for an ad-hoc sub-process. So is
+    // every report that ignores a lease or assigns a business id.
     isRoutine: ({ intent, sender, value }) =>
       !value.ignoresLease &&
       value.businessId === '' &&

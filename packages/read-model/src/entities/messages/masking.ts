@@ -29,7 +29,8 @@ export async function maskMessageOverview(
 
   const { secret, known } = await classifyKeys(overview.messages, misses, masking);
   for (const { message, subscription } of misses) {
-    // The key of a near miss is hidden too, because masking would not recognize another spelling of the masked value.
+    // If a message almost matches a subscription whose key is masked, hide the message's key too. It may be another spelling of
+    // the masked value, which masking would not recognize.
     if (hasMaskedKey(subscription)) secret.add(message.correlationKey);
   }
   const maskMessage = (message: ListedMessage): ListedMessage => {
@@ -56,8 +57,8 @@ export async function maskMessageOverview(
 }
 
 /**
- * Classifies correlation keys. `known` has the keys of the messages that reached or nearly reached an instance, and `secret` has
- * the keys that repeat a masked value of that instance.
+ * Classifies the correlation keys of messages. `known` has the keys of messages that matched or almost matched an instance's
+ * subscription. `secret` has the keys that repeat a masked value of that instance.
  */
 async function classifyKeys(messages: readonly ListedMessage[], misses: readonly Miss[], masking: Masking) {
   const meetings = [

@@ -23,8 +23,8 @@ const ELEMENT = `SELECT e.key, e.instance, e.scope, e.element, e.type, m.element
   WHERE e.key = ?`;
 
 /**
- * Selects the loop counters, because counting the items would be wrong after an import or a gap. A model may overwrite a counter,
- * so its first value is read.
+ * Selects the `loopCounter` variable of each loop item. Numbering the items by their order would be wrong after an import or a
+ * gap in the history. A model may overwrite the variable, so its first value is read.
  */
 const LOOP_COUNTERS = `SELECT scope, coalesce((SELECT value FROM formerValues WHERE variable = v.key ORDER BY since LIMIT 1), value) AS value
   FROM variables v INDEXED BY variablesByInstance

@@ -9,7 +9,7 @@ export function currentId(numberedTable: string, column: string): string {
   return `(SELECT id FROM ${numberedTable}Ids WHERE olderId = o.${column})`;
 }
 
-/** Ends the open rows of the older file that the current file lacks. */
+/** Ends the rows that are open in the older file and missing from the current file, by applying the SQL assignments `changes`. */
 export function endOlderRows(older: Database, table: string, isOpen: string, changes: string): void {
   older.exec(
     `UPDATE ${table} SET ${changes} WHERE ${isOpen} AND key NOT IN (SELECT key FROM newer.${table})`,

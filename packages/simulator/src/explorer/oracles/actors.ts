@@ -44,8 +44,8 @@ class ActorCheck {
   readonly #completers = new Map<Key, Person>();
   readonly #completions: Completion[] = [];
   /**
-   * The migrated process instances, whose completions are not checked. A migration may have renamed their tasks, and the old
-   * version may not have recorded who completed a task.
+   * The process instances whose completions are not checked after a migration. The migration may have renamed their tasks, or who
+   * completed a task may not have been recorded before it.
    */
   readonly #unjudged = new Set<Key>();
   #lastElementEvent: RecordOf<'PROCESS_INSTANCE'> | undefined;

@@ -124,7 +124,10 @@ const ALWAYS_INPUTS: ReadonlySet<string> = new Set([
   ...['PROCESS_MESSAGE_SUBSCRIPTION CORRELATED', 'SIGNAL BROADCASTED', 'TIMER TRIGGERED'],
 ]);
 
-/** The events that are inputs only at the start of a batch. The engine also writes them on its own, but never first. */
+/**
+ * The events that count as inputs from outside only if they come first in a batch. The engine also writes them as the effect of
+ * other events, but then never first.
+ */
 const LEADING_INPUTS: ReadonlySet<string> = new Set([
   'USER_TASK ASSIGNING',
   'USER_TASK UPDATING',

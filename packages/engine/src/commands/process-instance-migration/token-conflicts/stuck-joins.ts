@@ -37,8 +37,8 @@ interface StuckJoin {
 }
 
 function stuckJoins({ tokens }: Marking): readonly StuckJoin[] {
-  // Each trigger of a non-interrupting event needs its own tokens, so a later trigger cannot complete the join for an earlier
-  // one.
+  // Check the branch of each non-interrupting event as if the event occurred only once. A join must not count as reachable just
+  // because a second occurrence could supply the missing token.
   const ofOneTrigger = [...new Set(tokens)]
     .filter(({ isRepeatable }) => isRepeatable)
     .flatMap((token) => {
@@ -53,8 +53,8 @@ function stuckJoins({ tokens }: Marking): readonly StuckJoin[] {
 }
 
 /**
- * Returns the forks whose branches the token is still in. Looping back to such a fork cannot complete a join of the current
- * round.
+ * Returns the forks that the token has passed and whose branches have not been joined yet. A loop back to such a fork starts a
+ * new round, so its tokens do not count for a join of the current round.
  */
 function openForksOf(token: TokenNode): readonly TokenNode[] {
   return [...closure(token.earlier, 'earlier')].filter((node) => {

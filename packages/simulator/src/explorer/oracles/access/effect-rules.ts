@@ -48,8 +48,8 @@ const assigns: Rule<'USER_TASK'> = ({ key, value }, { rights, entities }) => {
 const migrates: Rule<'PROCESS_INSTANCE_MIGRATION'> = ({ key, value }, context) =>
   onProcessOf(key, UPDATE, context) && onProcessOf(value.targetProcessDefinitionKey, UPDATE, context);
 /**
- * A cancellation needs the permission on the root instance, although a repeated cancellation may begin with an event of a called
- * instance.
+ * A cancellation needs the permission on the root instance. The root is looked up, because the first event of a repeated
+ * cancellation may belong to a called instance.
  */
 const cancels: Rule<'PROCESS_INSTANCE'> = ({ value }, context) =>
   onProcessOf(context.entities.rootOf(value.processInstanceKey), 'CANCEL_PROCESS_INSTANCE', context);

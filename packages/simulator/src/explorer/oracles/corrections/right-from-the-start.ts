@@ -170,7 +170,7 @@ class CorrectedCase {
     const kept = itemsIn(this.#preview['kept']);
     const around = this.#drawn.ancestors.get(textIn(job['elementId'])) ?? [];
     const mayKeepCopies = kept.some(({ kind, elementId }) => {
-      // A called process may write its old values back.
+      // A called process that keeps old values may return them to its caller, where later steps see them.
       const mayReturn =
         kind === 'CALLED_PROCESS' &&
         (this.#drawn.ancestors.get(callOf(textIn(elementId)))?.length ?? 0) === 2;

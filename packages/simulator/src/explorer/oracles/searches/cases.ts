@@ -151,14 +151,15 @@ export function hasWords(names: readonly string[], text: string): boolean {
   if (proper.length === 0) return words.every((word) => names.some((name) => name.includes(word)));
   return proper.every((word) => {
     const ignored = /\d/.test(word) ? /(?!,\s)[\s\p{P}\p{Cf}`]/gu : /[\p{P}\p{Cf}`]/gu;
-    // Each text is compared in two spellings: with umlauts as plain letters, and with a lower-case `e` added after those letters.
+    // Each text is compared in two spellings, because an umlaut may be written either way: `Ü` becomes both `U` and `Ue`.
     const spellingsOf = (each: string) => {
       const compared = each.toUpperCase().normalize('NFKD').replace(ignored, '');
       return [compared, compared.replace(/(?<=[AOU])\u0308/g, 'e')].map((spelling) =>
         spelling.replace(/[\u0300-\u036f]/g, ''),
       );
     };
-    // The pattern only handles dashes, the only punctuation in generated words. A match never begins at an added `e`.
+    // Dashes are the only punctuation in generated words, so the pattern handles no other. A match must not begin at the `e` that
+    // spells an umlaut, as in `Ue`.
     const patternOf = (piece: string) =>
       `(?:${spellingsOf(piece)
         .join('|')

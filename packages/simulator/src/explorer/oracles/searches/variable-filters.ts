@@ -57,7 +57,7 @@ export const hasValues: Condition = (instance, operand) =>
       typeof path === 'string'
         ? variables.flatMap((variable) => valuesOfPath(variable, path))
         : valuesWithoutPath(instance, variables, isDeep === true);
-    // A value without a path that equals a process ID selects the instances of that process.
+    // If the filter has no path and its operand matches a process ID, it selects the instances of that process.
     const processIds = path === undefined && isDeep !== true ? fieldOf(instance, 'everyProcessId') : [];
     return operatorsOrExistence(condition).every(([operator, each]) => {
       if (listIn(processIds).some((id) => meets(id, { [operator]: each })))
