@@ -27,7 +27,7 @@ export const incidentGroup = object({
   activeIncidents: int64,
   /** The number of instances with these incidents. An instance may have several incidents. */
   activeInstances: int64,
-  /** The number of the group's incidents that are recent. */
+  /** The number of the group's incidents that were created in the last ten minutes. */
   recentIncidents: int64,
   /** The creation date of the oldest active incident. `lastDate` is that of the newest. */
   firstDate: date,
