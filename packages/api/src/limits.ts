@@ -80,8 +80,8 @@ export const MAX_REASSIGNED_TASKS = 1_000;
 export const MAX_CASE_NAME_LENGTH = 300;
 
 /**
- * The maximum number of process IDs of the same length that are compared with an ID without results. With more IDs, a spelling
- * hint may be missed.
+ * If a search for a process ID finds nothing, up to this many deployed IDs of the same length are compared with it to suggest the
+ * right spelling.
  */
 export const MAX_COMPARED_PROCESS_IDS = 1_000;
 

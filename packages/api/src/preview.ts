@@ -65,7 +65,9 @@ export type ElementForm = { readonly elementId: string } & (
 /** The result of one decision in the response of `POST /preview/evaluation?path=`, whose request body is the variables. */
 export interface PreviewEvaluation {
   readonly decisionId: string;
-  /** JSON text, as are the values below. Undefined if the evaluation has failed. */
+  /**
+   * The decision's result, or undefined if the evaluation has failed. It is JSON text, as are the input and output values below.
+   */
   readonly result: string | undefined;
   readonly failure: string | undefined;
   readonly evaluatedInputs: readonly { readonly inputId: string; readonly inputValue: string }[];

@@ -1,4 +1,4 @@
-/** Distinguishes the operands that are JSON from those that are plain text. */
+/** Recognizes whether a text is exactly one JSON value, to tell JSON operands of filters from plain text. */
 import { canonicalJson } from '@grevy/protocol/canonical-json';
 
 /** The canonical form of a text that is one JSON value and nothing else. */

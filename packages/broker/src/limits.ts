@@ -23,8 +23,8 @@ export const MAX_REMEDY_BYTES = 128 * 1024 * 1024;
 export const TURN_BYTES = 200 * 1024;
 
 /**
- * The bytes after which a turn ends when each reference to an earlier value is counted at the value's full size. This limits the
- * size of a batch for readers, which expand the references.
+ * A turn of the partition's loop also ends when its records reach this size with every reference to an earlier value expanded.
+ * Readers expand the references, so this limits the size of a batch for them.
  */
 export const TURN_WHOLE_BYTES = 1024 * 1024;
 
@@ -37,7 +37,10 @@ export const LARGE_VARIABLES_LENGTH = 1024;
 /** A write buffer that has grown beyond this many bytes is not reused for the next turn. */
 export const KEPT_WRITER_BYTES = 1024 * 1024;
 
-/** The milliseconds after which a turn ends even if it has written little, so that the process stays responsive. */
+/**
+ * The time in ms after which one turn of the partition's processing loop ends even if it has written little, so that the process
+ * stays responsive.
+ */
 export const TURN_MS = 10;
 
 /** Pause between two slices of the search for definitions of older releases; a slice takes about as long as a turn. */
@@ -83,15 +86,18 @@ export const RELIEVED_SHARE = 0.1;
 export const QUICK_JOB_LATENCIES = 4;
 
 /**
- * During congestion, a job of a quick type counts as slow only beyond this multiple of a command's latency, because jobs then
- * also wait in gateways and streams.
+ * During congestion, a job of a normally quick type counts as slow only if it takes more than this multiple of a command's
+ * latency. The multiple is high because jobs then also wait in gateways and streams.
  */
 export const SLOW_JOB_LATENCIES = 50;
 
 /** The minimum number of recent job activations whose times back-pressure remembers. */
 export const MAX_TIMED_JOBS = 2_000;
 
-/** Quick jobs that may pile up at a congested partition before starts are shed. They keep the workers busy. */
+/**
+ * The number of short-running jobs that may pile up at a congested partition before new process starts are rejected. This backlog
+ * keeps the workers busy.
+ */
 export const TOLERATED_BACKLOG = 300;
 
 /** Each interval without congestion multiplies the additional allowance for quick jobs by this factor. */
@@ -181,8 +187,8 @@ export const SCRUB_RETRY_MS = 60_000;
 /** The time within which deleted values leave all files, by default (ADR 278). */
 export const ERASURE_DEADLINE_MS = 7 * 24 * 60 * 60_000;
 /**
- * The padding before a compaction point is written in commands of this size, so that clients' commands can be processed in
- * between.
+ * Before an erasure, the log is padded with filler bytes. They are written in commands of this size, so that clients' commands
+ * can be processed in between.
  */
 export const PADDING_BYTES_PER_COMMAND = 256 * 1024;
 /** The delay between the last of a series of compaction points and the single checkpoint that follows the series. */
@@ -257,7 +263,7 @@ export const PENDING_SUBSCRIPTION_CHECK_INTERVAL_MS = 10_000;
 /** The tolerance for a timer that fires slightly early. */
 export const TIMER_SLACK_MS = 100;
 
-/** Pause before the next attempt at due work whose command had no effect although nothing blocks it, as after an exception. */
+/** The pause before due work, such as a timer, is retried if its command had no effect, for example because of an exception. */
 export const DUE_WORK_RETRY_MS = 10_000;
 
 /**
@@ -407,7 +413,10 @@ export const MAX_EXPORTED_LISTS_LENGTH = 32 * 1024 * 1024;
 /** The shortest pause between two checks for draining definitions that have lost their last instance. */
 export const DRAINING_CHECK_MS = 200;
 
-/** The maximum number of base positions that are remembered for an exporter's unacknowledged records (ADR 244). */
+/**
+ * A record may refer to earlier records, back to its base position (ADR 244). This is the maximum number of base positions that
+ * are remembered for an exporter's unacknowledged records, to decide how far the log may be compacted.
+ */
 export const MAX_NOTED_BASES = 1_000;
 
 /** A running transfer logs its progress with this period. */

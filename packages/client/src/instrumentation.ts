@@ -66,8 +66,8 @@ export interface ClientMetrics {
 export type JobSource = 'poll' | 'stream';
 
 /**
- * How a handler left a job. `unreported`: it returned without a report through its context. `lost`: the worker no longer had the
- * lease, or the report failed.
+ * The outcome of a job handler. `unreported` means that the handler returned without completing or failing the job through its
+ * context. `lost` means that the worker no longer had the lease, or that reporting the outcome failed.
  */
 export type JobOutcome = 'completed' | 'failed' | 'errorThrown' | 'unreported' | 'lost';
 

@@ -24,7 +24,7 @@ export class Retries {
     private readonly policy: RetryPolicy,
     private readonly repeatability: Repeatability,
     private readonly runtime: Runtime,
-    /** A request that may have arrived is not sent again later than this after the first attempt. */
+    /** How long after the first attempt a request may still be resent if the server may already have received it. */
     private readonly repeatWindowMs = Infinity,
   ) {
     this.#startedMs = runtime.monotonicMs();

@@ -51,7 +51,7 @@ export interface Connector<F extends InputFields = InputFields> {
   execute(inputs: InputValues<F>, context: ConnectorContext): Promise<unknown>;
 }
 
-/** Infers the types of the inputs for `execute`. */
+/** Returns the connector unchanged. It exists so that TypeScript infers the types of the inputs for `execute`. */
 export function defineConnector<F extends InputFields>(connector: Connector<F>): Connector<F> {
   return connector;
 }

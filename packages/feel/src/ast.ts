@@ -126,7 +126,10 @@ export interface TestNode {
   readonly isBooleanLiteral: boolean;
 }
 
-/** A range. As an argument of a function it is a value, and everywhere else it tests the input. */
+/**
+ * A range, such as `[1..5]`. As an argument of a function it is a value. Everywhere else it tests whether the input lies in the
+ * range.
+ */
 export interface RangeNode {
   readonly kind: 'range';
   readonly start: { readonly value: Node; readonly closed: boolean };

@@ -53,8 +53,8 @@ function canonical(node: Node): object {
 }
 
 /**
- * Flattens a chain. Parentheses around a variable are dropped, but those around a range stay, because they turn an argument into
- * a test.
+ * Flattens nested chains such as `(a.b).c`. Parentheses around a variable are dropped. Those around a range are kept, because as
+ * a function's argument a bare range is a value, but a range in parentheses is a test.
  */
 function canonicalChain(node: ChainNode): object {
   const { base, steps } = node;

@@ -142,7 +142,10 @@ export const MAX_PUSH_RECEIPT_MS = 5_000;
 /** Once a worker behind a proxy has been pushed this many jobs without reporting on any, other workers are preferred. */
 export const MAX_UNREPORTED_JOBS = 32;
 
-/** A worker with `MAX_UNREPORTED_JOBS` gets no more jobs at all if the first of them was pushed longer ago than this, in ms. */
+/**
+ * A worker that has been pushed `MAX_UNREPORTED_JOBS` jobs without reporting on any gets no more jobs once the first push is this
+ * many ms old.
+ */
 export const MAX_UNREPORTED_MS = 1_000;
 
 /** The maximum number of jobs for which a gateway remembers the proxied worker that they were pushed to. */
@@ -232,8 +235,8 @@ export const MAX_REQUEST_HEADER_BYTES = 8 * 1024;
 export const MAX_SETTINGS_FRAMES = 1_000;
 
 /**
- * The budget of open or reset streams for a client that resets every stream. Beyond it, the client is moved to a new connection.
- * `node:http2` allows 1,000.
+ * How many open or reset streams a connection may have if its client resets every stream. Beyond this budget, the client is asked
+ * to open a new connection, because `node:http2` fails all calls after 1,000 resets.
  */
 export const MAX_STREAM_RESETS = 900;
 
@@ -256,8 +259,8 @@ export const OPEN_CALLS_HEAP_SHARE = 1 / 4;
 export const DECODED_REQUESTS_HEAP_SHARE = 1 / 8;
 
 /**
- * The absolute cap on the content of the requests being served. One caller gets half, which must stay below the 256 MB that each
- * port has for request bodies.
+ * The maximum total size of the requests that are being served. One caller may use half of it. That half must stay below the 256
+ * MB that each port has for request bodies.
  */
 export const MAX_DECODED_REQUEST_BYTES = 384 * 1024 * 1024;
 
@@ -267,7 +270,10 @@ export const MAX_DECODED_REQUEST_BYTES = 384 * 1024 * 1024;
  */
 export const MIN_COUNTED_REQUEST_BYTES = 512;
 
-/** The bytes that the objects of an open call take, excluding headers: with `@grevy/http2` here, and with `node:http2` below. */
+/**
+ * The bytes that the objects of an open call take, excluding headers. This constant is for `@grevy/http2`, and the next is for
+ * `node:http2`.
+ */
 export const OWN_CALL_OVERHEAD_BYTES = 2 * 1024;
 export const PLATFORM_CALL_OVERHEAD_BYTES = 5 * 1024;
 
@@ -307,7 +313,7 @@ export const OMITTED_REFUSALS_DELAY_MS = 10_000;
  * longer period.
  */
 export const FAILED_SIGN_IN_TIMES = { periodMs: 3_600_000, omittedDelayMs: 60_000 } as const;
-/** The maximum length of an id, and below of a refusal's reason, in an audit entry. Longer ones are truncated. */
+/** The maximum lengths of an id and of a refusal's reason in an audit entry. Longer texts are truncated. */
 export const MAX_AUDITED_ID_LENGTH = 256;
 export const MAX_AUDITED_REASON_LENGTH = 512;
 /** How long a response waits for its audit entry to be on the log. */
@@ -451,10 +457,15 @@ export const MAX_WAITING_PASSWORD_HASHES = 500;
 /** The maximum number of commands that one import request has in flight. Further ones wait. */
 export const MAX_IMPORT_COMMANDS_IN_FLIGHT = 32;
 
-/** Milliseconds between two checks of whether all partitions have begun or ended a hold. */
+/**
+ * The interval in ms between checks of whether all partitions have begun or ended a hold (the pause for an import or an export).
+ */
 export const HOLD_POLL_MS = 25;
 
-/** How long a request waits for all partitions to begin or end a hold. It then fails with UNAVAILABLE, and may be repeated. */
+/**
+ * How long a request waits for all partitions to begin or end a hold, which pauses the engine for an import or an export. The
+ * request then fails with UNAVAILABLE, and may be repeated.
+ */
 export const HOLD_TIMEOUT_MS = 60_000;
 
 /** The maximum length of the id of an import bundle. */

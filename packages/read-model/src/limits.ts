@@ -30,8 +30,8 @@ export const MASKED_PREFIX_LENGTH = 16;
 export const MAX_SHOWN_SENTENCE_LENGTH = 1000;
 
 /**
- * The maximum product of an instance's error sentences and its masked values. Beyond it they are not compared, and the sentences
- * stay hidden.
+ * The maximum number of comparisons between the sentences in an instance's connector errors and its masked values. If more would
+ * be needed, the sentences stay hidden.
  */
 export const MAX_COMPARED_SENTENCE_VALUES = 100_000;
 
@@ -80,8 +80,9 @@ export const MAX_WRITES_FOR_POSITION = 20;
 export const ANNOUNCEMENT_PAUSE_MS = 50;
 
 /**
- * While records keep arriving and no reader waits, an announcement is postponed for up to this many pauses, so that a short-lived
- * instance is written only once. It is not postponed while a file has at most `FEW_ROWS` to write, because that gains little.
+ * The maximum number of pauses for which announcing changes to readers is postponed while records keep arriving and no reader
+ * waits. A short-lived instance is then written only once, after it has ended. With at most `FEW_ROWS` unwritten rows, nothing is
+ * postponed.
  */
 export const MAX_ANNOUNCEMENT_PAUSES = 10;
 export const FEW_ROWS = 50;
@@ -174,7 +175,8 @@ export const MAX_LOCKED_PAGES = 2 * MAX_LOG_PAGES;
 export const RESTORING_STEP = { bytes: 2 * 1024 * 1024, rows: 2_000 } as const;
 
 /**
- * Each step of filling a gap needs this much free disk space, for the write-ahead log and the pages that it moves into the file.
+ * The free disk space that each step of restoring missing history needs, for the write-ahead log and for the growth of the
+ * database file.
  */
 export const RESTORING_STEP_SPACE_BYTES = 32 * 1024 * 1024;
 
@@ -210,8 +212,8 @@ export const INDEXED_VALUE_LENGTH = 64;
 export const VARIABLES_PER_BLOCK = 130_000;
 
 /**
- * A new index block begins when the variables that were written with a lag of at least `BLOCK_LAG_RECORDS` records outnumber the
- * others by this many.
+ * A new index block begins only if the read model keeps lagging behind the log. A variable is late if it is written with a lag of
+ * at least `BLOCK_LAG_RECORDS` records, and late variables must outnumber the others by this many.
  */
 export const LATE_VARIABLES_PER_BLOCK = 20_000;
 export const BLOCK_LAG_RECORDS = 1_000;
@@ -234,8 +236,8 @@ export const MAX_WAITING_COUNTS = 100;
 export const MAX_WAITING_COUNT_BYTES = 8 * 1024 * 1024;
 
 /**
- * The milliseconds for which a background total is reused. It is reused for at least `RESTS_PER_COUNT` times the duration of its
- * count.
+ * How long a search total that was counted in the background is cached, in ms. If counting was slow, the total is cached longer:
+ * for `RESTS_PER_COUNT` times the duration of the count.
  */
 export const TOTAL_LIFETIME_MS = 5_000;
 export const RESTS_PER_COUNT = 10;
@@ -255,7 +257,10 @@ export const MAX_CHAINED_CONDITIONS = 100;
 /** The maximum number of rows in one page of results. */
 export const MAX_PAGE_SIZE = 10_000;
 
-/** From this many rows on, a list that is sorted by a field of a referenced row is assembled group by group. */
+/**
+ * With at least this many rows, a list that is sorted by a field of another table is built in groups, one for each referenced row
+ * in sort order.
+ */
 export const MIN_GROUPED_ROWS = 1_000;
 
 /** The timeout of a query, including its wait for a thread. It is below the timeout of a request to another broker. */
@@ -381,7 +386,10 @@ export const MAX_ROWS_COUNTED_BY_VARIABLE = 30_000;
 /** The maximum number of instances that are examined for one page if the filter names a frequent variable. */
 export const MAX_LISTED_OWNERS = 20_000;
 
-/** The number of variables that are sampled for each of the `MAX_LISTED_OWNERS` instances, to find the candidates. */
+/**
+ * To choose the instances to examine (at most `MAX_LISTED_OWNERS`), a search first samples this many matching variables for each
+ * instance that it needs.
+ */
 export const SAMPLES_PER_OWNER = 20;
 
 /** The number of newest messages or subscriptions with a similar correlation key that are checked for near misses. */
@@ -439,8 +447,8 @@ export const MIN_RELEASED_PAGES = 64;
 export const MAX_FREE_PAGE_SHARE = 0.1;
 
 /**
- * The maximum number of free pages in an idle file (256 MiB). They are returned because a broker that has stopped for lack of
- * disk space would not reuse them.
+ * The maximum number of free pages (256 MiB) that an idle database file keeps. Further pages are returned to the file system,
+ * because a broker that has stopped for lack of disk space would never reuse them.
  */
 export const MAX_FREE_PAGES = 65_536;
 
@@ -463,7 +471,10 @@ export const ROWS_PER_SWEEP = 200;
 /** How many times per retention period the old history of a running instance is trimmed. */
 export const TRIMS_PER_RETENTION = 8;
 
-/** The number of characters of a running instance's old values that a trim keeps in memory while it searches for their copies. */
+/**
+ * Trimming deletes the old history of a running instance. This is how many characters of old variable values it keeps in memory
+ * while it searches for copies of them.
+ */
 export const CHARACTERS_PER_TRIM = 4 * 1024 * 1024;
 
 /** The number of free pages that one cleanup step returns to the file system. */
@@ -536,8 +547,8 @@ export const SELECTION_WAIT_MS = 10_000;
 export const MAX_CACHED_DEADLINES = 100_000;
 
 /**
- * How many of an element's oldest and newest retried jobs a check for problems reads, and how far it searches for the next job of
- * each.
+ * The sample of retried jobs for the list of problems. It takes an element's `atEachEnd` oldest and newest retried jobs, and
+ * searches up to `followingJobs` later jobs for the successor of each.
  */
 export const RETRIED_JOB_SAMPLE = { atEachEnd: 20, followingJobs: 100 } as const;
 
@@ -565,10 +576,16 @@ export const MAX_LOOKED_UP_TASKS = 15_000;
  */
 export const MAX_CACHED_LISTS_LENGTH = 8 * 1024 * 1024;
 
-/** The maximum number of current steps that a request lists. The result indicates if there are more. */
+/**
+ * The maximum number of current steps that are listed for a request (a process instance that a person has started). The result
+ * indicates if there are more.
+ */
 export const MAX_STEPS_OF_REQUEST = 20;
 
-/** The number of active element instances that are read to find the current steps of a request. */
+/**
+ * The number of active element instances that are read to find the current steps of a request (a process instance that a person
+ * has started).
+ */
 export const MAX_ELEMENTS_OF_REQUEST = 1_000;
 
 /** The maximum number of past steps that the timeline of a request lists. It lists the latest ones. */
@@ -619,8 +636,8 @@ export const MAX_EVENT_VALUES_LENGTH = 500_000;
 export const MAX_SUBMITTED_VARIABLES = 1_000;
 
 /**
- * The total length of the submitted values that a request shows. Beyond it, long values are truncated, because an open web page
- * polls its request.
+ * The total length of the submitted values that are shown for a process instance that a person has started. Beyond it, long
+ * values are truncated, because the web page fetches them repeatedly.
  */
 export const MAX_SUBMITTED_LENGTH = 250_000;
 

@@ -43,7 +43,10 @@ export interface Page<Item = Row> {
   readonly endCursor: string | null;
   /** The cursors of all items. They are present only if the query has `hasPlaces`. */
   readonly places?: Places;
-  /** The time of the newest row that the query's `searchDepth` has left out. Older matches may be missing. */
+  /**
+   * If the search stopped at the query's `searchDepth`, the time of the newest row that it did not examine. Older matches may be
+   * missing.
+   */
   readonly unsearchedMs?: number;
 }
 

@@ -74,7 +74,7 @@ export const MAX_WAIT_FOR_RESPONSES_MS = 250;
 /** The longest time without a message on an event stream, in ms. */
 export const EVENT_SILENCE_MS = 15_000;
 
-/** The maximum number of keys in one event. Beyond that, the event only says that much has changed. */
+/** The maximum number of changed keys that one server-sent event lists. With more keys, the event is marked as incomplete. */
 export const MAX_KEYS_OF_EVENT = 2_000;
 
 /** The maximum bytes of events that a client may leave unread. Further events are merged into one until it reads again. */
@@ -190,10 +190,13 @@ export const MAX_FOUND_TASKS = 10_000;
  */
 export const MAX_WORKLOAD_ROWS = 200;
 
-/** The maximum number of a person's own requests on one page. */
+/** The maximum page size of a person's list of requests, which are the process instances that the person has started. */
 export const MAX_REQUESTS_PER_PAGE = 200;
 
-/** The maximum number of a person's own requests that one text search examines. Its cursor leads to the older ones. */
+/**
+ * The maximum number of a person's own requests (started process instances) that one text search examines. The search returns a
+ * cursor to continue with older requests.
+ */
 export const MAX_SEARCHED_REQUESTS = 2_000;
 
 /** The number of a person's own requests that a text search reads in one query. */

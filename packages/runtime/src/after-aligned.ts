@@ -10,9 +10,9 @@ const EARLY_MS = 3;
 const MAX_SHORTENING = 0.1;
 
 /**
- * Works like `runtime.after`, for a periodic timer that its callback sets again. Each period is shortened slightly until the
- * timer is aligned with a full second of the wall clock, or with a multiple of a shorter period. No change of the wall clock can
- * make it late or much too early.
+ * Like `runtime.after`, but aligns periodic timers so that they fire together. The callback sets the timer again, and each period
+ * is shortened by up to a tenth until the timer fires at a full second of the wall clock. A period below one second is aligned
+ * with its own multiples instead.
  */
 export function afterAligned(
   runtime: Pick<Runtime, 'after' | 'now'>,

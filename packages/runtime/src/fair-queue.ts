@@ -33,7 +33,8 @@ export class FairQueue<Item> {
   take(): Item | undefined {
     if (this.#size === 0) return undefined;
     this.#size--;
-    // The last served owner moves to the end only here, so that owners who arrived while its item was served come first.
+    // The owner that was served last moves to the end now, not when it was served. Owners that have arrived in between therefore
+    // come before it.
     if (this.#lastServed !== undefined) this.#moveToEnd(this.#lastServed);
     for (const [owner, queue] of this.#byOwner) {
       this.#lastServed = owner;

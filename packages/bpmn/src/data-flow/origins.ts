@@ -91,8 +91,8 @@ export function orEarlier(origins: Origins, earlier: () => Origins): Origins {
 }
 
 /**
- * Computes the value of a variable from its origins.
- * @param trustsForms whether an optional form field on every path decides the type, as a required one does
+ * Infers the possible values of a variable from its origins.
+ * @param trustsForms whether an optional form field determines the variable's type, as a required field does
  */
 export function valueFrom(name: string, origins: Origins, budget: Budget, trustsForms = false): Value {
   if (!budget.spend(costOf(origins) * 2)) return presentValue(UNKNOWN);

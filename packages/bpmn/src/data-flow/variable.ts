@@ -1,4 +1,4 @@
-/** A variable of a process or of an element, with all that the models write to it. */
+/** A variable of a process or of an element, with every place at which the models write to it. */
 import type { ProcessElement } from '../model/elements.js';
 import type { Budget } from './budget.js';
 import type { Point } from './control-flow.js';

@@ -41,8 +41,8 @@ export function whyErrorIsNotCaught(handler: EventSubProcess, errorCode: string)
   if (skipped === undefined) return undefined;
   const scope = handler.flowScope;
   const call = `the content of '${scope.id}' into a called process, whose errors reach the call activity.`;
-  // An escalation helps only if the interrupted scope itself can have the boundary event. In a multi-instance activity, boundary
-  // events belong to the body around that scope.
+  // An escalation is suggested only if a boundary event on the interrupted scope could catch it. That excludes a multi-instance
+  // activity, whose boundary events belong to the multi-instance body.
   const takesEscalation = 'boundaryEvents' in scope && scope.flowScope.elementType !== 'MULTI_INSTANCE_BODY';
   const remedy = takesEscalation
     ? `Throw an escalation instead and catch it with a boundary event on '${scope.id}', or move ${call}`

@@ -260,8 +260,8 @@ export class ExporterLoop {
   }
 
   /**
-   * Rejects the pending retries if the exporter cannot make progress. Ordinary records would wait, but an operator is waiting for
-   * a retry's result.
+   * Fails an operator's pending requests to retry refused records if the exporter cannot make progress. Ordinary records simply
+   * wait, but the operator is waiting for a response.
    */
   #rejectRetriesIfStuck(): void {
     const obstacle = this.#obstacleToRetries();

@@ -45,13 +45,13 @@ const CLASSES: { readonly [V in ValueType as CommandIntentOf<V> extends never ? 
   SCHEDULE: ['repair', 'PAUSE'],
   BATCH_OPERATION_LIFECYCLE_MANAGEMENT: ['repair', 'START', 'SUSPEND', 'CANCEL', 'FAIL'],
   SCALE: ['repair', 'SCALE_UP'],
-  // Chunks are exempt, because a gateway sends them one at a time.
+  // Chunks are exempt from back-pressure, because a gateway sends only one at a time.
   BATCH_OPERATION_CHUNK: ['repair', 'CREATE'],
   // These commands are exempt, because sign-outs must work under load too, and so must the compaction points that the erasure
   // deadline requires.
   SIGN_OUT: ['repair', 'CREATE'],
   COMPACTION_POINT: ['repair', 'MARK'],
-  // A purge is exempt, because a test may have left a process that keeps the partition busy forever.
+  // A purge is exempt from back-pressure, because a test may have left a process that keeps the partition busy forever.
   PURGE: ['repair', 'PURGE'],
   AUDIT_ENTRY: ['repair'],
   AUTHORIZATION: ['repair'],
@@ -84,7 +84,7 @@ const CLASSES: { readonly [V in ValueType as CommandIntentOf<V> extends never ? 
   USER: ['repair'],
   WEBHOOK_CLAIM: ['repair'],
 
-  // Partitions write these themselves, to go on with accepted work.
+  // The partitions themselves write the following commands, to continue work that they have already accepted.
   COMMAND_DISTRIBUTION: ['finishing', 'ACKNOWLEDGE'],
   DEPLOYMENT_DISTRIBUTION: ['finishing', 'COMPLETE'],
   BATCH_OPERATION_EXECUTION: ['finishing'],

@@ -87,8 +87,8 @@ export class DistributionWait {
   }
 
   /**
-   * Sends the responses of limited waits, because the next leader finishes their distribution. The caller has to fail the other
-   * requests.
+   * Sends the delayed responses that have a timeout, because the next leader finishes distributing their commands. Responses
+   * without a timeout are dropped, and the caller has to fail their requests.
    */
   stop(): void {
     const limited = [...this.#delayed].filter(([, { timer }]) => timer !== undefined);

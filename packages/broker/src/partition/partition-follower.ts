@@ -63,7 +63,7 @@ export class PartitionFollower {
     return this.replay.position;
   }
 
-  /** The newest checkpoint, undefined before the first one. */
+  /** The status of the newest checkpoint, or undefined before the first checkpoint. */
   get checkpointStatus(): CheckpointStatus | undefined {
     return this.#checkpoints?.newest;
   }

@@ -72,7 +72,10 @@ export interface Replica {
   endBackup(): void;
   /** See `PartitionPort.readLog`. */
   readLog(lastPosition: number): AsyncIterable<LogBatch>;
-  /** Stops or restarts the exporters that run on each replica; undefined where there are no other replicas. */
+  /**
+   * Suspends or resumes the exporters that run on every replica rather than only on the leader. The method is absent if the
+   * partition has no other replicas.
+   */
   setOwnExportersSuspended?(isSuspended: boolean, defersGap?: boolean): Promise<void>;
   /** Passes the committed records to the exporters that run on each replica, without the usual delay. */
   updateOwnExporters?(): Promise<void>;

@@ -28,7 +28,7 @@ export class BareOption extends Option {
   }
 }
 
-/** A command of `grevy`, whose options are defined with dashes. */
+/** A command of the `grevy` CLI. Its options are defined in kebab case. */
 export class GrevyCommand extends Command {
   override createCommand(name?: string): Command {
     return new GrevyCommand(name);

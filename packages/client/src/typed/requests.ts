@@ -41,7 +41,10 @@ export type Creation<P extends string> = Sending<
     }[];
   }
 > & {
-  /** Makes the start safe to repeat, so the client retries it. A repetition gets the original response, for 24 hours by default. */
+  /**
+   * A key that makes starting the instance safe to repeat, so the client retries the request. A repeated request gets the
+   * original response, for 24 hours by default.
+   */
   readonly idempotencyKey?: string | undefined;
 };
 

@@ -10,8 +10,8 @@ export interface DamagedReplica {
   /** The last committed sequence of the damaged replica; undefined if its files cannot be verified. */
   readonly committedSequence: number | undefined;
   /**
-   * Whether the server is in quarantine, where it runs without streams. Otherwise it still replicates, and a repair would briefly
-   * remove it from the majorities of all streams.
+   * Whether the replica's `nats-server` is in quarantine, which means that it runs without streams. Outside quarantine it still
+   * replicates other streams, and a repair would briefly interrupt all of them.
    */
   readonly isQuarantined: boolean;
 }

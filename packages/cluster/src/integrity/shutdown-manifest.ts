@@ -61,8 +61,8 @@ async function fingerprintOf(path: string): Promise<number | string> {
 }
 
 /**
- * Computes the manifest's checksum. It includes the time of the server's last start, so that a manifest becomes invalid if
- * version 1.0.0, which does not remove manifests, has run the server since.
+ * Computes the manifest's checksum, which includes the time of the server's last start. Version 1.0.0 does not remove the
+ * manifest when it starts the server, so the checksum has to invalidate it in that case.
  */
 async function checksumOf(directory: string, text: string): Promise<string> {
   const pidFile = await stat(join(directory, 'server.pid')).catch(() => undefined);

@@ -144,7 +144,7 @@ async function endsBefore(log: PartitionLog, position: number): Promise<boolean>
   try {
     return (await log.find(position + 1)).position < position;
   } catch (error) {
-    // If the position has been compacted, the log had reached it, and so does not end before it.
+    // The position has been compacted. Only records that exist can be compacted, so the log does not end before the position.
     if (isTrimmed(error)) return false;
     throw error;
   }

@@ -223,15 +223,15 @@ export class StreamReplica implements Replica {
     await eraseCheckpoint();
     const seal = (await erasure?.seal()) ?? 0;
     const paddedPosition = await mark(STREAM_BLOCK_BYTES);
-    // Two more compaction points follow the padding, because a compaction keeps the batch of the last processed command and the
-    // batch before it.
+    // Two more compaction points are written after the padded one. A compaction always keeps the batch of the last processed
+    // command and the batch before it, so without them it could not remove the padded batch.
     await mark();
     return {
       position: await mark(),
       compact: async () => {
         const isCompacted = await this.#compaction?.upTo(paddedPosition);
-        // Messages are not moved while a snapshot is being downloaded. That snapshot stays before the seal, so the search for
-        // messages would read all of it.
+        // The messages that outlive the erasure are not moved behind the seal while another broker downloads a snapshot. That
+        // snapshot still lies before the seal, so the search for those messages would have to read all of it.
         if (isCompacted === true || !this.#peers.areDownloading) await erasure?.moveBehind(seal);
         return isCompacted === true;
       },

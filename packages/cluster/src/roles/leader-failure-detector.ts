@@ -87,8 +87,8 @@ export class LeaderFailureDetector {
   }
 
   /**
-   * Notes that this replica was deposed as the leader, and raises the election timeout. A long command may have kept it silent,
-   * and would do the same to every successor until one has the time to finish the command.
+   * Notes that this replica has lost the leadership, and raises the election timeout. A long-running command may have delayed its
+   * heartbeats. Every successor would be deposed by the same command, until the timeout is long enough to finish it.
    */
   deposed(nowMs: number): void {
     const { multiplier, maxFactor, durationMs } = ELECTION_BACKOFF;

@@ -146,8 +146,8 @@ export class ProcessFailureDetector {
   }
 
   /**
-   * Whether a broker has been heard for long enough to trust a failed probe. Servers that have just connected drop and renew
-   * routes, and meanwhile do not know each other's subscriptions.
+   * Whether a broker's heartbeats have been arriving for long enough to trust a failed probe. NATS servers that have just
+   * connected renew their routes, and a probe can fail meanwhile although the broker is alive.
    */
   #isSteady(nodeId: number, nowMs: number): boolean {
     return nowMs - (this.#heardSince.get(nodeId) ?? nowMs) >= STEADY_AFTER_MS;

@@ -29,7 +29,10 @@ export async function* readChunks(
   // out of order.
   const skipped = next - SNAPSHOT_CHUNKS_AT_ONCE;
   let from = skipped > 0 ? (await nextChunk(1)).entry + skipped : 1;
-  /** The sequences of chunks that were stored before their turn. They are read again, so they take no memory meanwhile. */
+  /**
+   * The stream sequence of each chunk that was found ahead of its turn, by chunk number. Such a chunk is read again later instead
+   * of being kept in memory.
+   */
   const early = new Map<number, number>();
   while (next < end.chunks) {
     const { entry, bytes } = await nextChunk(early.get(next) ?? from);

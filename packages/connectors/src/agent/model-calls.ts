@@ -55,8 +55,8 @@ export async function askModel(
 }
 
 /**
- * Counts a call of the language model against the agent's limit, including the calls of replaced jobs. An event replaces a
- * sub-process's job before it can save its call, so a fast timer would otherwise cause endless calls.
+ * Counts a call of the language model against the agent's limit. An event can replace the sub-process's job before that job has
+ * saved its call. Such calls are counted too, because otherwise a fast timer would cause endless calls.
  */
 function countCall({ metrics, revision }: Memory, { data, context: { element, job } }: AgentJob): void {
   const watched = CALLING_JOBS.get(element) ?? new RecentCache<string, Set<string>>(MAX_WATCHED_AGENTS);

@@ -1,9 +1,8 @@
 /**
- * Shares the slots of one connector between tenants, and between the processes of a tenant (ADR 157).
- *
- * A running call cannot be preempted, so the more slots a process or a tenant has, the more it must leave free. The engine hands
- * out the oldest jobs first, so the backlog of a stalled process is yielded, or the jobs behind it would never be activated.
- * Enough tenants still fill any number of slots, so a tenant that runs nothing then gets one extra slot.
+ * Shares the slots of one connector between tenants, and between the processes of a tenant (ADR 157). A running call cannot be
+ * preempted, so the more slots a process or a tenant uses, the more it must leave free. If all slots are taken anyway, a tenant
+ * with no running call gets one extra slot. The waiting jobs of a stalled process are yielded: the engine activates the oldest
+ * jobs first, so they would block newer jobs of other processes.
  */
 import type { ActivatedJob } from '@grevy/client';
 import {
@@ -116,7 +115,10 @@ export class JobSlots {
     this.onExtraSlots(Math.max(0, this.#running - this.slots));
   }
 
-  /** Whether jobs may run beyond the slots. A very low concurrency is meant to protect a target, so it is never exceeded. */
+  /**
+   * Whether the number of slots may be exceeded. With very few slots it may not, because such a low concurrency is meant to
+   * protect the called service.
+   */
   get #hasExtraSlots(): boolean {
     return this.slots > RUNNING_JOBS_PER_FREE_SLOT.tenant;
   }
@@ -166,8 +168,8 @@ export class JobSlots {
   }
 
   /**
-   * Returns the backoff for a yielded job. It paces the jobs to return a little faster than all stalled processes together can
-   * run them.
+   * Returns the backoff for a yielded job. The backoffs are staggered, so that yielded jobs become activatable again a little
+   * faster than the stalled processes can run them.
    */
   #backoffMs(process: Process, stalledProcesses: number): number {
     const nowMs = Date.now();

@@ -1,4 +1,4 @@
-/** The inbound connectors that Grevy has. Each is loaded for its first element. */
+/** The built-in inbound connectors. Each is loaded when the first element needs it. */
 import { loadKafkaPackage } from '../kafka-package.js';
 import type { ListeningConnector } from './listener-context.js';
 

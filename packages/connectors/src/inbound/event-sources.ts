@@ -17,8 +17,8 @@ const WEBHOOK: EventSource = {
 };
 
 /**
- * Matches a URL's query or login, both of which may contain credentials. A question mark begins the query unless it is in a
- * password, which is distinguished from a port by not being a number.
+ * Matches a URL's query or its `user:password@` part, both of which may contain credentials. A password may contain a question
+ * mark: in `//user:pa?ss@host` it belongs to the password, but in `//host:8080?a@b` it begins the query.
  */
 const QUERY_OR_LOGIN = /\?.*|(?<=\/\/)(?:[^/?:]*:(?!\d+\?)[^/]*|[^/?]*)@/gs;
 

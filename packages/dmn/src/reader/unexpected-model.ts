@@ -4,7 +4,7 @@
  */
 import type { XmlElement } from '@grevy/xml';
 
-/** The error that an element's reader throws for such a model. `readDmn` catches it. */
+/** The error that a reader throws for a DMN model with an unexpected structure. `readDmn` catches it. */
 export class UnexpectedModel extends Error {
   override readonly name = 'UnexpectedModel';
 

@@ -1,6 +1,7 @@
 /**
- * Detects work that a termination is about to reach (ADR 266). A termination descends one level at a time, and a tree of scopes
- * can grow faster than that, so a large chain checks all enclosing scopes of each command.
+ * Detects commands whose enclosing scope is being terminated (ADR 266). A termination descends one level at a time, and a loop
+ * can create nested scopes faster than that. In a long chain of commands, the engine therefore checks all enclosing scopes of
+ * each command.
  */
 import type { AnyRecord, Key } from '@grevy/protocol';
 import { isTerminating } from '../state/element-instance.js';
@@ -16,8 +17,8 @@ export function awaitsTermination({ elementInstances }: EngineState, command: An
 }
 
 /**
- * Whether the command activates elements. Activating a called process does not count: it already has variables, so it must begin
- * before it can be terminated.
+ * Whether the command activates elements. The activation of a called process does not count. That process already has variables,
+ * so it must be activated before it can be terminated.
  */
 export function activatesElements({ valueType, intent, value }: AnyRecord): boolean {
   if (valueType === 'PROCESS_INSTANCE_BATCH') return intent === 'ACTIVATE';

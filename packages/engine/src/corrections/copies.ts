@@ -125,8 +125,8 @@ export function isOutdated(
 }
 
 /**
- * Whether a new value leaves all secret references unchanged. A reference is resolved only in the string that a mapping wrote
- * (ADR 225).
+ * Whether a variable's new value leaves every string with a secret reference unchanged. A reference is resolved only in the exact
+ * string that an input mapping wrote (ADR 225), so changing that string would break the reference.
  */
 export function keepsSecrets({ processing, key }: ElementContext, name: string, value: JsonText): boolean {
   const places = processing.state.localVariable(key, name)?.secretPlaces ?? [];

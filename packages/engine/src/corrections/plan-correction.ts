@@ -27,7 +27,8 @@ export function planCorrection(
     steps.flatMap(({ callers, scopes }) => [...callers, ...scopes].map(({ key }) => key)),
   );
   const unused = new Set(refresh);
-  // A name in `refresh` refers to a copy that a failed step sees, or to a shadowed copy that an edit affects.
+  // Whether `refresh` names this copy of a variable. A name refers to the copy that a failed step sees. It also refers to a
+  // shadowed copy in an enclosing scope if an edit affects that copy.
   const isNamed = (key: Key, name: string, isReached: boolean): boolean => {
     const isMeant = seen.has(`${key} ${name}`) || (isReached && around.has(key) && refresh.includes(name));
     if (isMeant) unused.delete(name);

@@ -75,7 +75,10 @@ export class Batch {
     return this.#completedCommands;
   }
 
-  /** The cost of the batch for its chain, without the expressions (ADR 266). */
+  /**
+   * The steps that this batch counts against the loop budget of its chain of commands, not including expression evaluation (ADR
+   * 266).
+   */
   get steps(): number {
     return this.#appendedCommands + Math.ceil(this.#budget.usedBytes / STEP_COSTS.bytesPerStep);
   }

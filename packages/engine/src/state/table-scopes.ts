@@ -21,8 +21,8 @@ export const TABLE_SCOPES = {
   'group-names': 'copied',
   'job-policies': 'copied',
 
-  // A new partition does not learn the numbers of deleted versions. Only partition 1 needs them, because it takes all
-  // deployments.
+  // A new partition derives these tables from the definitions that it gets, so it lacks the numbers of deleted versions. Only
+  // partition 1, which handles all deployments, needs those numbers.
   'process-versions': 'derived',
   'decision-requirements-versions': 'derived',
   'decision-versions': 'derived',
@@ -67,7 +67,7 @@ export const TABLE_SCOPES = {
   'compensation-subscriptions': 'local',
   repairs: 'local',
   'deferred-commands': 'local',
-  // A new partition does not get a draining definition, so it need not know its state either.
+  // Deleted definitions that still have instances are not copied to a new partition, so this table is not copied either.
   'draining-definitions': 'local',
   'element-instances': 'local',
   'history-deletion-count': 'local',

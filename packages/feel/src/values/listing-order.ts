@@ -1,6 +1,7 @@
 /**
- * The order in which texts and messages list the entries of a context. Up to four entries keep their order. More entries follow
- * Zeebe's hash map, a trie over five bits of the key's hash per level, in which single keys come before branches.
+ * The order in which a context's entries are listed in strings and messages. Up to four entries keep their own order. Larger
+ * contexts use the order of Zeebe's hash map: a trie that takes five bits of the key's hash per level, and lists a level's keys
+ * before its branches.
  */
 import { STEPS } from '../costs.js';
 import { spend } from '../meter.js';

@@ -13,7 +13,10 @@ export class AttemptLimit {
     private readonly runtime: Runtime,
   ) {}
 
-  /** @throws TooManyAttemptsError if the key has no attempt left */
+  /**
+   * Checks that the key may make another attempt.
+   * @throws TooManyAttemptsError if the key has no attempt left
+   */
   check(key: string): void {
     const { burst, intervalMs } = this.rate;
     const waitMs = this.#debtMs(key) - (burst - 1) * intervalMs;

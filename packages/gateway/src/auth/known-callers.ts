@@ -66,7 +66,10 @@ export class KnownCallers {
     return this.#current().users.size > 0;
   }
 
-  /** @throws GrpcError (UNAVAILABLE) while the gateway has no identity data */
+  /**
+   * Returns the current mapping rules.
+   * @throws GrpcError (UNAVAILABLE) while the gateway has no identity data
+   */
   mappingRules(): readonly MappingRule[] {
     return this.#current().data.mappingRules;
   }

@@ -112,8 +112,9 @@ function contentOf({ intent, value: text, metadata, kind = 'JSON' }: Content, ac
 }
 
 /**
- * Returns the first secret that the value refers to and the caller may not reveal. A reference can send a secret anywhere, so it
- * needs that permission, unless the caller may deploy models and so could leak the secret anyway.
+ * Returns the first secret that the value refers to and that the caller has no permission to reveal. A reference needs that
+ * permission, because it can send the secret anywhere. A caller who may deploy models is exempt, because a model could leak the
+ * secret anyway.
  */
 function forbiddenSecretIn(value: JsonText, { permissions }: Access): string | undefined {
   if (missingPermission(permissions, 'RESOURCE.CREATE') === undefined) return undefined;

@@ -142,7 +142,10 @@ class LoggedSelection {
     ]);
   }
 
-  /** Fails the operation with the reason. If this command fails too, the partition ends the operation after a timeout. */
+  /**
+   * Marks the batch operation as failed, with the error as the reason. If the FAIL command does not succeed either, the partition
+   * ends the operation after a timeout.
+   */
   abandon(error: unknown): void {
     const reason = messageOf(error);
     const command = this.#lifecycleCommand(

@@ -28,7 +28,7 @@ export class JobLocations {
     this.#supplyOf(partitionId).confirmed();
   }
 
-  /** The partitions that a round could claim now. */
+  /** Returns the IDs of the partitions that may currently have jobs to activate. */
   candidates(takesLastAttempts: boolean): readonly number[] {
     const partitionIds: number[] = [];
     for (const [id, supply] of this.#supplies)

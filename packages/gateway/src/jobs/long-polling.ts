@@ -239,7 +239,7 @@ export class LongPolling {
     const before = this.#table;
     const table = (this.#table = this.partitions.current());
     if (table === undefined) return;
-    // Query each partition that has just become eligible, because rounds and probes skipped it until now.
+    // Ask each partition that has just become eligible whether it has jobs, because polls have skipped it until now.
     for (const id of table.ids) if (before?.isEligible(id) !== true) this.#locator.refresh(id);
     const begin = [...this.#awaitingTopology.values()];
     this.#awaitingTopology.clear();

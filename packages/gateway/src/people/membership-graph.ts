@@ -29,7 +29,7 @@ export class MembershipGraph {
     type: HolderType,
   ): ReadonlySet<string> {
     const nodes = new Set(holders.map((holder) => this.#nodeOf(holder)));
-    // The iteration of a set includes the items that are added meanwhile.
+    // Iterating over a `Set` also visits the items that are added during the iteration.
     for (const node of nodes) for (const next of node[direction]) nodes.add(next);
     return new Set([...nodes].filter(({ holder }) => holder[0] === type).map(({ holder }) => holder[1]));
   }

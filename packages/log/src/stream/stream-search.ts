@@ -49,8 +49,8 @@ async function cursorBehindLast(
 }
 
 /**
- * Returns the last entry up to `last` that belongs to the log. A late write of a deposed leader is recognized by an entry of a
- * higher epoch shortly before it.
+ * Returns the last valid log entry up to `last`. The stream may also contain late writes of a deposed leader. They are skipped,
+ * and are recognized by an earlier entry with a higher epoch.
  * @param first an entry that is known to belong to the log
  * @returns undefined if the entries near `last` have been compacted
  */

@@ -31,7 +31,8 @@ export async function startInstance(body: object, pending: PendingKey): Promise<
     const startedKey = OTHER_REQUEST.exec(error.message)?.[1];
     const isUpgrading = error.message.startsWith(UPGRADE_NOT_FINISHED);
     if (startedKey !== undefined || isUpgrading) pending.current = undefined;
-    // The key is kept after a 503. A browser resends a request whose connection broke, so the first copy may have been executed.
+    // After a 503, this attempt's idempotency key is kept. A browser resends a request whose connection broke, so the 503 may
+    // answer the second copy although the first was executed.
     else if (error.status !== 503) pending.current = earlierKey;
     // An earlier attempt has started the instance, and the user has changed the input since then.
     if (startedKey !== undefined) throw new Error(texts.start.startedEarlier(startedKey), { cause: error });
@@ -54,7 +55,7 @@ async function startWithoutKey(body: object): Promise<string> {
   }
 }
 
-/** Whether the server has said that it has not executed the request. */
+/** Whether the server has definitely rejected the request, so that it was not executed. */
 function isDefinite(error: unknown): error is Rejection {
   return error instanceof Rejection && (error.status < 500 || error.status === 503);
 }

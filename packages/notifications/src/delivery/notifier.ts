@@ -137,7 +137,8 @@ export class Notifier {
     const metadata = controller.readMetadata();
     if (metadata !== undefined) return new Backlog(decodeState(metadata), this.#queue, controller);
     const { nowMs, position } = this.#reading;
-    // The cut-off for old events is the broker's start, because a partition processes commands before its exporters are open.
+    // Events from before the broker's start count as old. The current time would be the wrong cut-off, because a partition
+    // already processes commands before its exporters are open.
     const beforeMs = nowMs - (runtime.now() - brokerStartedAt);
     const state = { history: { position, beforeMs }, watermark: { dueMs: beforeMs }, outbox: [] };
     const backlog = new Backlog(state, this.#queue, controller);

@@ -37,14 +37,17 @@ export interface CommandSequence {
   readonly chain?: ChainTrace | undefined;
 }
 
-/** A receiver reports how far it has processed a sender's commands. It is never written to a log. */
+/**
+ * An acknowledgement, in which a receiving partition reports how far it has processed a sender's commands. It is never written to
+ * a log.
+ */
 export interface DeliveryAcknowledgement {
   readonly kind: 'acknowledgement';
   readonly fromPartitionId: number;
   readonly sequence: number;
   /**
-   * The sequence number of the receiver's last unacknowledged command in the other direction, or 0. None of the receiver's
-   * responses has a higher number.
+   * The sequence number of the last unacknowledged command that the receiver has sent back to the sender, or 0. The receiver's
+   * responses to the acknowledged commands all have this number or a lower one.
    */
   readonly responseSequence: number;
 }

@@ -41,8 +41,8 @@ export class RecentVariables {
   }
 
   /**
-   * Updates the cache. It must be called for every record of the log, in order, before the record's references are written or
-   * read.
+   * Updates the cache with a record. Call it for every record of the log, in order, before the record's references to cached
+   * values are encoded or decoded.
    */
   observe(record: AnyRecord): void {
     if (record.valueType === 'VARIABLE') this.#observeVariable(record);

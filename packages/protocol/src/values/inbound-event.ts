@@ -18,7 +18,7 @@ export const inboundEvent = object((field) => ({
    */
   fingerprints: field.identifiers(),
   variants: field.listOf(inboundVariant),
-  /** The elements that the connector knows, but for which the message is not meant. */
+  /** The fingerprints of the inbound elements that the connector knows and that must not receive this message. */
   excludedFingerprints: field.identifiers(),
 }));
 export type InboundEventValue = Infer<typeof inboundEvent>;

@@ -10,7 +10,7 @@ import { PROCESS_INSTANCE_EXPORT } from '../entities/process-instances/export.js
 import { USER_TASK_EXPORT } from '../entities/user-tasks/export.js';
 import { VARIABLE_EXPORT } from '../entities/variables/export.js';
 
-/** A test fails if an entity names a table that is missing here. */
+/** The tables that the change feed exports. A test fails if an entity names a table that is missing here. */
 export const EXPORTED_TABLES = {
   ...PROCESS_DEFINITION_EXPORT,
   ...DECISION_DEFINITION_EXPORT,

@@ -78,7 +78,7 @@ export interface FeedDeletionRow {
 export interface FeedSkipRow {
   readonly partition: number;
   readonly untilPosition: number;
-  /** The last position and the last key before the skip. */
+  /** The last position before the skipped range. `highestKey` is the last key before it. */
   readonly fromPosition: number;
   readonly highestKey: number;
   /** The timestamp of the skip's own records. */

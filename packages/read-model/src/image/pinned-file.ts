@@ -97,7 +97,10 @@ export class PinnedFile {
     return bytes;
   }
 
-  /** Does the bulk of the next checkpoint's work while the writers go on. */
+  /**
+   * Prepares the next WAL checkpoint by saving the pages that open images still need. This is most of the checkpoint's work, and
+   * writers can continue meanwhile.
+   */
   preserveChanges(): void {
     this.#closingImagesOnError(() => {
       this.#runCheckpoint('PASSIVE');

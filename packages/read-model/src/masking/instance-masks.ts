@@ -135,13 +135,13 @@ export class InstanceMasks {
 
     const { constants, computedNames, textsOfPeople } = this.#hierarchy(top.root);
     const finder = finderOf(values);
-    // An escape in a JSON text can disguise a value.
+    // Values with a backslash are kept too, because a JSON escape could hide a masked value from the quick check.
     const written = chain
       .flatMap((each) => each.written)
       .filter(({ value }) => finder.mayBeIn(value) || value.includes('\\'));
     const ofVariables = independentTextsIn(written, this.names, values, new Set(computedNames));
-    // Only masked values from outside the model are checked against its constants. A constant that the model itself masks must
-    // stay hidden.
+    // A constant of the model may be shown even if it happens to contain a masked value, but only if that value came from outside
+    // the model. A constant that the model itself writes to a masked variable must stay hidden.
     const fromOutside = finderOf(
       distinctValues(masked.filter(({ origin }) => origin !== 'process' && origin !== 'restart')),
     );
@@ -156,8 +156,8 @@ export class InstanceMasks {
   }
 
   /**
-   * Separates the error sentences from the masked values. A sentence is not a masked value, but each part of it that repeats a
-   * masked value is treated as one, because the message of the incident quotes these parts too.
+   * Separates the sentences in connectors' errors from the masked values. Such a sentence is shown although its field has a
+   * masked name. Only the parts of it that repeat a masked value are hidden, also in the incident's message, which quotes them.
    */
   #withoutSentences(
     chain: readonly Instance[],

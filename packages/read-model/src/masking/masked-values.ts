@@ -64,8 +64,8 @@ export class MaskedValues {
     const rest = hasSentences ? withSentences(json, names, this.#sentences) : names.hideFieldsIn(json);
     if (!this.areIn(rest)) return rest;
     const { texts, lengths, values } = (this.#structures ??= structuresAmong(this.#jsonTexts));
-    // If the text may be a modified copy of a masked object or list, its values that are too short to be recognized are hidden
-    // too.
+    // If the text shares a value with a masked object or list, it may be an edited copy of that object or list. In that case,
+    // values that are too short to be recognized on their own are hidden too.
     const repeatsStructure = scalarsIn(rest).some((each) => each !== '' && values.commonStart(each) === each);
     return withoutCopies(rest, {
       hideIn: (text) => this.hideIn(text),

@@ -46,7 +46,8 @@ export function isShownMatch(
 ): Condition {
   lastCondition += 1;
   const shown = `shownValue(${value}, variables.instance, ?, ?)`;
-  // A range or a negation could reveal something about a hidden part, so `matches` has to skip every string with a hidden part.
+  // With a range or a negation, a match could reveal something about the masked part of a string. For these operators `searched`
+  // is null, so that partly masked strings never match.
   const searched =
     operator === '$like' ? String(operand) : operator === '$eq' || operator === '$in' ? '' : null;
   const { sql, parameters } = matches(shown);

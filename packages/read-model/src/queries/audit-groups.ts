@@ -78,7 +78,10 @@ const IS_START = `entityType = ${AUDITED_ENTITIES.indexOf('PROCESS_INSTANCE')} A
  */
 const IS_OF_REMOVED_INSTANCE = `userTask IS NULL AND operationType <> ${AUDITED_OPERATIONS.indexOf('COMPLETE')}
   AND instance IN (SELECT instance FROM auditedInstances)`;
-/** The condition for administrative changes. A start counts only if it has instructions, which is when it has a description. */
+/**
+ * The condition for audit entries of administrative changes. The start of an instance counts only if it has start instructions,
+ * which its description shows.
+ */
 const IS_ADMINISTRATION = `result = ${AuditResult.SUCCESS}
   AND iif(${IS_START}, description IS NOT NULL, ${IS_OF_SETTINGS} OR ${IS_OF_REMOVED_INSTANCE})`;
 

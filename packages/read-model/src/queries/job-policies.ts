@@ -26,7 +26,10 @@ export interface ListedJobPolicy extends JobPolicyScope {
   readonly activations: PermitLedger['activations'];
 }
 
-/** The permissions that allow reading a policy. A caller who may replace a policy has to see its current fields. */
+/**
+ * Either of these permissions allows reading a job policy. The second one allows replacing a policy, for which the caller has to
+ * see its current fields.
+ */
 const PERMISSIONS = [READ_INSTANCES, 'PROCESS_DEFINITION.SUSPEND_PROCESS_INSTANCE'] as const;
 
 export const JOB_POLICY_LIST: QueryDefinition<JobPoliciesQuery, readonly ListedJobPolicy[]> = {

@@ -1,6 +1,6 @@
 /**
- * Runs a pass of retention that has to read much in order to remove little. The pass pauses in proportion to the time that it has
- * spent on reading, so its share of the processor is the same for a history of any size (ADR 125).
+ * Runs a sweep: a retention pass that reads many rows to remove few. The pass pauses in proportion to the time that it has spent
+ * reading, so its share of the CPU does not depend on the size of the history (ADR 125).
  */
 import type { Runtime } from '@grevy/protocol';
 import { type Budget, Housekeeping, MIN_HOUSEKEEPING_PAUSE_MS } from '@grevy/runtime';
@@ -11,7 +11,7 @@ import type { Tables } from '../projection/tables.js';
 /** A pass yields after each short piece of work. The tables are written after a removal, and before the pass continues. */
 export type Pass = Generator<'read' | 'removed' | 'waiting', void, void>;
 
-/** A sweep follows the clock and the periods of its partition's `Cleanup`. */
+/** The clock and the periods that a sweep takes from the `Cleanup` of its partition. */
 interface CleanupTimes {
   readonly periodMs: number;
   readonly shortestMs: number;

@@ -9,8 +9,8 @@ import { ALWAYS, join, NEVER } from './sql-conditions.js';
 export const MAX_LISTED = 50;
 
 /**
- * Looks up the referred rows that meet a condition, and lists their keys if they are few. Every column must refer to an existing
- * row.
+ * Returns the SQL condition that a column refers to a row that meets `condition`. If only a few rows meet it, their keys are
+ * written into the SQL. The column must always refer to an existing row.
  * @param table the name of the referring table, if its rows may be checked one by one
  */
 export function within(

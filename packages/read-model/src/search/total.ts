@@ -129,8 +129,8 @@ export function countAll(database: Database, entity: Searchable, filter: Filter,
 }
 
 /**
- * Selects the instances with the variable without reading their own rows, if the filter asks for nothing else. The variables may
- * briefly name instances whose rows are not written yet, so this is only for large totals.
+ * Selects the keys of the matching instances from the index of variables alone, if the filter has no other condition. The result
+ * may briefly include instances whose rows are not written yet, so it is used only to count large totals.
  */
 function ownersOf({ variable, others }: FrequentVariable): Condition | undefined {
   if (others.sql !== IS_READ || variable.readsValue === true) return undefined;

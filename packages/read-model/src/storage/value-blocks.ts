@@ -11,9 +11,9 @@ import { isStorageFailure } from './storage-failure.js';
 import { inTransaction } from './transaction.js';
 
 /**
- * The indexes keep their names, which the queries of older releases use. `variablesByBlock` lists the blocks under every release.
- * It is created first, because SQLite moves the newest root page into the place of a dropped one, and the salvage of a damaged
- * file expects each table's root page where a new file has it.
+ * Rebuilds the value indexes with blocks, under the same names, because queries of older releases name them. `variablesByBlock`
+ * must be created before any index is dropped. Otherwise SQLite would move a table's root page into the freed place, and the
+ * salvage of a damaged file would not find that page.
  */
 const INDEXES = `
   CREATE INDEX variablesByBlock ON variables (valueBlock) WHERE valueBlock <> 0;

@@ -39,7 +39,8 @@ export interface DocumentEntry {
   /** The hash of the owner whose quota the document counts against, and the number of bytes charged. */
   readonly charge?: { readonly owner: string; readonly bytes: number } | undefined;
   /**
-   * The uploader's tenants, or undefined for all tenants. Only the removal of a case of these tenants can delete the document.
+   * The uploader's tenants, or undefined for all tenants. Removing a process instance can delete the document only if the
+   * instance belongs to one of these tenants.
    */
   readonly tenantIds?: readonly string[] | undefined;
   /** The username or client ID of the uploader. Entries written before version 1.2 have none. */

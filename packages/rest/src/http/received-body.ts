@@ -5,7 +5,7 @@ import { MAX_UPLOAD_OVERHEAD_BYTES } from '../limits.js';
 import { contentTooLarge, Problem } from '../problem.js';
 import type { RequestBody, StreamLimits } from './request-body.js';
 
-/** Nothing is read before `bytes` or `stream` is called. */
+/** The body of an incoming request. Nothing is read before `bytes` or `stream` is called. */
 export class ReceivedBody implements RequestBody {
   readonly contentType: string;
 

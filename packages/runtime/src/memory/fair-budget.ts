@@ -1,7 +1,7 @@
 /**
- * A memory budget that callers share fairly (ADR 273). An owner may hold only as much as remains free, so one owner gets about
- * half of the budget, and the next owner half of the rest. An owner's small and large reservations are counted separately,
- * because one owner may be many programs.
+ * A memory budget that callers share fairly (ADR 273). An owner may hold only as much as remains free, so the first owner gets
+ * about half of the budget, and the next one half of the rest. Small and large reservations are counted separately, so that an
+ * owner's large requests do not block its small ones.
  */
 import { MAX_SMALL_RESERVATION_BYTES } from '../limits.js';
 

@@ -40,8 +40,8 @@ export function expiredBackups(
 }
 
 /**
- * Returns the last backup with a complete history, if the newest backups have gaps in their history. It may return several
- * candidates, because the manifests of older releases do not record gaps.
+ * Returns the older backups to keep because the newest backup has gaps in its history. Usually that is the last backup without
+ * gaps. Backups of older releases do not record their gaps, so all such backups since that one are kept too.
  * @param complete the completed backups, the newest first
  */
 function lastWithCompleteHistory(complete: readonly StoredBackup[]): readonly StoredBackup[] {

@@ -10,8 +10,8 @@ import { maxBy, sumOf } from './summed-groups.js';
  */
 const LONG_JOB_MS = 12 * 3_600_000;
 /**
- * The thresholds for a worker that keeps taking jobs. A time span is required, because jobs taken together may be one round of
- * long jobs.
+ * A worker counts as one that keeps taking jobs if it holds at least `minJobs`, activated more than `minSpanMs` apart. Jobs that
+ * were activated together prove nothing, because they may simply be long jobs.
  */
 const KEEPS_TAKING = { minJobs: 3, minSpanMs: 60_000 };
 

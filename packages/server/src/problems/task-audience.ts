@@ -11,7 +11,7 @@ type Addressee = readonly [type: PersonType, id: string];
 /** The maximum number of addressees that an explanation covers, because a list of candidates may be long. */
 const EXPLAINED_ADDRESSEES = 3;
 
-/** Returns the assignee, or else the candidates, because an assigned task has left the inboxes of its candidates. */
+/** Returns the users and groups in whose inbox a task is: the assignee or, if there is none, the candidates. */
 export function addresseesOf({
   assignee,
   candidateGroups,

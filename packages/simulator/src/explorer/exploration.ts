@@ -138,8 +138,8 @@ export function exploreRoundTrips(seed: number): Promise<Exploration> {
     const source = drawSteps(product, keys, random, true);
     for (let id = 1; id <= MAX_STEPS; id++) {
       const action = id > (pending.at(-1)?.id ?? Infinity) ? undefined : source.next();
-      // These calls are skipped, because a bundle has no job policies or paused schedules, so the imported copy would behave
-      // differently.
+      // Calls that change job policies or schedules are skipped. An import bundle contains neither, so the imported installation
+      // would behave differently.
       if (action?.kind === 'call' && /\/(job-policies|schedules)/.test(action.request.operation)) continue;
       const reader = action === undefined ? pending.pop()?.reader : undefined;
       if (action !== undefined) yield { id, ...action };

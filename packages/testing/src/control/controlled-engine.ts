@@ -99,8 +99,8 @@ export class ControlledEngine {
   }
 
   /**
-   * Waits until something is processed. Processing since the last clock move counts too, because the engine may have been faster
-   * than the caller.
+   * Waits until the engine processes something. It returns at once if that has happened since the clock was last moved, because
+   * the engine may react before the caller begins to wait.
    */
   async busy(timeoutMs: number): Promise<WaitOutcome> {
     const outcome = this.#hasNews ? 'reached' : await this.#changes.next(timeoutMs);

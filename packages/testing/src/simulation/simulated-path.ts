@@ -369,7 +369,8 @@ export class SimulatedPath {
         ([, { value }]) => value.messageName === name,
       );
       if (isOpen) {
-        // The message can still be early if a timer can interrupt this wait and the process can return to it later.
+        // The subscription is already open. The message can still arrive before a subscription if a timer can interrupt this wait
+        // and the process can return to it later.
         const mayWaitAgain =
           this.model.repeatedElements(this.process).has(element.id) && this.#nextDueMs() !== undefined;
         if (!mayWaitAgain) this.#arrivals.set(name, 'in-time');

@@ -3,7 +3,7 @@ import { isSameExpression } from '@grevy/feel/syntax';
 
 /**
  * Returns a condition that is true only if `own` is true and none of `others` is. Returns undefined if it cannot be written on
- * one line. @param mayBeNull whether one of `others` may have no boolean result while `own` is true
+ * one line.
  * @param mayBeNull whether one of `others` may have no boolean result while `own` is true
  */
 export function exclusiveCondition(

@@ -33,8 +33,8 @@ const OF_PARTS = Object.entries({
   columns: names('label key'),
 });
 /**
- * Property names that are one letter away from ordinary words. A similar name need not be a typo, because a form may have
- * properties for a custom task list.
+ * Property names that differ from ordinary words by one letter. A name that resembles one of these is not reported as a typo,
+ * because it may be a deliberate property for a custom task list.
  */
 const AMBIGUOUS = names('id content text path source action alt url');
 /** Maps the property names of other form libraries to those of form-js. */

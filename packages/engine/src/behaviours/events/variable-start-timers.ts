@@ -1,6 +1,7 @@
 /**
- * Reschedules start timers when a cluster variable that they read changes (spec 12 §12.11.2). This must happen with the change:
- * afterwards, a moved date cannot be distinguished from a timer that an operator has fired or rescheduled.
+ * Reschedules start timers when a cluster variable that they read changes (spec 12 §12.11.2). Each timer's expression is
+ * evaluated directly before and after the change. A later check could not tell whether the variable or an operator had changed
+ * the due date.
  */
 import {
   firstOccurrence,
@@ -69,8 +70,8 @@ function dependentStarts(
 }
 
 /**
- * Whether a definition may have start timers, judged without parsing its model. The XML is searched for `timeDate`, because a
- * date timer that has already fired is no longer in the state.
+ * Whether a definition may have start timers. This is a quick check that does not parse the model. A start timer with a fixed
+ * date leaves the state once it has fired, so the XML is also searched for `timeDate`.
  */
 function mayHaveStartTimers(
   state: EngineState,

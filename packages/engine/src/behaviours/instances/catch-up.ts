@@ -1,8 +1,7 @@
 /**
- * After a resumption, the timers, messages and steps that a call hierarchy has missed take effect in the order of their times (ADR 106).
- * A message that arrives out of turn is declined, as during the suspension, and its subscription is reopened when its turn has come.
- *
- * Invariant: for each catch-up, a FLUSH or a CONTINUE with its `step` is under way.
+ * Catch-up (ADR 106): when suspended instances are resumed, the timers, messages and steps that they have missed take effect in
+ * chronological order. A message that arrives ahead of an earlier event is declined, and its subscription is reopened later.
+ * Invariant: every running catch-up has a pending FLUSH or CONTINUE command that carries its current `step`.
  */
 import { type CatchUpValue, type Key, NO_KEY, type ValueOf } from '@grevy/protocol';
 import type { AddressedCommand } from '../../delivery/addressed-command.js';

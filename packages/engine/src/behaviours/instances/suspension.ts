@@ -14,8 +14,8 @@ import { isSuspended } from '../../state/suspended-elements.js';
 import { instanceOfTimer } from '../../state/timers.js';
 
 /**
- * The deferrable value types that name a process instance. Signals name none, so `signal-triggers.ts` defers them per
- * subscription.
+ * The value types of deferrable commands that belong to one process instance. A signal belongs to no instance, so
+ * `signal-triggers.ts` defers it separately for each subscription.
  */
 type OwnedValueType = Exclude<DeferredValueType, 'SIGNAL'>;
 

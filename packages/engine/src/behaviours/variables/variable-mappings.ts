@@ -82,8 +82,8 @@ export function applyOutputMappings(
 }
 
 /**
- * Returns the element's result variables. If the completion is retried after an expression failed, the result has already been
- * merged, so a local variable with a different value is a correction and takes precedence.
+ * Returns the element's result variables. When the completion is retried after an incident, the result has already been copied
+ * into local variables. An operator may have corrected those since, so their values take precedence.
  */
 function resultOf(
   { processing: { state }, element, key }: ElementContext<FlowNode>,

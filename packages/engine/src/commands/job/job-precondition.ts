@@ -1,4 +1,4 @@
-/** What the job commands check first, with the texts of spec 13 §3. */
+/** The checks that every job command runs first, with the rejection messages of spec 13 §3. */
 import { keyToText, type Key } from '@grevy/protocol';
 import type { Processing } from '../../kernel/processing.js';
 import { notFound, type Rejection } from '../../kernel/rejection.js';

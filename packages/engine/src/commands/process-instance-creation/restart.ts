@@ -171,7 +171,10 @@ function secretPlacesOf(context: Restored): readonly SecretPlace[] | undefined {
   return inputs.places;
 }
 
-/** Whether a copied input has a reference that its mapping no longer gives. The worker would get that text instead of the secret. */
+/**
+ * Whether an input that a restart has copied contains a secret reference that the input mapping no longer produces. That
+ * reference would not be resolved, so the worker would get its text instead of the secret.
+ */
 function hasStaleReference(copies: JsonDocument, inputs: JsonDocument): boolean {
   const names = new Set(documentEntries(inputs).map(([name]) => name));
   const copiedInputs = documentFromEntries(documentEntries(copies).filter(([name]) => names.has(name)));

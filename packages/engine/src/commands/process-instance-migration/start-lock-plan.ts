@@ -1,4 +1,7 @@
-/** An instance that a message has started takes the lock of its correlation key along to another process (spec 30 §8.5). */
+/**
+ * Migrates the lock that a message start event holds on its correlation key, when the instance moves to another process (spec 30
+ * §8.5).
+ */
 import { canStartByMessage, startByBufferedMessage } from '../../behaviours/messages/message-start-events.js';
 import type { ElementContext } from '../../elements/element.js';
 import { messageStartsOf } from '../../state/latest-versions.js';

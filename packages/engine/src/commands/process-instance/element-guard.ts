@@ -96,8 +96,8 @@ function liveChildren(instance: ElementInstance): string | undefined {
 }
 
 /**
- * Returns a violation if a conditional event of the scope has been triggered, for example by a variable of its last element. The
- * event's command is then queued after the scope's completion, and still needs the scope.
+ * Returns why the scope may not complete yet if one of its conditional events has been triggered, for example by a variable that
+ * its last element set. The event's command is queued behind the scope's completion, and needs the scope to be still active.
  */
 function triggeredCondition(state: EngineState, instance: ElementInstance): string | undefined {
   const { eventScope, interruptingElementId, value } = instance;

@@ -50,8 +50,8 @@ export const resumeSchedule: CommandHandler<'SCHEDULE'> = {
 };
 
 /**
- * Finds the schedules of a process. It rejects the command unless it names a timer start event, or a pause from an earlier
- * version.
+ * Finds the schedules of a process. The command is rejected unless its element is a timer start event of the latest version, or
+ * is still paused from an earlier version.
  */
 function findSchedules(processing: Processing, value: ScheduleValue, verb: string): Schedules | undefined {
   const { state } = processing;

@@ -1,4 +1,7 @@
-/** An edit of a loop item also changes its row in the list, so that later steps get the same value (spec 13 §9.7). */
+/**
+ * When the input element of a multi-instance iteration is edited, the same item of the input collection is edited too, so that
+ * later steps get the same value (spec 13 §9.7).
+ */
 import { NO_KEY } from '@grevy/protocol';
 import type { ElementContext } from '../../elements/element.js';
 import { inputCopiesOf, textOf } from '../copies.js';
@@ -41,7 +44,8 @@ function editOfRow(
   const scopes = scopesOf(item).slice(0, -1);
   const path = rowPathOf(scopes.at(-1), item.key);
   if (path === undefined) return undefined;
-  // The list may itself be a copy. If a mapping has computed it, the row exists only there.
+  // The edit goes to the original list if the loop's list is a copy. If a mapping has computed the loop's list, the item exists
+  // only in that list, so its scope is tried last.
   const owner = scopes.findLast((scope) => localValue(scope, path[0]) !== undefined) ?? item;
   for (const { scope, path: at } of [...originsOf(scopes, path), { scope: owner, path }]) {
     const variable = { scope, previous: localValue(scope, at[0]) };

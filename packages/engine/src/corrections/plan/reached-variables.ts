@@ -50,7 +50,10 @@ export function viewWith(
   return { reached, before, after };
 }
 
-/** Returns how the reached variables affect a copy through its links, or undefined if the links read none of them. */
+/**
+ * Returns which parts of a copied variable change because its source variables change, or undefined if none does.
+ * @param links the source of each part of the copy
+ */
 export function influenceOn(
   links: readonly Link[],
   reached: ReadonlyMap<string, Influence>,

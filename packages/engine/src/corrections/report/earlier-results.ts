@@ -28,7 +28,10 @@ type Influences = ReadonlyMap<string, Influence>;
 
 const COMPUTED: Influence = { parts: [WHOLE], isRepeated: false };
 
-/** Returns the parts of a variable that really change. Setting a whole value reaches all its fields, but changes only some. */
+/**
+ * Returns the paths within a variable whose values differ after the correction. If a whole object is replaced, only its differing
+ * fields are returned.
+ */
 const changeOf = memoize(({ scope, previous, value, parts, stale }: ReachedVariable): Influence => {
   const differences = differencesOf(treeOf(scope.processing, previous), treeOf(scope.processing, value));
   return { parts: stale ? parts : Array.from(differences, ({ path }) => ({ path })), isRepeated: false };

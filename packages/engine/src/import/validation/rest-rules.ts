@@ -219,8 +219,8 @@ function waitsWhileActive(node: Node): boolean {
 function triggerViolation({ entry, element, triggeredElementIds }: Node): Violation {
   const hasTriggerFor = ({ id }: { readonly id: string }) => triggeredElementIds?.has(id) === true;
   if (entry.state === 'ELEMENT_ACTIVATED') {
-    // A trigger of an event sub-process may still be pending, until the scope's other children have ended or its activation
-    // succeeds.
+    // Only the trigger of an event sub-process may be pending in an active scope. That sub-process may be waiting for the scope's
+    // other children to end, or its activation may have failed.
     const waiting =
       'eventSubProcesses' in element
         ? element.eventSubProcesses.filter(({ startEvent }) => hasTriggerFor(startEvent))

@@ -264,8 +264,9 @@ function migrated(
 }
 
 /**
- * Returns whether a migrated loop keeps rereading its input collection although its new model reads it once. A migration stores
- * the collection only if the expression changes, whereas an import follows the model (spec 30 §8.3).
+ * Whether a migrated multi-instance activity still reads its input collection for every item, although its new model reads it
+ * only once. That happens if the migration left the expression unchanged. An imported instance would follow the new model instead
+ * (spec 30 §8.3).
  */
 function keepsRereadingInput(
   body: RunningElement,
@@ -315,8 +316,8 @@ export function foldModification(
   for (const { elementId, ancestorScopeKeys } of value.activateInstructions) {
     for (const scopeKey of ancestorScopeKeys)
       changeElement(instances.element(scopeKey), { interruptingElementId: '' });
-    // A token that is moved onto a join is listed as a sequence flow. It is skipped, because that flow has its own record (ADR
-    // 221).
+    // A token that is moved onto a join appears in the instructions as a sequence flow. It is skipped here, because taking that
+    // flow has its own record (ADR 221).
     if (model?.elementsById.get(elementId)?.elementType === 'SEQUENCE_FLOW') continue;
     // The innermost scope has the highest key, because it is younger than its enclosing scopes.
     const scopeKey = ancestorScopeKeys.reduce((a: Key, b) => (b > a ? b : a), value.processInstanceKey);

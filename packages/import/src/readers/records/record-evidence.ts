@@ -145,8 +145,8 @@ export class PartitionWitness {
     if (setsVariables(element)) global.calledFor.add('VARIABLE');
     if (intent === 'ELEMENT_ACTIVATED') {
       if (!completesAtOnce(element)) this.#expect(awaitedTypesOf(element));
-      // These two kinds are exempt: a source may run a native user task as a job, and an ad-hoc sub-process gets no job if an
-      // instruction starts inside it.
+      // No work records are expected for two kinds of element. The source may run a native user task as a job, and an ad-hoc
+      // sub-process gets no job if a start instruction points inside it.
       if (!('task' in element) && element.elementType !== 'AD_HOC_SUB_PROCESS')
         this.#expect(workTypesOf(element));
       if (element.elementType === 'BOUNDARY_EVENT' && element.eventType === 'TIMER' && !element.interrupting)

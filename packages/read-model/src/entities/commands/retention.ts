@@ -1,4 +1,7 @@
-/** A command is removed with its process instance. Other commands expire by themselves. */
+/**
+ * The retention rules of commands. A command that belongs to a process instance is removed with it. Other commands are removed
+ * when their own retention ends.
+ */
 import { IN_INSTANCES, type TableRules } from '../../retention/table-rule.js';
 import type { CommandTables } from './row.js';
 

@@ -26,7 +26,7 @@ export class DeadlockProjection {
    * checked after its command.
    */
   readonly #pending = new Map<number, { readonly scopes: readonly number[]; readonly instance: number }>();
-  /** The scopes whose command has been processed since the last write. */
+  /** The keys of the scopes to check for a deadlock at the next write, because one of their commands has been processed. */
   #settled: number[] = [];
   readonly #check: ScopeCheck;
   readonly #any: Statement;
@@ -53,8 +53,8 @@ export class DeadlockProjection {
       return;
     const { flowScopeKey, processInstanceKey: instance } = record.value;
     const scopes = [flowScopeKey, record.key].filter((key) => key > 0);
-    // Check the scope after every rejection: a token that waits at a join changes no row, and a restart may have lost its pending
-    // command.
+    // Check the scope after every rejection. A token that arrives at a join and has to wait shows only as a rejection, and
+    // changes no row. Its command may also be missing from `#pending` after a restart.
     if (record.recordType === 'COMMAND_REJECTION') this.#settled.push(flowScopeKey);
     else if (instance > 0) this.#pending.set(record.position, { scopes, instance });
   }

@@ -126,7 +126,8 @@ class PastRows {
     const tables = this.#tables;
     const { key, value, startedMs, endedMs } = entry;
     if (key !== value.processInstanceKey || tables.processInstances.find(key) !== undefined) return;
-    // A definition without its file has been deleted together with its history (ADR 125).
+    // The instance is skipped if its definition has no file, because that definition was deleted together with its history (ADR
+    // 125).
     const definition = tables.statements
       .prepared<{ process: number }>(
         'SELECT process FROM definitions JOIN resources USING (key) WHERE key = ?',

@@ -1,4 +1,7 @@
-/** A message subscription is removed with its process instance. The closed subscription of a start event expires by itself. */
+/**
+ * The retention rules of message subscriptions. A subscription is removed with its process instance. The closed subscription of a
+ * start event is removed when its own retention ends.
+ */
 import { IN_INSTANCES, partitionOf, type TableRules } from '../../retention/table-rule.js';
 import type { MessageSubscriptionTables } from './row.js';
 

@@ -1,4 +1,7 @@
-/** A message expires by itself. Its correlation key is often personal data, so it is also removed with its last receiver (ADR 125). */
+/**
+ * The retention rules of messages. A message is removed when its retention ends. Its correlation key is often personal data, so
+ * it is also removed with the last process instance that received it (ADR 125).
+ */
 import type { Tables } from '../../projection/tables.js';
 import { IN_INSTANCES, partitionOf, type TableRules } from '../../retention/table-rule.js';
 import { KEYS_PER_PARTITION } from '../../storage/column-values.js';

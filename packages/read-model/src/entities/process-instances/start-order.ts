@@ -13,7 +13,10 @@ import type { ProcessInstanceRow } from './row.js';
 export class StartOrder {
   #backMs: number;
   #highestKey: number;
-  /** The latest start in the file. It may be from another partition, which only makes `backMs` higher than necessary. */
+  /**
+   * The latest start time of any instance in the database. That instance may belong to another partition, which is harmless:
+   * `backMs`, an upper bound, is then only higher than necessary.
+   */
   #latestMs: number;
   readonly #range: readonly [number, number];
   readonly #before: Statement<Pick<ProcessInstanceRow, 'startedMs'>>;

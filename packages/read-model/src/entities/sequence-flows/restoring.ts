@@ -1,4 +1,7 @@
-/** Restores the tokens that wait at joins, and adds up the flows that two files have seen. */
+/**
+ * Restores the tokens that wait at joins, and merges the counts of taken sequence flows from an older read model file into the
+ * current one.
+ */
 import type { Tables } from '../../projection/tables.js';
 import { currentId } from '../../restoring/older-file/merge-statements.js';
 import { HISTORY, type Restoring } from '../../restoring/restoring.js';

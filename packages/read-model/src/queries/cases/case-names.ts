@@ -1,4 +1,7 @@
-/** Names the cases of process instances or user tasks for one reader, with the names of the roots that this reader may see. */
+/**
+ * Computes the display name of the case that a process instance or a user task belongs to. The name of the root instance is used
+ * only if the user may see that instance.
+ */
 import { instanceCaseName, namingText, taskCaseName } from '@grevy/api/search';
 import type { InstanceMasks } from '../../masking/instance-masks.js';
 import type { CaseKind, CaseRow } from './case-rows.js';

@@ -1,6 +1,6 @@
 /**
- * Finds the instances whose events are listed together, the parts of them that the caller may read, and the gaps in their
- * history.
+ * Finds the tree of called instances whose events are listed together with those of one instance. It also finds which elements
+ * the user may not read, and which history is missing.
  */
 import type { EventOmission } from '@grevy/api';
 import { type Access, type Key, partitionOfKey } from '@grevy/protocol';

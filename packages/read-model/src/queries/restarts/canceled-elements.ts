@@ -58,8 +58,8 @@ const ELEMENTS = `
   FROM canceled c LEFT JOIN elements e ON e.id = c.element ORDER BY c.key`;
 
 /**
- * Checks whether an element was already terminating at the position `?2`. A loop's inner elements are not listed, but its tasks
- * delay an interruption of the loop too.
+ * Checks whether any element of the instance was already terminating at the position `?2`. This includes the unlisted tasks
+ * inside a multi-instance activity, because they can delay its interruption too.
  */
 const HAS_TERMINATING_TASK = `
   SELECT 1 FROM terminatingElements n CROSS JOIN elementInstances i ON i.key = n.key WHERE n.instance = ?1 AND n.since < ?2 AND i.until > ?2`;
@@ -115,8 +115,8 @@ const SUBSCRIPTIONS = `
   FROM messageSubscriptions INDEXED BY messageSubscriptionsByInstance WHERE instance = ?1 AND elementInstance IN ${LISTED} ORDER BY key`;
 
 /**
- * Selects who has completed the user tasks in each scope. As in the engine, a program has no username, and the assignee is used
- * if there is no authentication.
+ * Selects who has completed the user tasks in each scope. As in the engine, the username is empty for a client application, and
+ * is the task's assignee if authentication is off.
  */
 const COMPLETIONS = `
   WITH RECURSIVE around (task, owner) AS (

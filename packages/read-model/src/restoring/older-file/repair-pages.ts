@@ -67,8 +67,8 @@ export function repairPages(file: string, newFiles: readonly Buffer[]): void {
 }
 
 /**
- * Replaces a damaged page of table definitions. The definitions name each table's root page, so the page is taken from the new
- * file only if all other definition pages are equal.
+ * Replaces a damaged page of SQLite's schema table with the corresponding page of a new database file. The schema stores the root
+ * page of each table, so this is safe only if all other schema pages are equal in both files.
  */
 function replaceDefinitions(pages: Pages, newFile: Buffer): void {
   const { bytesEach } = pages;

@@ -92,7 +92,8 @@ async function correct(
   // who see all values.
   if (isPlain && (!reportChanges || seesAllValues(call))) return correctPlainly();
 
-  // An empty dry run only lists the fields, so it is forced: outdated copies are then reported instead of causing a rejection.
+  // A dry run without changes only lists the editable fields. It is sent as forced, so that outdated copies of variables are
+  // reported instead of causing a rejection.
   const isEmpty =
     variables === EMPTY_DOCUMENT && localVariables.length + refresh.length + requested.length === 0;
   const isForced = force || (isDryRun && isEmpty);

@@ -1,5 +1,6 @@
 /**
- * Finds open user tasks that are in no known person's inbox. It does not count that an operator can find them among all tasks.
+ * Finds open user tasks that are in no known person's inbox. Such a task is reported even though an operator could find it in the
+ * list of all tasks.
  */
 import { FEATURE_LEVELS } from '@grevy/protocol';
 import type { ProblemCheck } from '../problem-check.js';

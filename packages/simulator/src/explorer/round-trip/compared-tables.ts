@@ -54,8 +54,8 @@ const UNMOVED_TABLES =
 const UNCOMPARED_TABLES = /^(cluster-variables|scaling|feature-level|(process|form|resource)-versions)$/;
 
 /**
- * The fields that may differ after an import. They are left different, so that continuing both sides proves that nothing depends
- * on them.
+ * The fields that may differ after an import. The differences are left in place, and both installations then continue to run,
+ * which proves that no behaviour depends on these fields.
  */
 const INERT_FIELDS: Readonly<Record<string, readonly string[]>> = {
   // The import takes the order of waiting tokens from the bundle, and writes a long list to the log in full again, which changes

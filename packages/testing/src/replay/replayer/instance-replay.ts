@@ -36,8 +36,8 @@ import type { VolatileResult } from './volatile-results.js';
 
 export interface ReplayConditions {
   /**
-   * If true, the replay assumes that follow-up commands were pending whenever two batches are close in time, and derives the
-   * order of commands from the events. Follow-up commands that were rejected, or wrote only commands, leave no event.
+   * Whether the replay assumes that follow-up commands were still pending when two batches are close in time. It then derives the
+   * order of the commands from their events. That order is a guess, because some commands leave no event.
    */
   readonly assumesRaces: boolean;
   /**
@@ -136,8 +136,8 @@ export class InstanceReplay implements InputContext {
       const mayRace = this.#assumesRaces && events[0].timestamp - this.#current.event.timestamp < RACE_MS;
       if (index > 0 && beginsAtRest && !mayRace && this.#pathOnly === undefined) this.#comeToRest();
       checkMigration(batch);
-      // A batch whose only inputs are cancellations counts as unexplained, because a modification also begins by canceling jobs
-      // and timers.
+      // A batch whose only inputs are CANCELED events is treated as having no known cause. It may come from a modification, which
+      // also begins by canceling jobs and timers.
       this.#uncaused =
         index > 0 && [...inputs].every(({ intent }) => intent === 'CANCELED') ? events[0] : undefined;
       this.engine.beginBatch(index);
@@ -286,8 +286,8 @@ export class InstanceReplay implements InputContext {
     ) {
       throw new NotRepeatable('The records end in the middle of one of its steps.');
     }
-    // Before a difference is reported, this checks that such events are exported. The recorded instance may have had the same
-    // incident without a record.
+    // Before the extra event is reported, check that the source exports events of its type. Otherwise the recorded instance may
+    // have had the same event, such as an incident, without a record of it.
     requireRecords(this.facts, surplus.event, surplus.event.valueType);
     this.#reportSurplus(surplus);
   }
@@ -381,8 +381,8 @@ function leadsTo(command: AnyRecord, event: AnyRecord, ownerKey: Key): boolean {
 }
 
 /**
- * Whether the event sets a variable to its current value. One engine may write such an event where the other does not, because
- * property order differs.
+ * Whether the event sets a variable to the value that it already has. Only one of the two compared engines may write such an
+ * event, because they may order the properties of an object differently.
  */
 function isRewrite(event: AnyRecord, values: Map<string, JsonText>): boolean {
   if (event.valueType !== 'VARIABLE') return false;

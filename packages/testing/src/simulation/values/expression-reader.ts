@@ -270,7 +270,8 @@ export class ExpressionReader {
     if (literal === undefined) return;
     const place = placeOf(node, scope);
     if (place !== undefined) return addAround(place, literal);
-    // Other literals are skipped, because the values that make a function true or false were collected from its arguments.
+    // A comparison with a boolean or another literal adds no candidates. The values that make a function true or false have
+    // already been collected from its arguments.
     if (typeof literal !== 'number' && typeof literal !== 'string') return;
     if (node.kind === 'for')
       return this.#compareWith(node.result, literal, iterationScope(node.iterators, scope));

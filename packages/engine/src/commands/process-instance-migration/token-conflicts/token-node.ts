@@ -13,10 +13,10 @@ export interface TokenNode extends GraphNode {
   readonly earlier: TokenNode[];
   /** The nodes that can have a token at the same time as this node, not counting tokens from two triggers of one event. */
   readonly concurrent: Set<TokenNode>;
-  /** The ids of the steps that a token here runs: the element itself, or all steps inside it. */
+  /** The ids of the steps that run when a token reaches this node: the node's own element, or all steps inside that element. */
   readonly stepIds: string[];
   mayEndScope: boolean;
-  /** A non-interrupting boundary event leads here, so any number of tokens may arrive. */
+  /** Whether any number of tokens may arrive at this node, because a non-interrupting boundary event leads to it. */
   isRepeatable: boolean;
 }
 

@@ -368,8 +368,8 @@ function deletesResource(context: RequestContext): Verdict {
 }
 
 /**
- * Leaves a request with `refreshCopies` undecided unless the caller may update all processes, because only the engine knows which
- * called processes the edit reaches.
+ * Adapts a rule to requests with `refreshCopies`, which may also change called processes. Only the engine knows which ones, so
+ * the verdict is left open unless the caller may update all processes.
  */
 function withCalledProcesses(rule: Rule): Rule {
   return all(rule, ({ rights, fields }) =>

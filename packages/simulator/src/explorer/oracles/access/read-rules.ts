@@ -249,8 +249,8 @@ function below(prefix: string, ...paths: readonly string[]): readonly string[] {
 }
 
 /**
- * Returns the read rules for a group, role or tenant. Its roles and mapping rules are returned as whole entities, so those
- * searches are filtered like any other.
+ * Returns the read rules for a group, role or tenant. Most searches of its members need the permission to read it. Searches of
+ * its roles and mapping rules are never denied, but return only what the caller may read.
  */
 function containerRules([plural, resourceType, idField, members]: (typeof CONTAINERS)[number]): Rules {
   const path = `/${plural}/{${idField}}`;

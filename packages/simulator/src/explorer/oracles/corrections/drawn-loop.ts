@@ -139,7 +139,7 @@ function drawChange(
         byPath: [corrected.map((value, index) => ({ path: `items[${index + 1}]`, value }))],
       };
     },
-    // The edit has `expected`, because otherwise a repeated removal would remove the next row.
+    // The removal names the expected value. Otherwise, sending the request twice would also remove the next item of the list.
     shortened: () => ({
       corrected: fixed.toSpliced(at, 1),
       byPath: [[...fix, { path, unset: true, expected: rows[at] ?? null }]],
