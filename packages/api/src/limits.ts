@@ -20,8 +20,8 @@ export const MAX_VARIABLE_PATH_LENGTH = 1_000;
 export const MAX_VARIABLE_PATH_DOTS = 32;
 
 /**
- * The maximum number of items in a request's list, unless its field has another maximum. A deployment has at most this many
- * elements.
+ * The maximum number of items in a request's list, unless its field has another maximum. It is large enough to list every element
+ * of a deployment.
  */
 export const MAX_LIST_ITEMS = 20_000;
 
@@ -57,10 +57,12 @@ export const MAX_REPORTED_PROPERTIES = 10;
 /** The number of tasks that an inbox request returns if it sets no limit. */
 export const DEFAULT_INBOX_ITEMS = 50;
 
-/** The page size of a search for a person's own requests if it sets no limit. */
+/** The default page size of a search for a person's own requests (the process instances that the person has started). */
 export const DEFAULT_REQUESTS = 50;
 
-/** The maximum number of process instance keys in a search for a person's requests. */
+/**
+ * The maximum number of process instance keys in a search for a person's requests (the instances that the person has started).
+ */
 export const MAX_REQUEST_KEYS = 1_000;
 
 /**

@@ -2,7 +2,7 @@
 
 export type PreviewKind = 'form' | 'bpmn' | 'dmn';
 
-/** Each event of `GET /preview/events`. */
+/** The state of the preview, which each server-sent event of `GET /preview/events` carries. */
 export interface PreviewState {
   readonly files: readonly PreviewFile[];
   /** The model file that was saved last. Saving its sample file counts as saving the model file. */

@@ -6,7 +6,10 @@
  */
 export const STEPS_PER_POSTPONED_STEP = 3;
 
-/** After a large chain has filled a turn, the postponed commands rest for this share of the turn's time, up to the maximum. */
+/**
+ * After a long chain of follow-up commands has filled a turn of the partition's loop, the postponed commands pause for this share
+ * of that turn's duration, and at most for `MAX_POSTPONED_REST_MS`.
+ */
 export const POSTPONED_REST_SHARE = 1 / 2;
 export const MAX_POSTPONED_REST_MS = 250;
 
@@ -51,15 +54,23 @@ export const DEFINITION_SCAN_PAUSE_MS = 40;
  */
 export const MAX_NAMED_OUTDATED_DEFINITIONS = 200;
 
-/** How long a batch waits for the activations of waiting polls (ADR 28). */
+/**
+ * A partition offers new jobs to waiting polls, and delays its append so that their activations can join it (ADR 28). These are
+ * the limits of that delay.
+ */
 export const JOB_OFFERS = {
-  /** The longest wait, which allows for several round trips between the zones of a region. */
+  /** The longest time that a batch waits for activations. It allows for several round trips between the zones of a region. */
   maxWaitMs: 10,
-  /** A batch with this many commands does not wait, because one more append costs little in comparison. */
+  /**
+   * A batch with this many commands does not wait for activations, because a separate append for them costs little in comparison.
+   */
   maxCommands: 16,
   /** The maximum number of jobs that are examined to find one whose process the polls have permission for. */
   maxExaminedJobs: 100,
-  /** After this many consecutive offers were declined or answered too late, a subscription gets only one offer per `restMs`. */
+  /**
+   * After a gateway has declined this many job offers in a row, or answered them too late, its subscription gets only one offer
+   * per `restMs`.
+   */
   missesBeforeRest: 5,
   restMs: 250,
 } as const;
@@ -113,34 +124,48 @@ export const BURST = { durationMs: 5_000, starts: 5_000 } as const;
 export const HISTORY_LAG = {
   /** The lag to which a bulk load is throttled. A read model that makes no progress for this long counts as stalled. */
   targetMs: 1_000,
-  /** Above the target, the partition writes this share of the read model's rate, so that the lag shrinks. */
+  /**
+   * While the lag exceeds `targetMs`, the partition may write records only at this share of the read model's rate, so that the
+   * lag shrinks.
+   */
   admittedShare: 0.5,
-  /** While the read model lags, the starts of heavy processes also wait if at least this many long loops are unfinished. */
+  /**
+   * While the read model lags, new starts of processes that cause heavy load also wait if at least this many long loops are still
+   * running.
+   */
   postponedChains: 8,
 } as const;
 
 /**
- * The rate of starts that heavy processes get on all partitions together, however far the read model lags. A start counts more
- * than once if it writes more than `records` at once, and once more for every `loopRecords` that a long loop writes afterwards.
+ * The number of starts per second, on all partitions together, that processes with a heavy load may always make, however far the
+ * read model lags. A start that writes more than `records` records counts proportionally more. Every `loopRecords` records of a
+ * long loop count as one more start.
  */
 export const GUARANTEED_STARTS = { perSecond: 30, records: 250, loopRecords: 50 } as const;
 
 /** A process or tenant is heavy if it writes at least this share of the records that the largest one writes. */
 export const HEAVY_SHARE = 0.5;
 
-/** Whatever the backlog, a start of a heavy process passes after this time, so that waiting callers make progress. */
+/**
+ * However large the backlog is, one start of a process that causes heavy load is let through after this time, so that waiting
+ * callers make progress.
+ */
 export const MAX_START_PAUSE_MS = 200;
 
 /** When the shedding of a process's starts is reported, and when it counts as ended (`shed-starts.ts`). */
 export const SHEDDING = {
   reportedAfterMs: 2_000,
-  /** Shed starts that are less than this apart belong to one wave. */
+  /** Starts that are shed (rejected under load) less than this many ms apart belong to one wave. */
   waveGapMs: 2_000,
-  /** Shedding counts as continuous across the pauses between waves, as long as the waves fill at least this share of the time. */
+  /**
+   * Starts are shed (rejected under load) in waves. The shedding counts as continuous as long as the waves fill at least this
+   * share of the time.
+   */
   leastShare: 0.25,
   maxPauseMs: 30_000,
   /**
-   * Shedding that has lasted this long is reported during its pauses too, so that the reported problem and its alert do not flap.
+   * Once starts have been shed (rejected under load) for this long, the problem is also reported during pauses in the shedding,
+   * so that its alert does not flap.
    */
   lastingMs: 60_000,
 } as const;
@@ -309,7 +334,7 @@ export const IDLE_JOB_TYPE_DAYS = 7;
 /** The highest limit of commands in flight that the adaptive algorithms other than `aimd` may reach. */
 export const MAX_ADAPTIVE_LIMIT = 1_000;
 
-/** Samples after which the shortest latency is measured anew. */
+/** The number of latency samples after which back-pressure measures the shortest latency anew. */
 export const SHORTEST_LATENCY_SAMPLES = 5_000;
 
 /** The interval of back-pressure: latencies and the time in the queue are measured anew in each. */
@@ -388,13 +413,13 @@ export const APPENDED_BYTES_OF_RESTORE = 16 * 1024 * 1024;
 export const SKIP_MARGIN = 2 ** 32;
 
 /**
- * The number of keys and positions that a skip reserves for each millisecond since `SKIP_EPOCH_MS`. At this rate, key counters
- * last for 69 years.
+ * After records were lost, a partition skips ahead so that it reuses no key or position. The lowest value that it skips to grows
+ * by this much for each millisecond since `SKIP_EPOCH_MS`. At this rate, key counters last for 69 years.
  */
 export const SKIPPED_PER_MS = 16;
 export const SKIP_EPOCH_MS = Date.UTC(2026, 0, 1);
 
-/** The header of a batch counts its positions in 32 bits. */
+/** The maximum number of positions in a batch, whose header stores that count in 32 bits. */
 export const MAX_POSITIONS_OF_BATCH = 2 ** 32 - 1;
 
 /** The bytes of log that a partition thread sends to the broker in one message during a backup. */

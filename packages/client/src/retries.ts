@@ -3,7 +3,10 @@ import type { Runtime } from '@grevy/protocol';
 import { GatewayError } from './gateway-error.js';
 import { isKeyedStartRetryable, isRetryable, type RetryPolicy } from './retry-policy.js';
 
-/** Whether a request may reach the gateway twice. */
+/**
+ * Whether a request may safely reach the gateway twice. `keyed start` is the start of an instance with an idempotency key, which
+ * has its own retry rules.
+ */
 export type Repeatability = boolean | 'keyed start';
 
 /** These codes mean that the gateway rejected the attempt up front, so they say nothing about the effect of earlier attempts. */
@@ -61,7 +64,8 @@ export class Retries {
   failureAfter(last: GatewayError): GatewayError {
     const earlier = this.#uncertain;
     if (earlier === undefined || !(last.isUnsent || TURNED_AWAY.has(last.code))) return last;
-    // RESOURCE_EXHAUSTED is replaced, because programs take it to mean that the call had no effect.
+    // An earlier attempt may have taken effect, so its status code replaces RESOURCE_EXHAUSTED, which programs take to mean that
+    // the call had no effect.
     const code = last.code === 'RESOURCE_EXHAUSTED' ? earlier.code : last.code;
     const description = `${last.description} (an earlier attempt may have taken effect, and ended with ${earlier.code}: ${earlier.description})`;
     return new GatewayError(last.call, code, description, last.details, false, { cause: last });

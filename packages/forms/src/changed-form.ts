@@ -9,7 +9,7 @@ export class ChangedForm implements FormState {
   #computing: { readonly old: FieldInstance; readonly instance: FieldInstance } | undefined;
 
   readonly isFilteredOut: FormState['isFilteredOut'] = memoized((instance) => {
-    // The field that is being computed is cleared meanwhile, because this result is cached and must not depend on it.
+    // `#computing` is unset during this check, because the result is cached and must not depend on which field is being computed.
     const computing = this.#computing;
     this.#computing = undefined;
     const isHidden = instance.isHidden(instance.scope.unfilteredLookup);

@@ -16,7 +16,8 @@ export function verdictOn(
   const { binding, field, variable } = instance;
   if (instance.isDisabled) return undefined;
   if (variable instanceof Masked && isUntouched) {
-    // An untouched masked value stays unchanged, so a field without rules or expressions is valid regardless of its conditions.
+    // A masked value that the user has not touched stays unchanged. Unless the field has validation rules or expressions, it is
+    // therefore valid, and its conditions need not be evaluated.
     if (!validatesOrComputes(binding)) return undefined;
     if (binding.row !== undefined || (field.type === 'expression' && variable instanceof MaskedPart))
       return { rule: 'masked' };

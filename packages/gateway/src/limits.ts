@@ -117,8 +117,8 @@ export const MAX_CALLS_PER_CONNECTION = 10_000;
 export const MAX_UNREAD_PUSH_BYTES = 32 * 1024;
 
 /**
- * A client that is actively reading may have as many bytes unread as it has just read, between this minimum and the maximum
- * below. That absorbs bursts of jobs.
+ * The unread bytes that a fast client may have, so that bursts of jobs are absorbed. The allowance equals the bytes that the
+ * client has just read, but lies between this minimum and `MAX_BURST_PUSH_BYTES`.
  */
 export const MIN_BURST_PUSH_BYTES = 128 * 1024;
 export const MAX_BURST_PUSH_BYTES = 2 * 1024 * 1024;
@@ -171,7 +171,10 @@ export const NEXT_POLL_WAIT_MS = 500;
  */
 export const CROSSING_POLL_MS = 100;
 
-/** How often the gateway asks a partition whether a job has ended, while other jobs are waiting for that, in ms. */
+/**
+ * How often the gateway asks a partition whether a worker's job has ended, in ms. It does so while further jobs for that worker
+ * have to wait for that job.
+ */
 export const HELD_JOB_CHECK_MS = 250;
 
 /**
@@ -190,8 +193,8 @@ export const MAX_BURST_WAIT_MS = 5_000;
 export const MAX_BACKPRESSURE_WAIT_MS = 1_000;
 
 /**
- * The minimum length of a backpressure queue under sustained overload. Above it, the queue holds only as many commands as can be
- * served within `MAX_BACKPRESSURE_WAIT_MS`.
+ * The number of commands that a backpressure queue always accepts, even under sustained overload. It accepts more only if they
+ * can be served within `MAX_BACKPRESSURE_WAIT_MS`.
  */
 export const MIN_OVERLOAD_QUEUE = 500;
 
@@ -500,12 +503,15 @@ export const MAX_JOBS_WITH_SECRETS = 100_000;
 export const MAX_JOBS_WITHOUT_SECRETS = 200_000;
 
 /**
- * While a partition's leader is older than 1.5, reports on unknown jobs are masked with all of the tenant's secrets that have at
- * least this length.
+ * When a worker reports on a job, the job's secrets are masked in the report. A leader older than 1.5 cannot say which secrets a
+ * job had. For a job that the gateway does not know, it then masks all of the tenant's secrets of at least this length.
  */
 export const MIN_MASKED_TENANT_SECRET_LENGTH = 12;
 
-/** How long the list of a tenant's secrets is cached for masking reports on unknown jobs, in ms. */
+/**
+ * How long the list of a tenant's secrets is cached, in ms. It is used to mask a worker's report if the gateway does not know
+ * which secrets the job had.
+ */
 export const SECRET_LISTING_TTL_MS = 1000;
 
 /** The maximum number of references in one request to resolve secrets, as in Camunda. */
@@ -517,7 +523,9 @@ export const MAX_RESOLVED_SECRETS = 20;
  */
 export const REVEAL_AUDIT_INTERVAL_MS = 3_600_000;
 
-/** The maximum size of a contract file, and below, the maximum number of its schemas after YAML aliases are expanded. */
+/**
+ * The maximum size of a contract file. The next constant is the maximum number of its schemas after YAML aliases are expanded.
+ */
 export const MAX_CONTRACT_BYTES = 8 * 1024 * 1024;
 export const MAX_CONTRACT_SCHEMAS = 500_000;
 

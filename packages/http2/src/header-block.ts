@@ -44,7 +44,10 @@ export function dependencyOf(payload: Buffer): number {
   return payload.readUInt32BE() & MAX_31_BITS;
 }
 
-/** @throws StreamError for a stream that depends on itself */
+/**
+ * Checks the priority dependency of a stream.
+ * @throws StreamError if the stream depends on itself
+ */
 export function checkDependency(dependency: number, streamId: number): void {
   if (dependency === streamId) throw new StreamError(ErrorCode.PROTOCOL_ERROR, 'A stream depends on itself');
 }

@@ -208,7 +208,8 @@ export class SegmentLog implements PartitionLog {
   }
 
   /**
-   * Reads all batches that are durable now. Nothing more is appended to a damaged segment, so that it can be compacted.
+   * Verifies all batches that are durable now. If the newest segment is damaged, it is sealed, so that a later compaction can
+   * remove it.
    * @throws {LogError} CORRUPT
    */
   async verify(pace: Pace): Promise<void> {
@@ -242,7 +243,8 @@ export class SegmentLog implements PartitionLog {
   seal(): Promise<void> {
     return this.#trim(async () => {
       await this.#spares.discard();
-      // A segment that is just being started is sealed too, because it may have taken a recycled file with old batches.
+      // Wait for a segment that is being created, so that it is sealed too. It may reuse a recycled file that still contains old
+      // batches.
       await this.#startingSegment;
       this.#sealedSegment = this.#newestSegment;
     });

@@ -10,7 +10,7 @@ export type ParsedDocument =
   | { readonly ok: true; readonly document: JsonDocument }
   | {
       readonly ok: false;
-      /** The gRPC status that Zeebe responds with. */
+      /** The gRPC status with which Zeebe rejects such a variable document. */
       readonly status: 'INVALID_ARGUMENT' | 'INTERNAL';
       readonly message: string;
     };

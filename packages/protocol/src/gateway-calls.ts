@@ -46,7 +46,7 @@ export interface UserTaskCall {
   readonly body?: string;
 }
 
-/** The calls that suspend and resume a process instance, which gRPC lacks too. */
+/** The calls that suspend and resume a process instance. Only the REST API has them. */
 export type SuspensionCallName = 'SuspendProcessInstance' | 'ResumeProcessInstance';
 
 export interface SuspensionCall {
@@ -77,7 +77,7 @@ export interface DocumentCall {
 }
 
 export interface DocumentRequests {
-  /** The response is the document's reference as the bytes of its JSON, so that numbers stay exact. */
+  /** Uploads a document. The response is the document's reference as the bytes of its JSON, so that numbers stay exact. */
   UploadDocument: {
     readonly content: Uint8Array;
     /** The document's metadata as JSON text. */

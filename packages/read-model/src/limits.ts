@@ -3,12 +3,15 @@
 /** How long a process instance stays in the history after its end, unless a setting says otherwise. */
 export const DEFAULT_RETENTION_MS = 30 * 86_400_000;
 
-/** The default retention of audit entries. It applies even if the history of their instance is deleted or expires sooner. */
+/**
+ * The default retention of audit entries. They are kept this long even if the history of their instance is deleted or expires
+ * sooner.
+ */
 export const DEFAULT_AUDIT_RETENTION_MS = 30 * 86_400_000;
 
 /**
- * The maximum length of the instructions in the audit entry of a rejected start. An accepted start names only elements of its
- * model.
+ * The maximum length of the start instructions in the audit entry of a rejected start. An accepted start needs no limit, because
+ * its instructions can name only elements of its model.
  */
 export const MAX_REJECTED_INSTRUCTIONS_LENGTH = 512;
 
@@ -49,7 +52,7 @@ export const INSTANCE_MASKS_PER_READ = 50;
 export const MAX_PLAIN_VALUE_ROWS = 10_000;
 export const PLAIN_VALUES_RESULT_SHARE = 1 / 4;
 
-/** Up to this many masked values, a text is searched for each of them in turn. */
+/** With up to this many masked values, a text is searched for each value separately. */
 export const MAX_SEPARATELY_SEARCHED_VALUES = 16;
 
 /**
@@ -71,8 +74,8 @@ export const MAX_WRITE_DELAY_MS = 1_000;
 export const WRITE_PAUSE_MS = 50;
 
 /**
- * An awaited position stops triggering early writes if this many transactions have not reached it. It may lie beyond the end of
- * the log, for example if a client has kept it from before a restore.
+ * While a reader waits for a position, the read model writes early. It stops doing so after this many transactions, because the
+ * position may lie beyond the end of the log, for example if a client has kept it from before a restore.
  */
 export const MAX_WRITES_FOR_POSITION = 20;
 
@@ -99,7 +102,7 @@ export const MAX_ANNOUNCED_WAIT_MS = 2_000;
 /** The number of unwritten rows at which the projection writes immediately. */
 export const MAX_UNWRITTEN_ROWS = 5_000;
 
-/** This many characters of unwritten text count as one more unwritten row. */
+/** When unwritten rows are counted, this many characters of their text count as one more row. */
 export const CHARACTERS_PER_ROW = 1_000;
 
 /**
@@ -185,8 +188,9 @@ export const SCRUBBED_ROWS_PER_STEP = 500;
 export const SCRUBBED_ENTRIES_PER_STEP = 4_000;
 
 /**
- * The number of keys that share one checksum in the scrub, which is the background check of the file. After a write to one of
- * these keys, all their rows are looked up. Stored scrub positions depend on this number.
+ * The number of consecutive keys that share one checksum in the scrub, which is the background check of the database file. If one
+ * of these keys is written during a scrub, all their rows are checked individually. Changing this number invalidates stored scrub
+ * positions.
  */
 export const KEYS_PER_SCRUB_BUCKET = 8_192;
 
@@ -197,8 +201,8 @@ export const MAX_KEPT_STATEMENTS = 200;
 export const MAX_KEPT_VALUE_MATCHES = 100;
 
 /**
- * The maximum number of an instance's user tasks that are checked for whether one has ended with an overwritten large value. With
- * more tasks, every such value is kept.
+ * To decide whether an overwritten large value must be kept, the read model checks whether a user task ended while the variable
+ * had that value. With more user tasks than this in an instance, the value is kept without a check.
  */
 export const MAX_CHECKED_TASKS = 1_000;
 
@@ -349,8 +353,8 @@ export const MAX_TRIED_ROWS = 5_000;
 export const FEW_LOOKED_UP_ROWS = 128;
 
 /**
- * If a time range or another selective condition leaves at most this many rows, the search checks each of them instead of reading
- * rows outside that range.
+ * If a selective condition, such as a time range, leaves at most this many rows, the search checks the rest of the filter on each
+ * of those rows instead of looking it up in the whole history.
  */
 export const MAX_FEW_CANDIDATES = 20_000;
 
@@ -392,13 +396,16 @@ export const MAX_LISTED_OWNERS = 20_000;
  */
 export const SAMPLES_PER_OWNER = 20;
 
-/** The number of newest messages or subscriptions with a similar correlation key that are checked for near misses. */
+/**
+ * The number of newest messages or subscriptions that are checked for near misses, which are pairs that almost correlate. Only
+ * those with a similar correlation key are candidates.
+ */
 export const MAX_NEAR_MISS_CANDIDATES = 20;
 
 /** The maximum number of message start events that a message is compared with. */
 export const MAX_COMPARED_START_EVENTS = 1_000;
 
-/** The maximum number of near misses that are listed for one message or subscription. */
+/** The maximum number of near misses (counterparts that almost correlate) that are listed for one message or subscription. */
 export const MAX_NEAR_MISSES = 3;
 
 /** The maximum number of keys that a change notification lists. With more keys, it is marked as incomplete. */
@@ -414,8 +421,8 @@ export const MAX_LOGGED_MESSAGE_LENGTH = 300;
 export const RETRY_PAUSE_MS = 1_000;
 
 /**
- * The number of instances, and of their rows, that one cleanup step removes. Both limits grow by the rows written since the
- * previous step.
+ * The number of instances, and of their rows, that one cleanup step removes. Both limits are raised by the number of rows written
+ * since the previous step, so that the cleanup keeps up.
  */
 export const INSTANCES_PER_CLEANUP = 2_000;
 export const ROWS_PER_REMOVAL = 20_000;
@@ -424,7 +431,7 @@ export const ROWS_PER_REMOVAL = 20_000;
 export const MAX_REMOVAL_MS = 400;
 export const MIN_REMOVAL_SHARE = 0.1;
 
-/** This many bytes of removed text count as one more row. */
+/** When the size of a removal is estimated in rows, this many bytes of text count as one more row. */
 export const BYTES_PER_REMOVED_ROW = 1_000;
 
 /** While records arrive, the cleanup pauses this long after a step, so that they are written between the steps. */
@@ -453,8 +460,8 @@ export const MAX_FREE_PAGE_SHARE = 0.1;
 export const MAX_FREE_PAGES = 65_536;
 
 /**
- * Under load, the file keeps one free page for this many records per cleanup period. The rate of records is measured over at
- * least `LOAD_WINDOW_MS`.
+ * Under load, the database file keeps free pages for reuse: one page for this many records that arrive in a cleanup period. The
+ * rate of records is measured over at least `LOAD_WINDOW_MS`.
  */
 export const RECORDS_PER_KEPT_PAGE = 16;
 export const LOAD_WINDOW_MS = 5_000;
@@ -532,7 +539,10 @@ export const MAX_ERASED_INSTANCES = 100_000;
 /** How long the deletion of a removed instance's documents is tried, for example while their store is down. */
 export const RELEASED_REFERENCE_RETENTION_MS = 7 * 86_400_000;
 
-/** How long the server must have run before a released document reference may expire, so that several sweeps can see it. */
+/**
+ * When an instance is removed, its references to documents are kept until a sweep has deleted those documents. The server must
+ * have run this long before such a reference may expire, so that several sweeps have had the chance.
+ */
 export const RELEASED_REFERENCE_GRACE_MS = { wallClock: 30 * 60_000, controlledClock: 10_000 } as const;
 
 /**
@@ -588,7 +598,10 @@ export const MAX_STEPS_OF_REQUEST = 20;
  */
 export const MAX_ELEMENTS_OF_REQUEST = 1_000;
 
-/** The maximum number of past steps that the timeline of a request lists. It lists the latest ones. */
+/**
+ * The maximum number of past steps in the timeline of a request (a process instance that a person has started). The latest steps
+ * are listed.
+ */
 export const MAX_PAST_STEPS_OF_REQUEST = 200;
 
 /** The maximum number of an instance's events that one page lists. */
@@ -604,8 +617,8 @@ export const MAX_SCOPES_OF_EVENT = 5;
 export const MAX_TARGETS_OF_EVENT = 100;
 
 /**
- * The number of missed messages that an instance's events list. They are found among the newest messages that have the name and
- * key of one of the newest subscriptions.
+ * The maximum number of missed messages in an instance's list of events. The next two constants limit the search to the newest
+ * messages of each name and correlation key, and to the instance's newest subscriptions.
  */
 export const MAX_MISSED_MESSAGES = 100;
 export const MAX_MESSAGES_OF_ADDRESS = 100;
@@ -632,7 +645,7 @@ export const MAX_CHANGED_PARTS_OF_LIST = 10;
 /** The total length of the variable values on one page of events. Once it is reached, further variables are only counted. */
 export const MAX_EVENT_VALUES_LENGTH = 500_000;
 
-/** The maximum number of submitted variables that a request shows. */
+/** The maximum number of submitted variables that are shown for a request (a process instance that a person has started). */
 export const MAX_SUBMITTED_VARIABLES = 1_000;
 
 /**
@@ -657,7 +670,10 @@ export const GROUPED_CHANGES_PER_READ = 1_000;
 export const MAX_SEARCHED_CASES = 100_000;
 export const CASES_PER_READ = 2_000;
 
-/** The number of process instances whose values take about as long to search as `MAX_QUICKLY_READ_ROWS` allows. */
+/**
+ * The maximum number of process instances for which a search in their values counts as quick. It takes about as long as reading
+ * `MAX_QUICKLY_READ_ROWS` rows.
+ */
 export const MAX_QUICKLY_SEARCHED_CASES = 4 * CASES_PER_READ;
 
 /**
@@ -668,7 +684,8 @@ export const MATCH_CONTEXT_LENGTH = 40;
 export const MAX_MATCH_PATH_LENGTH = 200;
 
 /**
- * One step of a change feed ends with the write at which it reaches this many keys, or the number of writes or deletions below.
+ * One step of a change feed ends with the transaction at which it has collected this many keys. The next two constants limit its
+ * number of transactions and deletions.
  */
 export const FEED_KEYS_PER_STEP = 20_000;
 export const FEED_WRITES_PER_STEP = 1_000;
@@ -684,7 +701,7 @@ export const EXPORTED_KEYS_PER_PAGE = 1_000;
 export const EXPORTED_EVALUATIONS_PER_PAGE = 50;
 export const EXPORTED_MODELS_PER_PAGE = 20;
 
-/** An export reads no further page in a snapshot once it has this many characters. */
+/** An export ends its read transaction, instead of reading another page, once it has read this many characters. */
 export const EXPORTED_CHARACTERS_PER_SNAPSHOT = 8_000_000;
 
 /**
@@ -693,7 +710,10 @@ export const EXPORTED_CHARACTERS_PER_SNAPSHOT = 8_000_000;
  */
 export const MAX_EXPORTED_MESSAGE_LENGTH = 32_768;
 
-/** The maximum number of distinct states that a read model lists for the instances of one process version. */
+/**
+ * A query can group the running instances of one process version by their current state. It fails if there are more groups than
+ * this.
+ */
 export const MAX_INSTANCE_STATES = 10_000;
 
 /** The maximum number of items in each list of an instance's next step. The result indicates if there are more. */

@@ -22,11 +22,14 @@ export interface Query {
    * the whole history to count it stops when its page is full.
    */
   readonly isTotalOptional?: true;
-  /** Reads only this many of the newest rows, if the entity has `newestFirst`. A broker of 1.6 searches all rows. */
+  /**
+   * Limits the search to this many of the newest rows, if the entity defines `newestFirst`. A broker of version 1.6 ignores the
+   * limit.
+   */
   readonly searchDepth?: number | undefined;
   /**
-   * Another search whose process instances are the only ones for which the caller needs rows. A read model may return other rows
-   * too.
+   * A hint that the caller needs only the rows of the process instances that this other search finds. A read model may ignore the
+   * hint.
    */
   readonly neededFor?: { readonly kind: EntityKind; readonly filter: Filter };
   /** Searches the variables as they were at the end of this user task. */

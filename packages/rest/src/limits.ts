@@ -119,7 +119,9 @@ export const ISSUER_TIMEOUT_S = 10;
 /** Time for the UserInfo endpoint to respond, in s. It is short, because a sign-in goes on without the response. */
 export const USER_INFO_TIMEOUT_S = 3;
 
-/** How long renewals of a session keep a claim while its source does not respond, in ms. */
+/**
+ * When a session is renewed and the source of a claim does not respond, the claim's earlier value is kept for up to this many ms.
+ */
 export const MAX_UNCONFIRMED_CLAIM_AGE_MS = 12 * 3_600_000;
 
 /**
@@ -146,7 +148,10 @@ export const MIGRATION_CHECKS_IN_FLIGHT = 50;
 export const DOCUMENT_CHUNK_BYTES = 512 * 1024;
 /** The minimum bytes charged to a quota for a document, because even an empty one takes several disk blocks. */
 export const MIN_CHARGED_DOCUMENT_BYTES = 16 * 1024;
-/** A quota check reuses a listing of the store for 100 ms for each full 1,000 names, so that listing takes a bounded share of the time. */
+/**
+ * How long a quota check reuses its listing of the document store: `ms` for every full `perNames` names. Listing therefore takes
+ * a bounded share of the time, however large the store is.
+ */
 export const QUOTA_LISTING_REUSE = { ms: 100, perNames: 1_000 } as const;
 
 /** The maximum size of the metadata in one upload of documents, including the headers of its parts, in bytes. */
@@ -199,7 +204,7 @@ export const MAX_REQUESTS_PER_PAGE = 200;
  */
 export const MAX_SEARCHED_REQUESTS = 2_000;
 
-/** The number of a person's own requests that a text search reads in one query. */
+/** The page size with which a text search reads a person's own requests (the process instances that the person has started). */
 export const SEARCHED_REQUESTS_PER_QUERY = 250;
 
 /** The maximum number of users and groups that one search for recipients returns. */

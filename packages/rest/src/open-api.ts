@@ -63,7 +63,7 @@ function described(operation: Operation, components: Components): Shape {
   };
 }
 
-/** `POST /jobs/{jobKey}/failure` is `postJobsByJobKeyFailure`. */
+/** Builds the OpenAPI operation ID. For example, `POST /jobs/{jobKey}/failure` gives `postJobsByJobKeyFailure`. */
 function operationId(method: string, path: string): string {
   const words = path.replace(/\{/g, 'by-').match(/[A-Za-z0-9]+/g) ?? [];
   return method.toLowerCase() + words.map((word) => word.charAt(0).toUpperCase() + word.slice(1)).join('');

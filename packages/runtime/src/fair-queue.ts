@@ -4,7 +4,7 @@
  */
 
 export class FairQueue<Item> {
-  /** The items whose path ends here. */
+  /** The items that belong to this queue itself, and not to the queue of one of its owners. */
   readonly #items: Item[] = [];
   /** The queue of each owner, in the order of their turns. */
   readonly #byOwner = new Map<string, FairQueue<Item>>();

@@ -77,7 +77,7 @@ export const CLOSED_SOCKET_GRACE_MS = 1_000;
 export const HOUSEKEEPING_BUDGETS = {
   /** The log is not compacted during a backup, so a backup gets the largest share. */
   backup: { share: 0.5, burstMs: 100 },
-  /** This share equals 25 MB/s, which leaves most of the replicas' network and disk capacity to the log. */
+  /** For snapshots, this share amounts to 25 MB/s, which leaves most of the replicas' network and disk capacity to the log. */
   snapshot: { share: 0.1, burstMs: 4 },
   scrub: { share: 0.05, burstMs: 10 },
   erasure: { share: 0.02, burstMs: 1_000 },

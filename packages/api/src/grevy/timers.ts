@@ -1,4 +1,4 @@
-/** A timer that has been fired or rescheduled, and the timers that start instances. */
+/** The schemas for firing and rescheduling a timer, and for the timers that start instances. */
 import { listOf, object } from '../schema/composites.js';
 import type { Result } from '../schema/result.js';
 import { date, flag, integer, key, text } from '../schema/scalars.js';
@@ -7,7 +7,7 @@ import { nullable, optional } from '../schema/schema.js';
 export const changedTimer = object({
   /** The key of the timer. Rescheduling gives a timer a new key. */
   timerKey: key,
-  /** The timer event. */
+  /** The ID of the timer event. */
   elementId: text,
   /** The instance that was started by firing a timer start event. It is null in all other cases. */
   processInstanceKey: nullable(key),

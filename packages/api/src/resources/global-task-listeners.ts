@@ -1,4 +1,4 @@
-/** Global task listeners. */
+/** The API's schemas for global task listeners. */
 import { choiceComparisons, integerComparisons, textComparisons } from '../schema/comparisons.js';
 import { listOf, object } from '../schema/composites.js';
 import { itemConditions } from '../schema/filter.js';

@@ -1,4 +1,4 @@
-/** Objects and lists. */
+/** The schemas of objects and lists. */
 import { documentEntries, JsonList, type JsonDocument, type JsonText } from '@grevy/protocol';
 import { MAX_LIST_ITEMS, MAX_REPORTED_PROPERTIES, MAX_TEXT_LENGTH } from '../limits.js';
 import { isEmptyJson } from './empty-json.js';

@@ -43,8 +43,8 @@ function scalarText(json: JsonText): string | undefined {
 export function textUpTo(maxLength: number): Schema<string> {
   return {
     read(json, place) {
-      // A number is parsed into a new string, because a slice of the body would keep the whole body in memory while the value is
-      // cached.
+      // A number's digits are copied into a new string. A slice of the request body would keep the whole body in memory for as
+      // long as the value is cached.
       const value = scalarText(NUMBER.test(json) ? jsonString(json) : json);
       if (value === undefined) return place.unreadable();
       return value.length > maxLength ? place.exceeds(value.length, maxLength, 'characters') : value;
@@ -69,7 +69,7 @@ export const searchText = textUpTo(MAX_SEARCH_TEXT_LENGTH);
 
 const pathText = textUpTo(MAX_VARIABLE_PATH_LENGTH);
 
-/** A variable and fields within it, joined by dots. */
+/** The schema of a variable path: a variable's name and the fields within it, joined by dots. */
 export const variablePath: Schema<string> = {
   ...pathText,
   read(json, place) {
@@ -95,7 +95,7 @@ export const key: Schema<string> = scalar(
   (value) => (KEY.test(value) ? value : undefined),
 );
 
-/** The key of an evaluation, and the number of one of its decisions. */
+/** The schema of an evaluated decision's key, which consists of the evaluation's key and the decision's number. */
 export const evaluatedDecisionKey: Schema<string> = scalar(
   { type: 'string', pattern: '^[0-9]+-[0-9]+$', maxLength: 36 },
   (value) => (/^\d{1,25}-\d{1,10}$/.test(value) ? value : undefined),

@@ -1,11 +1,12 @@
-/** How the command line and the monitor erase exactly the cases that they have shown. */
+/** Lets the command line and the monitor erase exactly the cases that their preview has shown. */
 import type { ErasurePreview } from '../grevy/erasure.js';
 import { RUNNING_INSTANCES } from './instance-terms.js';
 import type { Filter } from './terms.js';
 
 /**
- * Returns the erasure request for the cases of a preview. Its filter also matches the skipped cases, so that the server keeps
- * their buffered messages, but not a skipped case that has ended since the preview.
+ * Returns the request that erases the cases of a preview. The filter also matches the cases that the preview has skipped, so that
+ * the server knows them and keeps their buffered messages. A case that was skipped as running matches only while it still runs,
+ * so that it is not erased unseen.
  */
 export function previewedCases({
   processInstanceKeys,

@@ -1,4 +1,4 @@
-/** The term `tenant:` of instances and incidents. */
+/** Parses the search term `tenant:` for instances and incidents. */
 import type { TermDefinition } from './terms.js';
 
 export const TENANT_TERM: TermDefinition = {

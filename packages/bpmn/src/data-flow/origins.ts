@@ -48,8 +48,8 @@ export function either(alternatives: readonly Origins[]): Origins {
 }
 
 /**
- * Returns the facts that both lists contain. It avoids comparing every pair, which would cost more than `costOf` counts, because
- * each gateway on a path adds a fact.
+ * Returns the facts that both lists contain. It uses a set, because the lists can be long: each gateway on a path adds a fact,
+ * and `costOf` assumes linear time.
  */
 export function commonFacts(one: readonly Fact[], other: readonly Fact[]): readonly Fact[] {
   if (one === other) return one;
@@ -109,7 +109,7 @@ export function valueFrom(name: string, origins: Origins, budget: Budget, trusts
     const isCertain = !isDoubtful(facts) && !chosenBy.some((each) => tested.has(each));
     const written = origin === 'unwritten' ? NULL : (origin.infer?.() ?? UNKNOWN);
     const isTypedByForm = trustsForms && origin === 'unwritten' && facts.includes('unsubmitted');
-    // An undeclared writer is assumed to keep the type of a variable that has one.
+    // If the variable also has an undeclared writer, that writer is assumed to write the same type as the known writers.
     const isSupplied = origins.has('undeclared') && isUnknown(written) && !isTypedByForm;
     const shape = narrowed(
       name,
@@ -148,8 +148,8 @@ export function valueFrom(name: string, origins: Origins, budget: Budget, trusts
 }
 
 /**
- * Adds null to a variable's shape or removes it, depending on the variable's origins. Without a contract, the origins decide
- * nothing else, because workers may write any value of the shape.
+ * Makes a variable's shape nullable or not, depending on whether its origins can leave it null. The rest of the shape stays
+ * unchanged, because without a contract a worker may write any value of that shape.
  */
 export function withNullFrom(name: string, shape: Shape, origins: Origins, budget: Budget): Shape {
   const [first = [], ...others] = origins.values();

@@ -24,8 +24,8 @@ import {
 } from './shape.js';
 
 /**
- * The shape of an object schema without properties. A variable of this shape may have any fields, whereas a payload with such a
- * schema declares no variables.
+ * The shape of an object schema without properties. As the schema of a variable, it allows any fields. As the schema of a whole
+ * payload, it declares no variables.
  */
 const ANY_OBJECT: ObjectShape = { fields: new Map(), extent: 'partial', others: UNKNOWN };
 
@@ -40,8 +40,8 @@ export class SchemaShapes {
   }
 
   /**
-   * Converts a schema to a shape. A recursive schema is unknown where it recurs, so it is converted twice, which resolves one
-   * more level.
+   * Converts a schema to a shape. Where a schema refers to itself, the shape is unknown at first. Converting it a second time
+   * fills in one more level.
    */
   #shapeOf(schema: JsonSchema, payload: Payload, defaultType?: SchemaType): Shape {
     if (typeof schema === 'boolean') return schema ? UNKNOWN : NEVER;

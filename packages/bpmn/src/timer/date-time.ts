@@ -31,7 +31,7 @@ const OFFSET = String.raw`(?:[Zz]|([+-])([0-5]\d)(?::([0-5]\d)(?::([0-5]\d))?)?)
 const DATE_TIME = new RegExp(`^${PARTS.join('')}${OFFSET}`);
 /** Patterns for the prefixes of a date-time, longest first. They locate the error in a malformed text. */
 const PREFIXES = PARTS.map((_, index) => new RegExp(`^${PARTS.slice(0, index + 1).join('')}`)).reverse();
-/** Matches the sign of a year with too few digits. The sign still counts as read when the error is located. */
+/** Matches the sign of a year with too few digits. The error message then points to the index after the sign. */
 const SIGN_OF_SHORT_YEAR = /^[+-](?!\d{4})/;
 
 const MAX_OFFSET_SECONDS = 18 * 3600;

@@ -111,7 +111,8 @@ export class CommandExchange {
       const { fromPartitionId: partitionId } = sequence;
       this.#peerOf(partitionId)?.receiver.logged({ position, sequence: sequence.sequence });
       attachment = { ...attachment, received: [{ partitionId, sequence: sequence.sequence }] };
-      // A sequence number proves that every broker supports exactly-once delivery, because the sender has checked that.
+      // A sender numbers its commands only if every broker supports exactly-once delivery, so this number proves that feature
+      // level.
       level = Math.max(level, FEATURE_LEVELS.EXACTLY_ONCE_DELIVERY);
       if (level < LATEST_FEATURE_LEVEL) level = Math.max(level, requiredFeatureLevel(command));
     }
@@ -124,7 +125,10 @@ export class CommandExchange {
     return attachment === EMPTY_ATTACHMENT ? undefined : this.engine.attach(attachment);
   }
 
-  /** Assigns the commands that the last batch has added to the outbox to the given chain. */
+  /**
+   * Tags the commands that the last batch has added to the outbox with their chain of follow-up commands, so that a loop budget
+   * can span partitions.
+   */
   trace(chain: Chain): void {
     for (const { sender } of this.#peers) sender.trace(chain);
   }
@@ -188,8 +192,8 @@ export class CommandExchange {
 }
 
 /**
- * Builds a probe, which asks a partition for an acknowledgement. The acknowledgement names the last command that this partition
- * should have received from there.
+ * Builds a probe, which asks another partition to send an acknowledgement. That acknowledgement also tells the prober which
+ * command it should have received last from the other partition.
  * @param missingSequence the sequence number of a command that has not arrived, to request its retransmission
  */
 export function probeTo(partitionId: number, fromPartitionId: number, missingSequence = 0): CommandRequest {

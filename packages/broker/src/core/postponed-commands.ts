@@ -1,4 +1,7 @@
-/** The postponed commands of all chains, in log order. They are processed in another order, and the oldest one bounds a checkpoint (ADR 266). */
+/**
+ * Keeps the commands that are postponed because they belong to a long chain of follow-up commands (ADR 266). They are not
+ * processed in log order, so this tracks the oldest one, because a checkpoint may count only the commands before it as processed.
+ */
 import type { AnyRecord } from '@grevy/protocol';
 import { Fifo } from './command-queue.js';
 

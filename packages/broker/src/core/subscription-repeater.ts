@@ -1,11 +1,8 @@
 /**
- * Repeats the commands of message subscriptions that the other partition has not answered (spec 12 §12.6).
- *
- * Send times are approximate and kept in memory only: a command counts as sent when a check first finds it unanswered, also after
- * a restart. Checks therefore run often, and about every third check repeats commands.
- *
- * The outbox loses nothing (ADR 106), so this is needed only for commands that were sent without the outbox, or whose processing
- * has failed.
+ * Resends the commands of message subscriptions that the other partition has not answered (spec 12 §12.6). The outbox loses
+ * nothing (ADR 106), so this matters only for commands that were sent without it, or whose processing has failed. Send times are
+ * not stored: a command counts as sent when a check first finds it unanswered. Checks therefore run about three times as often as
+ * commands are resent.
  */
 import {
   pendingSubscriptions,
@@ -84,7 +81,7 @@ export class SubscriptionRepeater {
     return { begunAt, pending: pendingSubscriptions(this.state), sentAt: new Map(), repeats };
   }
 
-  /** Returns whether there is more to check. */
+  /** Checks the next few unanswered commands of a pass, and returns whether there are more. */
   #checkSome({ begunAt, pending, sentAt, repeats }: Pass, at: Moment): boolean {
     const own: DueCommand[] = [];
     let more = true;

@@ -17,7 +17,7 @@ export interface ProbeFile {
   close(): Promise<void>;
 }
 
-/** The file is unlinked at once, so that a killed process leaves nothing behind. */
+/** Opens the file that the probe syncs. It is unlinked at once, so that a killed process leaves nothing behind. */
 export async function openProbeFile(directory: string): Promise<ProbeFile> {
   const path = join(directory, 'sync-probe');
   const handle = await open(path, 'w');

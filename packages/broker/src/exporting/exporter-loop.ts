@@ -234,7 +234,7 @@ export class ExporterLoop {
 
   /** Stops this exporter, and lets the log be compacted without regard to it. */
   giveUp(): void {
-    // The director repeats this call on each change of the status, until the change is stored.
+    // A repeated call does nothing. The export director calls this on every status change until the decision is stored.
     if (this.isGivenUp && this.#options.stop.signal.aborted) return;
     this.progress.giveUp();
     this.#end();
@@ -316,8 +316,8 @@ export class ExporterLoop {
     try {
       const target = await (this.#opening ?? this.#openUntilItWorks());
       if (this.#options.stop.signal.aborted) return;
-      // The reader is opened first, so that the target's position replaces the stored position only if the log has the next
-      // record.
+      // The reader is opened before the target's position is stored. If the log no longer has the record after that position,
+      // opening fails and the stored position stays unchanged.
       this.#reader ??= await this.#openReader(target);
       if (target !== undefined) {
         this.#lists?.moved(this.progress.effective.position, target.position);

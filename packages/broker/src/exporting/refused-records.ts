@@ -47,7 +47,7 @@ export function refusedRecordsFile(partitionDirectory: string, exporterId: strin
   };
 }
 
-/** Resolves when the lines are durable. */
+/** Appends lines to a file of refused records, and resolves when they are durable. */
 export async function storeRefusedLines(path: string, lines: readonly string[]): Promise<void> {
   const text = lines.map((line) => `${line}\n`).join('');
   await createDirectory(dirname(path));

@@ -23,8 +23,8 @@ const CLASSES: { readonly [V in ValueType as CommandIntentOf<V> extends never ? 
   IMPORT: ['new'],
   HISTORY: ['new'],
 
-  // These commands are exempt, because the workers' capacity already limits them, and a rejection would make a job wait or run
-  // twice.
+  // These commands are exempt from back-pressure, because the workers' capacity already limits them, and a rejection would make a
+  // job wait or run twice.
   JOB: ['finishing', 'COMPLETE', 'FAIL', 'THROW_ERROR', 'YIELD', 'UPDATE_TIMEOUT', 'REPORT_SECRET_ERROR'],
   JOB_BATCH: ['finishing', 'ACTIVATE'],
   USER_TASK: ['finishing'],
@@ -47,8 +47,8 @@ const CLASSES: { readonly [V in ValueType as CommandIntentOf<V> extends never ? 
   SCALE: ['repair', 'SCALE_UP'],
   // Chunks are exempt from back-pressure, because a gateway sends only one at a time.
   BATCH_OPERATION_CHUNK: ['repair', 'CREATE'],
-  // These commands are exempt, because sign-outs must work under load too, and so must the compaction points that the erasure
-  // deadline requires.
+  // These commands are exempt from back-pressure. Sign-outs must work under load too, and compaction points are needed to erase
+  // deleted data by its deadline.
   SIGN_OUT: ['repair', 'CREATE'],
   COMPACTION_POINT: ['repair', 'MARK'],
   // A purge is exempt from back-pressure, because a test may have left a process that keeps the partition busy forever.

@@ -1,6 +1,6 @@
 /**
- * `vegas`: as TCP Vegas does, it estimates how many commands wait in the queue from how much longer a command takes
- * than the fastest one, and keeps that number between alpha and beta.
+ * The `vegas` limit algorithm. Like TCP Vegas, it estimates the length of the queue by comparing a command's latency with the
+ * lowest latency seen. It adjusts the limit to keep that length between `alpha` and `beta`.
  */
 import { MAX_ADAPTIVE_LIMIT, SHORTEST_LATENCY_SAMPLES } from '../limits.js';
 import { clamped, isUsed, type ConcurrencyLimit, type LatencySample } from './concurrency-limit.js';

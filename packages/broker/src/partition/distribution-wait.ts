@@ -6,7 +6,10 @@ import type { EngineResponse, EngineState } from '@grevy/engine';
 import type { AnyRecord, Key, Runtime, Timer, ValueOf } from '@grevy/protocol';
 import { DISTRIBUTION_TIMEOUT_MS } from '../limits.js';
 
-/** A `limited` wait times out, so the change succeeds while a partition is down. An `unlimited` wait needs every partition. */
+/**
+ * How long a response waits for the other partitions. A `limited` wait has a timeout, so the change succeeds even if a partition
+ * is down. An `unlimited` wait needs every partition.
+ */
 type Wait = 'none' | 'limited' | 'unlimited';
 
 function waitFor({ valueType, intent }: ValueOf<'COMMAND_DISTRIBUTION'>): Wait {
@@ -22,7 +25,8 @@ function waitFor({ valueType, intent }: ValueOf<'COMMAND_DISTRIBUTION'>): Wait {
     case 'GROUP_NAMES':
     case 'CLOCK':
       return 'unlimited';
-    // The importer polls the progress of the other steps.
+    // Of the steps of an import, only a resource waits for the other partitions. For the other steps, the importer polls the
+    // progress itself.
     case 'IMPORT':
       return intent === 'RESOURCE' ? 'unlimited' : 'none';
     default:
@@ -51,8 +55,8 @@ export class DistributionWait {
   /** The delayed responses, by the key of their distribution. A response has the same key as its distribution. */
   readonly #delayed = new Map<Key, DelayedResponse>();
   /**
-   * For each receiving partition, the key of the distribution that has timed out. Limited waits skip that receiver until it
-   * acknowledges that distribution.
+   * For each receiving partition, the key of a distribution whose acknowledgement has timed out. Until that acknowledgement
+   * arrives, responses that have a timeout do not wait for that partition.
    */
   readonly #overdueKeys = new Map<number, Key>();
 
@@ -80,7 +84,8 @@ export class DistributionWait {
     if (this.#delayed.size === 0) return;
     for (const { valueType, key, value } of commands) {
       if (valueType === 'COMMAND_DISTRIBUTION') this.#releaseAcknowledged([key]);
-      // A purge deletes distributions together with their changes.
+      // A purge deletes all pending distributions and the changes that they carry, so the responses that wait for them are sent
+      // now.
       if (valueType === 'PURGE' || (valueType === 'COMMAND_DISTRIBUTION' && value.valueType === 'PURGE'))
         this.#releaseAcknowledged(this.#delayed.keys());
     }

@@ -70,7 +70,7 @@ export interface Replica {
   /** Copies the newest checkpoint into a directory, and keeps the whole log until `endBackup`. */
   beginBackup(directory: string): Promise<void>;
   endBackup(): void;
-  /** See `PartitionPort.readLog`. */
+  /** Reads the log from its beginning up to a durable position. See `PartitionPort.readLog`. */
   readLog(lastPosition: number): AsyncIterable<LogBatch>;
   /**
    * Suspends or resumes the exporters that run on every replica rather than only on the leader. The method is absent if the

@@ -29,7 +29,7 @@ const USUAL_WIDTH = 80;
 export function lineWidth(): number {
   const { isTTY, columns } = process.stdout;
   if (!isTTY) return Infinity;
-  // Some terminals do not know their width.
+  // Some terminals do not report their width.
   return columns > 0 ? columns : USUAL_WIDTH;
 }
 

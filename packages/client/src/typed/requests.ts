@@ -91,7 +91,10 @@ export type Modification = Checked<
   }
 >;
 
-/** The source of a mapping is not checked, because it is an element of an older version. */
+/**
+ * A migration request with generated types. The source element of a mapping is not type-checked, because it belongs to an older
+ * version of the process.
+ */
 export type Migration = Checked<
   messages.MigrateProcessInstanceRequest,
   {

@@ -44,8 +44,9 @@ export async function refuseOriginalOfOlderCopy(
 }
 
 /**
- * Listens for a heartbeat through a temporary server without JetStream. Servers gossip their peers, so the temporary server gets
- * a single contact point, and a port that the copy's other brokers do not dial.
+ * Listens for a heartbeat at one contact point, through a temporary NATS server without JetStream. NATS servers tell each other
+ * about their peers. To stay isolated, this server therefore gets only that contact point, and a port that the restored copy's
+ * other brokers do not connect to.
  */
 async function firstHeartbeatAt(
   contactPoint: string,

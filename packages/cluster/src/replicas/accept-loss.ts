@@ -28,7 +28,7 @@ export async function acceptEndOfLog(
   const { position, entry } = await log.find(Number.MAX_SAFE_INTEGER).finally(() => log.close());
   // An empty stream counts as lost, because NATS recreates a stream without entries when all its replicas come back empty.
   if (entry === 0) throw lostLog(partitionId, 'existing');
-  // The snapshot's own position is read, because its state may be ahead of its cursor.
+  // The position is read from the snapshot's state, because that state may be ahead of the log cursor that is stored with it.
   const needed = await withSnapshot(cluster, partitionId, scratch, (snapshot) => snapshot.position);
   if (needed > position) {
     throw new ClusterError(

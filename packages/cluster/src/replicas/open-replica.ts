@@ -104,14 +104,18 @@ async function openStreamReplica(
   );
 }
 
-/** Ends a download, or the wait for the log's majority, when the broker is stopped or no longer wants the replica. */
+/**
+ * Runs `waiting`, such as a snapshot download or the wait for the log's majority. If one of the signals aborts, the log is
+ * closed, which ends the wait.
+ */
 async function untilStopped<T>(
   log: PartitionLog,
   signals: readonly (AbortSignal | undefined)[],
   waiting: (stopped: AbortSignal) => Promise<T>,
 ): Promise<T> {
   const close = () => void log.close();
-  // Node.js warns of more than ten listeners on one signal, and a broker may have more partitions.
+  // A combined signal is used, because Node.js warns about more than ten listeners on one signal, and a broker may have more than
+  // ten partitions.
   const own = AbortSignal.any(signals.filter((signal) => signal !== undefined));
   own.addEventListener('abort', close);
   if (own.aborted) close();

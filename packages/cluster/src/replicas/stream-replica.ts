@@ -213,8 +213,8 @@ export class StreamReplica implements Replica {
   }
 
   /**
-   * Seals both the log's stream and the stream of snapshots. The checkpoint is erased before the padding is written, so a
-   * snapshot that covers the padding contains no deleted values.
+   * Seals the streams of the log and of the snapshots, so that their earlier data can be erased. Deleted values are removed from
+   * the checkpoint before the log is padded. Any snapshot that includes the padding is therefore free of them.
    */
   async sealLog({ mark, eraseCheckpoint }: SealingSteps): Promise<SealedLog> {
     const { erasure } = this.#options.compaction.snapshots;
@@ -322,8 +322,8 @@ export class StreamReplica implements Replica {
     const options = partitionOptions(settings, {
       log,
       checkpoints: this.#state.checkpoints,
-      // The position -1 keeps a checkpoint from compacting the log, because another replica may need records that this replica
-      // does not.
+      // `lowestPosition` is always -1, so that taking a checkpoint never compacts the log. Another replica may still need records
+      // that this replica does not.
       exporters: {
         lowestPosition: () => -1,
         historyPosition: () => this.exporting.historyPosition(),
@@ -406,7 +406,7 @@ export class StreamReplica implements Replica {
   }
 }
 
-/** See `fillReadModelGap`. */
+/** Fills the gap in the read model that compacted records have left, if the replica has a read model. See `fillReadModelGap`. */
 function fillGap(
   { log, fillReadModel }: ReplicaOptions,
   { checkpoints }: ReplicaState,

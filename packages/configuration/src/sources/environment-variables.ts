@@ -23,8 +23,8 @@ const OWN_PREFIXES = [
 ];
 
 /**
- * Matches the prefixes that clients and tools use too. An unknown variable with one counts only if it is about security, the
- * cluster or data.
+ * Matches the prefixes of environment variables that clients and tools use too. An unknown variable with such a prefix is treated
+ * as a server setting only if it concerns security, the cluster or data.
  */
 const SHARED_PREFIX = /^(ZEEBE|GREVY)_/;
 

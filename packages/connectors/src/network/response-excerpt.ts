@@ -1,6 +1,7 @@
 /**
  * Builds a readable excerpt of a response. Secrets are masked before the text is truncated, because half a secret would not be
- * found. Values keep their characters and blanks, and escapes are decoded, so that the server can recognize masked variables.
+ * found. Escapes are decoded and values are otherwise left unchanged, so that the server can later recognize and hide the values
+ * of masked variables.
  */
 import type { JsonValue } from '@grevy/client';
 import { isCredentialName } from '@grevy/runtime/secrets/credential-names';
@@ -67,7 +68,10 @@ function withoutCredentials(value: JsonValue, name = ''): JsonValue {
   return isCredential && /^(?:(?:basic|bearer) )?\S+$/i.test(value) ? MASK : value;
 }
 
-/** Truncates JSON. A string that was cut is closed, because incidents are grouped by their messages without the quoted parts. */
+/**
+ * Truncates JSON, and adds the closing quote to a string that was cut. Incidents are grouped by their messages with all quoted
+ * parts removed, which works only if the quotes are balanced.
+ */
 function cutJson(json: string): string {
   const excerpt = cut(json);
   const lastString = [...excerpt.matchAll(JSON_STRING)].at(-1);

@@ -1,4 +1,6 @@
-/** A placeholder that was not replaced is never sent as a credential or as a part of an address (spec 34 §2.4). */
+/**
+ * Prevents a secret placeholder that was not replaced from being sent as a credential or as part of an address (spec 34 §2.4).
+ */
 import type { JsonValue } from '@grevy/client';
 import { isCredentialName } from '@grevy/runtime/secrets/credential-names';
 import { ConnectorInputError } from '../errors.js';

@@ -1,6 +1,6 @@
 /**
- * Errors for models on which Zeebe's reader throws an exception instead of reporting a failure. A deployment reports these errors
- * with the resource's name, and other failures without it.
+ * Errors for DMN models on which Zeebe's reader throws an exception instead of reporting a validation failure. As in Zeebe, the
+ * deployment's rejection names the resource only for these errors.
  */
 import type { XmlElement } from '@grevy/xml';
 

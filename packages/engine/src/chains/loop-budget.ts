@@ -1,4 +1,7 @@
-/** Limits how much a loop may repeat without waiting (ADR 266). The step count does not depend on variables or expressions. */
+/**
+ * Limits how many steps a loop may take without reaching a wait state (ADR 266). The size of variables and the cost of
+ * expressions do not affect the step count.
+ */
 import type { Key, ProcessInstanceValue } from '@grevy/protocol';
 import {
   DEFAULT_LARGE_CHAIN_STEPS,

@@ -21,7 +21,10 @@ export interface OutdatedDefinition {
 
 const VERSION_TAGS = ['version tags'];
 
-/** Each step reads at most one file and yields what it found, so the caller can pause; the state may change meanwhile. */
+/**
+ * Yields the latest definitions whose features were ignored by the older release that deployed them. Each step reads at most one
+ * file, so that the caller can pause in between. The state may change during a pause.
+ */
 export function* outdatedDefinitions(
   state: EngineState,
 ): Generator<readonly OutdatedDefinition[], void, undefined> {

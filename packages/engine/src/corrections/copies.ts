@@ -31,7 +31,7 @@ export interface LoopItem extends Computed {
 
 export interface MappedCopy extends Computed {
   readonly isLoopItem: false;
-  /** Whether its expression reads the clock or random numbers. */
+  /** Whether the copy's expression reads the clock or random numbers. */
   readonly isVolatile: boolean;
   /** Evaluates the copy from the given variables, and returns undefined if they give no value. */
   readonly compute: (variables: Lookup) => FeelValue | undefined;

@@ -58,7 +58,8 @@ function findMistake(plan: ChangePlan, { scopeId, refresh }: Correction): Correc
 }
 
 /**
- * Returns the copies that the given names refer to, as the step sees them. A shadowed copy counts only if a named copy reads it.
+ * Returns the copied variables that `names` refers to, as the failed step sees them. If nested scopes have copies of the same
+ * name, the innermost counts. An outer one counts too if a selected copy is computed from it.
  */
 function namedCopies({ scopes }: FailedStep, names: readonly string[]): readonly string[] {
   const named: string[] = [];

@@ -14,8 +14,8 @@ export interface EnqueuedCommands {
 }
 
 /**
- * Moves the batch's outgoing commands into the outbox. It returns undefined if the tasks stay unchanged, which includes a batch
- * without records, because that only repeats an acknowledgement.
+ * Moves the batch's outgoing commands from its post-commit tasks into the outbox. Returns undefined if nothing is moved. A batch
+ * without records keeps its commands, because they only repeat an acknowledgement.
  * @throws BatchSizeExceededError if the log has no capacity for the batch with its attachment
  */
 export function enqueueCommands(processing: Processing): EnqueuedCommands | undefined {

@@ -110,8 +110,9 @@ function change(state: EngineState, key: Key, changeCopy: (instance: ChangedInst
 }
 
 /**
- * Sets the number of active sequence flows of an imported scope. If the source reports fewer than there are tokens, its count is
- * kept, because the scope's completion depends on it. A process with an inclusive join ignores the reported count.
+ * Sets the number of active sequence flows of an imported scope, normally to the number of its waiting tokens. A lower count from
+ * the source is kept, because the scope's completion depends on it. In a process with an inclusive join, the source's count is
+ * ignored.
  */
 function countActiveFlows(
   state: EngineState,
@@ -155,8 +156,7 @@ const WRITERS: { readonly [T in InstanceEntry['type']]: (target: Target, entry: 
     const hasIncident = jobsWithIncident.has(key);
     const waitingState = hasIncident ? 'FAILED' : waitingStateOf(state, value);
     state.jobs.insert(key, {
-      // An activatable job with an incident is stored as FAILED. Zeebe leaves a job activatable if it is too large to be
-      // activated.
+      // Zeebe leaves a job activatable if it has an incident for being too large to activate. Grevy stores such a job as FAILED.
       state: given === 'ACTIVATABLE' ? waitingState : given,
       backingOff: given === 'FAILED' && !hasIncident,
       value: VALUE_TYPES.JOB.value.with(value, { variables: EMPTY_DOCUMENT }),
@@ -231,7 +231,8 @@ const WRITERS: { readonly [T in InstanceEntry['type']]: (target: Target, entry: 
     if (element.elementType === 'PROCESS' && element.startEvents.some(({ id }) => id === targetElementId))
       return state.processStartTriggers.table.insert(key, { processDefinitionKey, trigger });
 
-    // An event sub-process's trigger may predate a migration, so the scope's own entry decides whether the scope is interrupted.
+    // The trigger of an event sub-process may date from before a migration, when its start event was defined differently. Whether
+    // the scope is interrupted is therefore taken from the scope's own entry, and not from the model.
     const isDecidedByScope =
       state.featureLevel.has('GREVY_1_1') &&
       'eventSubProcesses' in element &&

@@ -57,8 +57,8 @@ function eventScopeAfter(state: EngineState, instance: ElementInstance, trigger:
 }
 
 /**
- * Returns the scope's interrupting element after a trigger. An interrupting start event sets it even if the trigger is not
- * stored.
+ * Returns the id of the element that has interrupted the scope, after an event was triggered. The start event of an interrupting
+ * event sub-process sets this id even if the scope does not store the trigger.
  */
 function interruptingElementAfter(
   state: EngineState,

@@ -7,7 +7,8 @@ export function rememberRejection(
   { messageSubscriptions }: EngineState,
   { valueType, intent, value }: AnyRecord,
 ): void {
-  // DELETE found no subscription, so the command that opens that subscription may still be under way.
+  // A rejected DELETE has found no subscription. The command that opens that subscription may still be on its way, so the
+  // deletion is remembered.
   if (valueType === 'MESSAGE_SUBSCRIPTION' && intent === 'DELETE')
     messageSubscriptions.ended.endUnopened(value.elementInstanceKey, value.messageName);
 }

@@ -10,8 +10,8 @@ export class PermitBudget {
   constructor(private readonly policies: JobPolicies) {}
 
   /**
-   * Whether the policies allow a job to be activated. A job that is older than the restriction of its type must first join the
-   * queue.
+   * Whether the job policies allow a job to be activated. A job that was created before its type was restricted must first join
+   * that type's queue.
    */
   admits({ value, policyState }: Job): boolean {
     if (!policyState.isQueued) return this.policies.queueOf(value)?.isRestricted !== true;

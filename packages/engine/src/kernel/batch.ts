@@ -25,8 +25,8 @@ export function fitsIntoBatch(record: SizedRecord, maxBytes: number): boolean {
 }
 
 /**
- * A placeholder for the record before the first. It has the shape of a record but holds no numbers. V8 then lets all records
- * share their heap-allocated keys and timestamps, instead of copying them for each record and each read.
+ * A placeholder for the record before the first. It has the shape of a record, but holds no numbers. That makes V8 store keys and
+ * timestamps as references that records can share, instead of copying them for each record and each read.
  */
 const NO_RECORD: Readonly<Record<keyof AnyRecord, undefined>> = {
   position: undefined,

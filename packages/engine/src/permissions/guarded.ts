@@ -64,8 +64,8 @@ export function guarded<V extends ValueType, Subject>(guard: Guard<V, Subject>):
     if (missing !== undefined) return forbidden(missing);
     if (granted.taskList === undefined) return subject;
     const unlimited = unlimitedPermissions(granted);
-    // A command without an effect, such as a signal without a receiver, needs no permission. The task list's allowlist still
-    // applies to it.
+    // A sender with ordinary permissions for the command is not restricted to the task list's allowlist. The sender must have at
+    // least one such permission, because a command without an effect, such as a signal without a receiver, needs none.
     if (Object.keys(unlimited.grants).length > 0 && missingIn(unlimited) === undefined) return subject;
     return (
       unlistedRejection(processing.command) ??

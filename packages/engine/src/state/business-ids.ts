@@ -1,9 +1,8 @@
 /**
- * The business ids of the root instances that have not ended (spec 30 §7.2). They are kept whether or not uniqueness is
- * enforced, so the setting has no effect on replay, and instances from before it was switched on count.
- *
- * An entry is made when the instance is created. The instance may be activated only in a later batch, and another creation
- * may be processed in between. The partition that owns an id also has entries for the instances of other partitions that have claimed it.
+ * The business ids of the root instances that have not ended (spec 30 §7.2). They are stored even if uniqueness is not enforced,
+ * so that the setting can be switched on later and does not affect replay. An entry is added when the instance is created, not
+ * when it is activated, because another creation may come in between. The partition that owns an id also has entries for
+ * instances on other partitions.
  */
 import { isKey, type Key } from '@grevy/protocol';
 import { object, type Infer } from '@grevy/protocol/schema';

@@ -9,7 +9,7 @@ export interface ClientSecurity extends Pick<KafkaConfig, 'ssl' | 'sasl'> {
    * certificate.
    */
   readonly createTlsContext?: TlsProperties['createContext'];
-  /** Properties without effect here. */
+  /** The names of the properties that Grevy ignores. */
   readonly ignored: readonly string[];
 }
 

@@ -1,4 +1,4 @@
-/** The implicit conversions of forms. */
+/** The implicit type conversions that FEEL applies in forms. */
 import { STEPS } from '../costs.js';
 import { spend } from '../meter.js';
 import { SECONDS_PER_DAY } from '../temporal/clock.js';

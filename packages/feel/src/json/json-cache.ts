@@ -70,9 +70,10 @@ class CachingReader extends JsonReader {
   }
 
   override root(): FeelValue {
-    // List functions compare contexts by identity, so two reads in one evaluation must not share them.
+    // A second read of the variable in the same evaluation gets a fresh copy, because list functions compare contexts by
+    // identity.
     if (this.#isInUse) return fromJson(this.text);
-    // The host may have opened contexts in the result of the previous evaluation.
+    // The caller may have expanded cached contexts while it read the previous evaluation's result, so they are reset.
     this.#resetContexts();
     this.#isInUse = true;
     afterEvaluation(() => {

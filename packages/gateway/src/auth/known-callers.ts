@@ -56,12 +56,18 @@ export class KnownCallers {
     return this.directory.data !== undefined && this.userNamed(user.username) === user;
   }
 
-  /** @throws GrpcError (UNAVAILABLE) while the gateway has no identity data */
+  /**
+   * Returns the stored user with this name, if there is one.
+   * @throws GrpcError (UNAVAILABLE) while the gateway has no identity data
+   */
   userNamed(username: string): User | undefined {
     return this.#current().users.get(username);
   }
 
-  /** @throws GrpcError (UNAVAILABLE) while the gateway has no identity data */
+  /**
+   * Whether any user is stored.
+   * @throws GrpcError (UNAVAILABLE) while the gateway has no identity data
+   */
   hasUsers(): boolean {
     return this.#current().users.size > 0;
   }
@@ -74,7 +80,10 @@ export class KnownCallers {
     return this.#current().data.mappingRules;
   }
 
-  /** @throws GrpcError (UNAVAILABLE) while the gateway has no identity data */
+  /**
+   * Resolves the rights of an authenticated principal from the current identity data.
+   * @throws GrpcError (UNAVAILABLE) while the gateway has no identity data
+   */
   identify(proven: Proven): Identified {
     const { data, callers } = this.#current();
     const known = callers.get(proven);

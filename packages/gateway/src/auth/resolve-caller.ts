@@ -11,7 +11,7 @@ import {
 import { taskListAuthorizations } from './task-list-grants.js';
 import { trustedValuesInClaim } from './unverified-email.js';
 
-/** Somebody who has proved who they are. */
+/** An authenticated user or client. */
 export interface Principal {
   readonly sender: Sender;
   /** The claims with which mapping rules are compared; undefined without a token. */

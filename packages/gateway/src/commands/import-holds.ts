@@ -62,8 +62,8 @@ export const beginImport = administratorCommand(
         'BEGIN',
         `Expected at least the ${sourcePartitions} partitions of the source, but the server has ${statuses.length}`,
       );
-    // Partition 1 checks its own state and handles repeated requests. The other partitions follow it without a check, so they are
-    // checked here.
+    // Partition 1 checks itself that it is empty. The other partitions begin the import without such a check, so they are checked
+    // here.
     const filled = statuses.find(
       ({ partitionId, hold, isEmpty }) => partitionId !== IMPORT_PARTITION_ID && hold === 'NONE' && !isEmpty,
     );
@@ -137,7 +137,7 @@ async function statusesOf(caller: Caller, services: CommandServices): Promise<Im
     ...(await queryPartition(partitionId, {}, caller, services)).status,
     partitionId,
   });
-  // The first query waits until the partitions are known.
+  // Partition 1 is queried first and alone, because that query waits until the gateway knows the list of partitions.
   const first = await statusOf(IMPORT_PARTITION_ID);
   requireTenants(caller, first.tenantIds);
   const others =

@@ -146,8 +146,8 @@ export const completeUserTask: UnaryCommand<CompleteUserTask> = {
     } catch (error) {
       if (!(error instanceof UpgradeNotFinishedError)) throw error;
       if (request.keptValues !== undefined) {
-        // An older broker would store the placeholders of masked values. If there are none, retrying without `keptValues` only
-        // skips their validation.
+        // An older broker does not understand `keptValues`, and would store the placeholders of masked values as real values. If
+        // the variables have no placeholder, it is safe to retry without `keptValues`.
         if (hasPlaceholder(parseVariables(request.variables))) throw error;
         return completeUserTask.execute({ ...request, keptValues: undefined }, caller, services);
       }

@@ -1,6 +1,7 @@
 /**
- * Tracks which partitions may have jobs for one scope, which is a set of polls that can get the same jobs (spec 01 §4.1).
- * Invariant: a round claims a partition before it sends its activation, so an announcement during that activation is not lost.
+ * Tracks which partitions may have jobs for a set of polls that can get the same jobs (spec 01 §4.1).
+ * Invariant: a partition's announcement of jobs is consumed before the activation is sent, so a new announcement that arrives
+ * during the activation is not lost.
  */
 import { JobSupply } from './job-supply.js';
 
@@ -47,10 +48,11 @@ export class JobLocations {
     const supply = this.#supplyOf(partitionId);
     if (mayHaveMore) supply.activated('full');
     else supply.activated(hasJobs ? 'partial' : 'empty');
-    // Remember skipped last attempts here: a partition does not announce them after an empty batch, because that would loop
-    // endlessly.
+    // The partition has skipped jobs that are on their last attempt, so the gateway must remember that they exist. The partition
+    // does not announce them again, because each announcement would cause another empty activation.
     if (skipsLastAttempts && !hasJobs) supply.skippedLastAttempts();
-    // The announcements of the other partitions are probably outdated too, so verify them all by query in one round trip.
+    // This partition no longer had the jobs that it announced. The announcements of the other partitions are probably outdated
+    // too, so all are verified in one round trip.
     if (supply.state === 'CONTESTED') for (const other of this.#supplies.values()) other.verifyAnnouncement();
   }
 

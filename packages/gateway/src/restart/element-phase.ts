@@ -44,7 +44,8 @@ export function phaseOf(evidence: ElementEvidence): Phase | 'PARTLY_DONE' | 'IN_
   if (isStarting) return 'START_LISTENERS';
   if (errorType === undefined) return waitsForEvent(element) ? 'WAITING' : 'IN_TRANSITION';
   if (element.elementType === 'PROCESS' || leavesEvidence(element)) return 'BEFORE_INPUTS';
-  // An element whose work leaves no trace, such as a script task, raises the same incident types before and after that work.
+  // For an element whose work leaves no trace, such as a script task, the incident's type does not show whether that work was
+  // done. The phase is inferred from the element's mappings and listeners instead.
   if (errorType === 'IO_MAPPING_ERROR' && element.outputMappings !== undefined)
     return element.inputMappings === undefined ? 'BEFORE_OUTPUTS' : 'PARTLY_DONE';
   const mayBeAtEndListener = errorType === 'EXTRACT_VALUE_ERROR' && element.listeners.end.length > 0;
@@ -88,8 +89,8 @@ function isActivatedByEvent(element: ExecutableProcess | FlowNode): boolean {
 }
 
 /**
- * Whether completing an element needs data from its trigger that the history lacks: a caught error, the event that a gateway
- * received, or variables that wait for start listeners.
+ * Whether the element can complete only with data from the event that triggered it, which the history lacks. Such data is a
+ * caught error, the event that an event-based gateway received, or an event's variables while its start listeners run.
  */
 function needsItsTrigger(element: ExecutableProcess | FlowNode): boolean {
   if (element.elementType === 'PROCESS') return false;

@@ -78,8 +78,8 @@ async function firstBatch(access: StreamAccess): Promise<PlacedBatch | undefined
 }
 
 /**
- * Searches for the last entry whose batch begins at or below `position`. Late writes of deposed leaders are not filtered out.
- * They have higher positions than their neighbours, so the result may be too early, but never too late.
+ * Searches for the last stream entry whose batch begins at or below `position`. The stream may contain late writes of deposed
+ * leaders, whose positions are too high for their place. They can make the search return an earlier entry, but never a later one.
  */
 async function lastBeginningAtOrBelow(
   access: StreamAccess,

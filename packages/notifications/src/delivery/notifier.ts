@@ -55,7 +55,7 @@ export class Notifier {
   /** The backlog, which is undefined until the partition's state has been read once. */
   #backlog: Backlog | undefined;
   #reading: PartitionReading = { nowMs: 0, position: -1, isDiskLow: false };
-  /** True from a new reading of the partition's time and position until the first query after it has returned. */
+  /** Whether the partition's time and position were just read, and no query has returned since. */
   #isReadingNew = false;
   /** The monotonic times at which the next reading, query and sweep are due. */
   #nextReadingMs = -Infinity;
@@ -122,8 +122,9 @@ export class Notifier {
   }
 
   /**
-   * Awaits a query, and restarts the reading's lifetime after the first one. Under load that query waits for the read model to
-   * catch up, so the reading would otherwise expire before every notification.
+   * Awaits a query. If it is the first since the partition's position was read, the next such read is postponed. Under load, that
+   * query waits long for the read model to reach the position. The position would otherwise be read anew, and awaited again,
+   * before every notification.
    */
   async #query<Result>(query: Promise<Result>): Promise<Result> {
     const result = await query;
@@ -146,7 +147,10 @@ export class Notifier {
     return backlog;
   }
 
-  /** Lets the log be compacted during a long outage. The events that do not fit the outbox stay in the log while the disk has space. */
+  /**
+   * Moves old queued events into the outbox during a long outage of the channel, so that the log can be compacted. Events that do
+   * not fit into the outbox keep their records in the log, unless disk space is low.
+   */
   async #freeLog(backlog: Backlog): Promise<void> {
     const { report, runtime } = this.options;
     const { nowMs, position, isDiskLow } = this.#reading;
@@ -157,7 +161,8 @@ export class Notifier {
     };
     const { oldest } = this.#queue;
     if (oldest === undefined || !holdsLogTooLong(oldest)) return;
-    // If the tasks cannot be read, their notifications count as current, because disk space must be freed regardless.
+    // If the tasks cannot be read, their notifications are treated as still valid instead of waiting for the read model, because
+    // the log has to be freed in any case.
     let canRead = true;
     const isCurrent = async (event: TaskEvent): Promise<boolean> => {
       try {
@@ -193,7 +198,8 @@ export class Notifier {
     const after = backlog.watermark.place;
     if (untilMs < after.dueMs || runtime.monotonicMs() < this.#nextQueryMs) return;
     const limit = OVERDUE_TASKS_PER_QUERY;
-    // The watermark also moves while the event is switched off, so that switching it on does not report the past.
+    // While overdue notifications are switched off, the watermark still advances. Switching them on then does not report tasks
+    // that became overdue in the past.
     const tasks = reportsOverdue
       ? await this.#query(this.#source.dueTasks({ partitionId, position, after, untilMs, limit }))
       : [];

@@ -10,7 +10,7 @@ const inboundVariant = object((field) => ({
 
 /** The inbound elements that a message is meant for, identified by their fingerprints (`inbound-fingerprint.ts`). */
 export const inboundEvent = object((field) => ({
-  /** The latest version of the process that the connector knows. */
+  /** The key of the newest process definition that the connector knew when it sent the message. */
   latestDefinitionKey: field.key(NO_KEY),
   /**
    * The elements that get the message's own variables. The list is empty if the message is not from a connector, and is therefore

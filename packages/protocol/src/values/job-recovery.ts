@@ -21,7 +21,8 @@ export const jobRecovery = object((field) => ({
   /** The worker whose jobs are released. An empty name selects the workers that gave no name. */
   worker: field.identifier(''),
 
-  // The engine sets the remaining fields, because CONTINUE has neither the intent nor the sender of the first command.
+  // The engine sets the remaining fields. They carry the first command's intent and its sender's permissions over to the CONTINUE
+  // commands.
   isRelease: field.boolean(false),
   permittedTenantIds: field.identifiers(),
   permitsAllProcesses: field.boolean(false),

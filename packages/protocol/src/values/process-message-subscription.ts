@@ -18,7 +18,7 @@ export const processMessageSubscription = object((field) => ({
   processInstanceKey: field.key(),
   elementInstanceKey: field.key(),
   bpmnProcessId: field.identifier(''),
-  /** Correlated message. */
+  /** The key of the correlated message. */
   messageKey: field.key(NO_KEY),
   messageName: field.identifier(''),
   /** Message payload. */

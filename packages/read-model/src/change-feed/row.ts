@@ -22,7 +22,7 @@ export interface ChangeFeedTables {
  */
 export type FeedPhase = 'OFF' | 'NEW' | 'COPYING' | 'FOLLOWING';
 
-/** A partition has this row from the first time that its feed is switched on. */
+/** The state of a partition's change feed. The row exists from the first time that the feed is switched on. */
 export interface ChangeFeedRow {
   readonly partition: number;
   /** A `FeedPhase`. */

@@ -18,8 +18,8 @@ const SHARED_RETENTION: TableRules<SharedTables> = {
     unused: {
       id: 'id',
       condition: 'true',
-      // `variables` must be scanned before `formerValues`: an update moves an actor from the first to the second, so it could be
-      // missed otherwise.
+      // `variables` must be scanned before `formerValues`. An update moves the reference to an actor from `variables` to
+      // `formerValues`, so a scan in the other order could miss it.
       references: ['commands', 'auditLog', 'variables', 'formerValues'].map((table) => [table, 'actor']),
     },
   },

@@ -32,8 +32,8 @@ export class PinnedFile {
   readonly #images = new Map<number, ImagePages>();
   #isPinned = false;
   /**
-   * The point up to which the images have preserved the changes. The write-ahead log cannot restart while the pin keeps one of
-   * its frames from being checkpointed.
+   * The point in the write-ahead log up to which the images have saved the pages that will be overwritten. The frame number stays
+   * valid, because the log cannot restart while the pin blocks its checkpoint.
    */
   #preserved = { frames: 0, pageCount: 0 };
 
@@ -104,7 +104,8 @@ export class PinnedFile {
   preserveChanges(): void {
     this.#closingImagesOnError(() => {
       this.#runCheckpoint('PASSIVE');
-      // Without the lock, the counts could be those of a log that a writer is restarting.
+      // The frame counts are read under the write lock, because otherwise a writer could be restarting the write-ahead log at
+      // that moment.
       const end = this.hasImages ? this.#withWriteLock((locked) => locked) : undefined;
       if (end !== undefined && end.log > end.checkpointed) this.#preserve(end);
     });
@@ -139,8 +140,9 @@ export class PinnedFile {
         this.#preserve(end);
       }
       this.#unpin();
-      // A reader that begins after a complete checkpoint ignores the log, so the next writer can restart the log. A longer
-      // checkpoint is left to the next commit or to `preserveChanges`, neither of which holds the write lock meanwhile.
+      // Run a checkpoint before pinning again. The new pin then does not depend on the write-ahead log, so the next writer can
+      // restart that log. A large checkpoint would hold the write lock for too long, so it is left to the next commit or to
+      // `preserveChanges`.
       if (end.log - end.checkpointed <= MAX_LOCKED_PAGES) this.#runCheckpoint('PASSIVE');
       this.#pin.exec('BEGIN; SELECT count(*) FROM sqlite_master');
       this.#isPinned = true;

@@ -1,4 +1,7 @@
-/** Reads the masked values of process instances, and the independent texts that those values must not hide (ADR 149). */
+/**
+ * Reads the masked values of process instances (ADR 149). It also reads their "independent texts", which contain a masked value
+ * by coincidence and so must not be hidden.
+ */
 import { estimatedBytes } from '@grevy/runtime/memory';
 import type { RemovedCallerRow } from '../entities/variables/row.js';
 import { type WrittenValue, writtenValuesOf } from '../entities/variables/written-values.js';
@@ -39,7 +42,10 @@ interface Instance {
   readonly bytes: number;
 }
 
-/** The sources that all instances of a call hierarchy share, because variables pass between them in both directions. */
+/**
+ * The texts that may have gone into the variables of any instance of a call hierarchy, such as constants of the models. They are
+ * shared, because variables pass between callers and called instances in both directions.
+ */
 interface Hierarchy extends ModelSources {
   readonly textsOfPeople: readonly string[];
 }
@@ -73,10 +79,10 @@ const PEOPLE = `${TREE} SELECT username AS name FROM instanceStarters WHERE inst
 /** Reads the masks for one query. It caches what it has read, so it must not outlive the query's snapshot. */
 export class InstanceMasks {
   readonly #values = remembering((key) => {
-    // Return the mask too, so that `estimatedBytes` counts it. It cannot see the private fields of the object that is built from
-    // the mask.
+    // `mask` is cached beside `built` only so that `estimatedBytes` counts its size. That function cannot see the private fields
+    // of `built`.
     const mask = this.of(key, false);
-    // If the independent texts are too large, every repetition is hidden.
+    // If the independent texts are too large to read, there are none, so every occurrence of a masked value is hidden.
     const built = new MaskedValues(mask.values, () => this.of(key).independentTexts ?? [], mask.sentences);
     return { mask, built: mask.isTooLarge ? UNKNOWN_VALUES : built };
   });
@@ -91,12 +97,16 @@ export class InstanceMasks {
     readonly names: MaskedNames,
   ) {}
 
-  /** Yields the items, and reads the values of their instances in batches, for `valuesOf` and for masks without independent texts. */
+  /**
+   * Yields the items, and meanwhile prefetches the masked values of their instances in batches. The prefetched values serve
+   * `valuesOf`, and `of` if it is called without independent texts.
+   */
   *readingAhead<Item>(items: readonly Item[], instanceOf: (item: Item) => number): Generator<Item> {
     for (let from = 0; from < items.length; from += INSTANCE_MASKS_PER_READ) {
       const batch = items.slice(from, from + INSTANCE_MASKS_PER_READ);
       const keys = [...new Set(batch.map(instanceOf))];
-      // Do not read ahead for a single instance. If it has many tasks, all its variables would be read again for each batch.
+      // A batch with only one instance is not prefetched. If that instance has many tasks, all its variables would be read again
+      // for every batch.
       this.#plainValues = keys.length > 1 ? plainValuesOf(this.database, this.names, keys) : new Map();
       yield* batch;
     }
@@ -126,7 +136,8 @@ export class InstanceMasks {
     const chain = this.#withCallers(key);
     const top = chain.at(-1);
     if (top === undefined) return { values: [] };
-    // If a gap or an older release has left no trace of the caller, any value that the caller has passed may be a masked one.
+    // The outermost known instance may have a caller that is missing from the history. It is then unknown which of the passed
+    // values were masked, so all of them are treated as masked.
     const passed = top.parent === null ? [] : top.written.filter(({ isInitial }) => isInitial === 1);
     const { own, sentences } = this.#withoutSentences(chain, passed);
     const masked = this.names.hidesAnyRepetitions ? [...own, ...passed, ...this.#thrownValues(top.root)] : [];

@@ -1,9 +1,7 @@
 /**
- * Removes the rows of an import for the event IMPORT ABORTED (ADR 213). The partition was empty when the import began, so these
- * are all of its instances and messages, and all deployed resources.
- *
- * Partitions that share a file reach the event one after the other. A lagging partition may remove the resources of the next
- * import, and writes them again when it reaches that import itself.
+ * Removes the rows of an aborted import (ADR 213). The partition was empty when the import began, so these are all of its
+ * instances and messages, and all deployed resources. If partitions share a database file, a lagging one may also remove the
+ * resources of the next import. That is harmless, because it writes them again when it reaches that import itself.
  */
 import { TABLE_RULES } from '../entities/table-rules.js';
 import { recount } from '../restoring/recount.js';
@@ -11,8 +9,8 @@ import { WHILE_OPEN } from '../retention/table-rule.js';
 import type { Database } from '../storage/sqlite.js';
 
 /**
- * The tables that an aborted import leaves unchanged. `commands` records who did what, including to the import. The entities of
- * the other tables remain in the engine.
+ * The tables that an aborted import leaves unchanged. `commands` is kept as the record of who did what, including the import's
+ * own commands. The other tables are kept because their entities remain in the engine.
  */
 const KEPT_TABLES: readonly string[] = [
   'commands',
@@ -36,7 +34,8 @@ export function removeImportedRows(database: Database, partitionId: number): voi
       database.prepare(`DELETE FROM ${table} WHERE ${rule.partition} = ?`).run(partitionId);
     else if (rule.resourceKey !== undefined && table !== 'elements') database.exec(`DELETE FROM ${table}`);
   }
-  // Other partitions cache the ids of the elements, so the rows are kept and made to look like those of an unknown definition.
+  // The rows of `elements` are not deleted, because other partitions have cached their ids. They are blanked instead, like the
+  // elements of an unknown definition.
   database.exec('UPDATE elements SET name = NULL, type = NULL, source = NULL, target = NULL');
   recount(database);
 }

@@ -100,8 +100,8 @@ export const AUDIT_GROUPS: QueryDefinition<AuditGroupsQuery, AuditGroups> = {
 };
 
 /**
- * Reads changes, newest first, until the requested groups are complete. The rows are limited too, because equal changes may never
- * pause.
+ * Reads changes, newest first, until the requested groups are complete. At most `MAX_GROUPED_CHANGES` are read, because a group
+ * never ends if the same change is repeated continuously.
  */
 function auditGroups(database: Database, query: AuditGroupsQuery, access: Access): AuditGroups {
   const { source, limit } = query;

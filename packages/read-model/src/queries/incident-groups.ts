@@ -35,9 +35,9 @@ export const INCIDENT_GROUPS: QueryDefinition<IncidentGroupsQuery, readonly Inci
 };
 
 /**
- * SQL for the newest incident of a group `i` with `cause` and `newestMs`. The highest key need not be the newest, because a key
- * begins with its partition. The index by time is avoided, because it would read the incidents of a busy millisecond once for
- * each cause.
+ * SQL for the key of the newest incident in the group `i`, which has the columns `cause` and `newestMs`. The time must be
+ * compared, because keys of different partitions are not ordered by time. The index by cause is forced, because the index by time
+ * would read all incidents of that millisecond for each cause.
  */
 export const NEWEST_INCIDENT_KEY = `(SELECT max(key) FROM incidents INDEXED BY activeIncidentsByCause
   WHERE state = 0 AND cause = i.cause AND createdMs = i.newestMs)`;

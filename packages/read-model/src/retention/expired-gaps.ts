@@ -1,4 +1,6 @@
-/** A gap in the history stops mattering when retention would have removed everything that it lacks. */
+/**
+ * Drops the gaps in the history that no longer matter, because retention would already have removed everything that is missing.
+ */
 import type { Progress } from '../progress.js';
 import type { Retention } from './remove-expired.js';
 

@@ -50,8 +50,8 @@ export class IndexScan {
       after,
       SCRUBBED_ENTRIES_PER_STEP,
     );
-    // A damaged entry can lead back to earlier entries, so the scan ends if it makes no progress. The skipped entries make their
-    // buckets differ.
+    // A damaged entry can lead the scan back to earlier entries, so the scan ends if it makes no progress. The damage is still
+    // detected, because the checksums then lack the remaining entries.
     return { count, joined, last: last?.join() === after.join() ? undefined : last };
   }
 

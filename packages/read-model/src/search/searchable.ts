@@ -34,7 +34,10 @@ export interface Searchable {
   readonly hasExactTotal?: true;
   /** The date fields that have an index, so that a search can begin with a period. */
   readonly periodFields?: readonly string[];
-  /** How a query's `searchDepth` finds the newest `rows` by their `time`, and whether it limits the whole search or only its tags. */
+  /**
+   * Describes how a query's `searchDepth` is applied. `rows` and `time` are the SQL for finding the newest rows. `limits` says
+   * whether the depth limits the whole search or only the search by tags.
+   */
   readonly newestFirst?: { readonly rows: string; readonly time: string; readonly limits: 'rows' | 'tags' };
   /** A condition that limits the process instances whose tags are searched. By default, all are searched. */
   readonly tagsOnlyOf?: string;

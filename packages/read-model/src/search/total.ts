@@ -66,7 +66,8 @@ export function cheapTotal(
 }
 
 /**
- * Returns the number at which counting stops if it has to read the rows of each match, or undefined unless the total is optional.
+ * Returns the number at which counting stops if the total is optional and each match has to be read. Returns undefined if the
+ * total is not optional.
  */
 export function optionalTotalCap({ isTotalOptional, maxTotal, page }: Query): number | undefined {
   if (isTotalOptional !== true || maxTotal !== undefined || page.kind !== 'offset') return undefined;
@@ -74,7 +75,8 @@ export function optionalTotalCap({ isTotalOptional, maxTotal, page }: Query): nu
 }
 
 /**
- * Whether the filter asks for root instances, and is otherwise one that the counters could answer. No index finds root instances.
+ * Whether the filter selects root instances, and otherwise has only conditions that the counter table supports. No index finds
+ * root instances, so counting them has to read every row.
  */
 export function countsAllRoots({ counters }: Searchable, filter: Filter, { subset }: Condition): boolean {
   if (counters === undefined || subset !== undefined) return false;
@@ -108,7 +110,8 @@ function countWithVariable(
   if (most > limit) return most;
   const byVariable = () => countBeyond(database, rowsByVariable(frequent), limit);
   if (frequent.others.sql === IS_READ) return byVariable();
-  // The other conditions may match far fewer instances than the variable does, as `state = ACTIVE` does in a long history.
+  // Counting from the instances may be faster, because the other conditions may match far fewer of them than the variable does,
+  // as `state = ACTIVE` does in a long history.
   const byInstance = () => countBeyond(database, rows, limit);
   return withinRows(MAX_ROWS_COUNTED_BY_VARIABLE, byVariable) ?? soonerOf(byInstance, byVariable);
 }
@@ -162,7 +165,8 @@ function countedTotal(
   access: Access,
 ): number | undefined {
   if (counters === undefined || !usesOnly(filter, counters.fields)) return undefined;
-  // The counters reach the tenant and the process through other columns than the rows do.
+  // The access check needs the columns of the counter table, whose tenant and process columns differ from those of the entity's
+  // own table.
   const tenantId = counters.fields.tenantId?.source;
   const counts: Searchable = {
     ...counters,

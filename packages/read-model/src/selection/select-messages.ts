@@ -32,7 +32,8 @@ export async function selectMessages(
   const rows = await inPages(addresses, (page) =>
     readModel.ask('case-messages', { addresses: page }, FULL_ACCESS),
   );
-  // Add the received messages that have no row. A buffered message loses its row when an earlier receiver is removed.
+  // Add the received messages that have no row in the read model. A message that is still buffered loses its row when an earlier
+  // instance that received it is removed.
   const received = addresses.flatMap(({ message: key, tenantId, correlationKey }): CaseMessage[] =>
     key !== null && key > 0 ? [{ key, tenantId, correlationKey, expiryMs: Infinity, receivers: '[]' }] : [],
   );

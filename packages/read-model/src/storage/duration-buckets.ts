@@ -7,12 +7,15 @@ export function durationBucket(durationMs: number): number {
   return durationMs < 1 ? 0 : 1 + Math.floor(Math.log2(durationMs) * BUCKETS_PER_DOUBLING);
 }
 
-/** Milliseconds in the middle of a bucket. */
+/** Returns the duration in the middle of a bucket, in ms. */
 export function durationOf(bucket: number): number {
   return bucket === 0 ? 0 : Math.round(2 ** ((bucket - 0.5) / BUCKETS_PER_DOUBLING));
 }
 
-/** The shortest duration in a bucket. A clock that was set back gives negative durations. */
+/**
+ * Returns the shortest duration in a bucket. Bucket 0 has no lower bound, because durations are negative if the clock was set
+ * back.
+ */
 export function shortestOf(bucket: number): number {
   return bucket === 0 ? Number.MIN_SAFE_INTEGER : Math.ceil(2 ** ((bucket - 1) / BUCKETS_PER_DOUBLING));
 }

@@ -32,8 +32,8 @@ export class RowTable<Row extends StoredRow<Row> & { readonly key: number }> {
    */
   readonly #cached = new Map<number, Row>();
   /**
-   * The changed rows, by the same distance. Each transaction has a new map, which the garbage collector frees early with its
-   * finished rows.
+   * The changed rows, by the offset of their key from the partition's first key. Each transaction gets a new map, so that the
+   * garbage collector can free the old one early, together with its finished rows.
    */
   #unwritten = new Map<number, UnwrittenRow<Row>>();
   readonly #firstKey: number;
@@ -136,8 +136,8 @@ export class RowTable<Row extends StoredRow<Row> & { readonly key: number }> {
       if (isWhole) wholeRows.push(row);
       else this.#update.run(...changing.map((column) => row[column]), row.key);
     }
-    // Nearly all rows are new, so an insertion that cannot fail is tried first. For a statement that can fail, SQLite copies each
-    // page that it changes, in case it has to undo the statement.
+    // Nearly all rows are new, so an insertion that skips existing rows is tried first, and those rows are replaced afterwards.
+    // That insertion cannot fail, which makes it faster: SQLite need not copy the changed pages to be able to undo it.
     this.#insert.run(wholeRows, (rows) => this.#replace.run(rows));
   }
 

@@ -31,7 +31,7 @@ export const Measure = { STARTED: -1, HAD_INCIDENT: -2, CANCELED: -3, COMPLETED_
  * have it.
  */
 export interface UnknownOutcome {
-  /** 1 if the instance ended in a gap of the history. */
+  /** Whether the outcome is unknown (1) or not (0). It is unknown if the instance ended during a gap in the history. */
   readonly isOutcomeUnknown: number;
 }
 

@@ -1,6 +1,7 @@
 /**
- * The two indexes of variable values are ordered by name, block and value (ADR 49). Each random value changes a different index
- * page, so a bulk load fills one small block after another, and a search visits each block. Most files have only block 0.
+ * Splits the two indexes of variable values into blocks, by ordering them by name, block and value (ADR 49). In a large index,
+ * each random value would change a different page, which slows down bulk loads. They therefore fill one small block after
+ * another, and a search visits every block. Most files have only block 0.
  */
 import { INDEXED_VALUE_LENGTH, MAX_REINDEXED_VARIABLES } from '../limits.js';
 import type { Condition } from '../search/field.js';
@@ -23,8 +24,8 @@ const INDEXES = `
   CREATE INDEX numericVariables ON variables (name, valueBlock, ${NUMERIC_VALUE}, instance) WHERE ${IS_NUMERIC}`;
 
 /**
- * The variables outside block 0. The index's condition is not a range, because SQLite would seek by that range instead of the
- * query's, and read all earlier blocks.
+ * SQL for the variables outside block 0. The condition is `<> 0` and not `> 0`, because SQLite would seek by that range instead
+ * of the query's own, and read all earlier blocks.
  */
 export const IN_LATER_BLOCKS = 'variables INDEXED BY variablesByBlock WHERE valueBlock <> 0';
 

@@ -1,6 +1,6 @@
 /**
- * Responses contain what users have supplied, such as a model with an XHTML script, and they share the origin of the pages.
- * A browser that opens one must run nothing in it, and must not guess another type for it.
+ * Keeps browsers from running the content of API responses. A response may contain user content, such as a model with an XHTML
+ * script, and has the same origin as the web pages. A browser must therefore neither run scripts in it nor guess its type.
  */
 import type { ServerResponse } from 'node:http';
 

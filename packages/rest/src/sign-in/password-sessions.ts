@@ -1,6 +1,7 @@
 /**
- * Sign-in with a password, by `POST /login`. A session is sealed with the stored hash of the user's password, so it ends when the
- * password changes or the user is deleted (ADR 73). Backups have the hashes, so the seal also needs the session secret (ADR 73).
+ * Sign-in with a password, by `POST /login` (ADR 73). A session is sealed with the stored hash of the user's password, so it ends
+ * when the password changes or the user is deleted. The seal also uses the session secret, because otherwise anybody with a
+ * backup, which contains the hashes, could forge a session.
  */
 import type { AuditReporter, Peer, PasswordSignIn } from '@grevy/gateway';
 import type { ChangedPassword } from '@grevy/gateway/commands/change-own-password';

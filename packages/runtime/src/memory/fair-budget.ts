@@ -1,11 +1,11 @@
 /**
  * A memory budget that callers share fairly (ADR 273). An owner may hold only as much as remains free, so the first owner gets
- * about half of the budget, and the next one half of the rest. Small and large reservations are counted separately, so that an
- * owner's large requests do not block its small ones.
+ * about half of the budget, and the next one half of the rest. An owner's small and large reservations are counted separately,
+ * because several programs may share one owner, and one's large requests should not block the others' small ones.
  */
 import { MAX_SMALL_RESERVATION_BYTES } from '../limits.js';
 
-/** The memory of one request. It starts empty. */
+/** The share of the memory budget that one request holds. It starts empty. */
 export interface Reservation {
   /** Reserves more bytes. Returns false, and releases the reservation, if the owner may not hold that much more. */
   grow(bytes: number): boolean;

@@ -7,8 +7,8 @@ const FIRST_FORMAT = 1;
 /** The format of a restored copy. An older release must reject it, because it would run the copy as if it were production. */
 const FORMAT_OF_COPY = 2;
 /**
- * The format of an isolated restore. An older release must reject it, because it would not derive the route password from the
- * restore, and could join the original cluster.
+ * The format number of a configuration after an isolated restore. An older release must reject it, because it would keep using
+ * the original cluster's NATS route password, and so could join that cluster.
  */
 const FORMAT_OF_ISOLATED = 3;
 

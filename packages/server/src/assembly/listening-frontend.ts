@@ -99,7 +99,8 @@ export class ListeningFrontend implements Frontend<RunningServedBackend, Omit<Se
     // its own idle connections.
     if (this.options.stopped?.aborted === true) await rest?.drain(STOP_DRAIN_MS);
     const restClosed = rest && this.steps.closing('rest', () => rest.close(STOP_GRACE_MS));
-    // Both close together, because job polls over REST and gRPC wait in the gateway, which ends them when it closes.
+    // The REST server and the gateway close together. Job polls of both protocols wait in the gateway, and end only when it
+    // closes.
     await Promise.all([
       restClosed,
       gateway && this.steps.closing('gateway', () => gateway.close(STOP_GRACE_MS, restClosed)),

@@ -129,8 +129,8 @@ export class BrokerBackup {
       case 'plan':
         break;
       case 'begin':
-        // The copies run in the background. The coordinator repeats only `copy-read-model`, so that step waits for them and
-        // reports their failure.
+        // The copying runs in the background, and its failure is ignored here. The step `copy-read-model` waits for it and
+        // reports a failure, because that is the only step that the coordinator repeats.
         (this.#copyingStates ??= this.#copyStates()).catch(() => undefined);
         break;
       case 'copy-read-model':

@@ -67,8 +67,9 @@ export async function writeManifest(store: BackupStore, manifest: Manifest): Pro
 }
 
 /**
- * Reads the manifests of all backups, and ignores foreign files that only have a manifest's name. An unreadable manifest counts
- * as failed if its partition exists, so that it can be seen and deleted, and blocks no other backup.
+ * Reads the manifests of all backups. An unreadable manifest is returned as a failed backup, so that it can be seen and deleted
+ * without blocking other backups. It is ignored if the server has no such partition, because the file then only happens to have a
+ * manifest's name.
  */
 export async function readManifests(
   store: BackupStore,
@@ -143,8 +144,8 @@ function placeholderFor(name: string, partitionsCount: number, error: unknown): 
     error instanceof Error && 'code' in error && ['ENOENT', 'NoSuchKey'].includes(String(error.code));
   if (isDeleted || partitionId > partitionsCount || nameOf(ids, MANIFEST) !== name) return undefined;
   const failureReason = `its manifest ${name}, which cannot be read: ${messageOf(error)}`;
-  // The placeholder claims the smallest possible partition count, because the backup may have fewer partitions than the server
-  // has today.
+  // A placeholder replaces the unreadable manifest. It claims the smallest possible partition count, because the backup may have
+  // fewer partitions than the server has today.
   return {
     ...ids,
     partitionsCount: partitionId,

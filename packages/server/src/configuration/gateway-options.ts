@@ -64,7 +64,10 @@ export function gatewayOptions(configuration: Configuration): ConfiguredGateway 
   };
 }
 
-/** Warns of protections that are configured but do not apply. Published set-ups have these combinations, so the server still starts. */
+/**
+ * Returns warnings about security settings that are configured but have no effect. They are not errors, because published example
+ * configurations contain such combinations.
+ */
 export function authenticationNotices(configuration: Configuration): readonly string[] {
   const settings = authentication(configuration);
   if (settings.mode === 'none' || settings.mode === 'identity') return [];

@@ -1,4 +1,7 @@
-/** Reports a restored copy that has outlasted a drill, because it may be doing production work without backups (ADR 76). */
+/**
+ * Reports a problem if a copy that was restored from a backup has been running for over a day. It may be doing production work,
+ * although a copy takes no backups (ADR 76).
+ */
 import type { Runtime } from '@grevy/protocol';
 import type { ServerProblem } from '@grevy/rest';
 import { type ConfigurationSource, isCopy } from '@grevy/scaling';

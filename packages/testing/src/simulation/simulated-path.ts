@@ -180,7 +180,8 @@ export class SimulatedPath {
     const own = timers.find(
       (each) => each.bpmnProcessId === this.process.id && each.elementId === startEventId,
     );
-    // A start date in the past has no timer, because that timer fired at the deployment.
+    // The start event has no timer if its date is in the past, because that timer fired at the deployment. The next due date of
+    // any timer is used then.
     const dueMs = own?.dueDate ?? nextDueDate(this.state, nowMs);
     if (dueMs === undefined) return;
     const pausedSchedules = timers.flatMap(({ dueDate, ...schedule }) => (dueDate < dueMs ? schedule : []));
@@ -323,8 +324,8 @@ export class SimulatedPath {
         subProcess.elementType === 'AD_HOC_SUB_PROCESS' ? { result: this.#decision(subProcess) } : {};
       this.#play({ kind: 'complete', variables: this.sent.ofJob(job), ...place, ...result });
     } else {
-      // A task listener may not return variables. A start listener returns none except at a gateway, because its local variables
-      // would shadow results of the same name.
+      // A task listener may not return variables. A simulated start listener returns none either, because they would be local and
+      // shadow results of the same name. At a gateway, a start listener does return variables.
       const isSilent =
         job.jobKind === 'TASK_LISTENER' ||
         (declared === undefined &&

@@ -15,8 +15,8 @@ type Bound = number | string;
 type Bounds = ReadonlyMap<string, readonly [low: Bound, high: Bound]>;
 
 /**
- * The most nullable paths for which bounds are computed. With more, enumerating a condition's cases takes longer than the
- * searches that it saves.
+ * The maximum number of variables in a condition that may be null, up to which its bounds are computed. With more, enumerating
+ * the condition's cases costs more time than the bounds save.
  */
 const MAX_OPTIONAL_PATHS = 3;
 const NO_BOUNDS: Bounds = new Map();
@@ -51,8 +51,8 @@ function searchBounds(condition: Condition, budget: Budget): Bounds {
 }
 
 /**
- * Returns the range that these sample values cover. A number represents the whole gap between two constants, and a string that is
- * not a constant represents all other strings.
+ * Returns the range of values that these samples stand for. A sample number between two constants of the condition stands for all
+ * numbers between them. A sample string that is not a constant stands for all other strings, so it gives no range.
  */
 function rangeOf(
   values: readonly (FeelValue | undefined)[],

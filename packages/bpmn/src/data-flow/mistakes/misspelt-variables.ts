@@ -106,7 +106,8 @@ class Finder {
       this.#readByElements.has(local.variable)
     )
       return undefined;
-    // A form's field does not prove a write here, because it may only display a variable that a client or a worker has written.
+    // Nothing is reported for a form's field if a client or a worker may have written the variable earlier, because the field may
+    // only display that value.
     if (owner.form !== undefined && this.#behindUnknownWriters.has(owner.element)) return undefined;
     return `The variable '${name}' is not visible here: '${owner.element.id}' writes it, but has output mappings, and none of them passes it on.`;
   }
@@ -211,9 +212,9 @@ class Finder {
   }
 
   /**
-   * Whether a variable is written but has no reader, as `approved` beside a condition that reads `approve`. A list counts only
-   * where a list is expected, because `results` and `result` often both exist. If the variable has the expected type, reads in
-   * forms are ignored.
+   * Whether a variable is written but never read, which makes it a likely target of a typo: `approved` is written, but a
+   * condition reads `approve`. A list counts only if the read expects a list, because `results` and `result` often both exist. If
+   * the variable has the expected type, being read by a form does not count as a read.
    */
   #isOrphan(name: string, placed: PlacedRead): boolean {
     const variable = placed.by && this.flow.scopesOf(placed.by).root.fields.get(name);

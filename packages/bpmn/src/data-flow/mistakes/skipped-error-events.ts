@@ -34,8 +34,8 @@ export function* skippedErrorEvents({ models }: DataFlow): Generator<Mistake> {
     const uncaught = (tried: readonly string[]): readonly string[] =>
       tried.filter((code) => catchersOf([element], 'ERROR', code, () => []).length === 0);
     const known = uncaught(codes.filter((code) => code !== ANY_CODE));
-    // An unknown error code is suspected only if no other error can reach the skipped error event, or if an end event throws the
-    // code.
+    // The element may throw an error whose code is unknown. A skipped error event is then assumed to be meant for that error if
+    // no other error can reach the event, or if the element is an end event.
     const idle = codes.includes(ANY_CODE)
       ? errorEventsSkippedBy(handler).filter(
           ({ event, code }) =>

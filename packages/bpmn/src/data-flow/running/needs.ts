@@ -78,8 +78,8 @@ export function* needsOf(flow: ContractFlow): Generator<Need> {
 }
 
 /**
- * Returns the variables that a process writes itself and still has at its end. They are modelled as needs, because its caller may
- * read them.
+ * Returns the results of a process: the variables that it writes itself and still has at its end. Each is returned as a `Need`,
+ * because a calling process may read it.
  */
 export function resultsOf(flow: ContractFlow, process: ExecutableProcess): readonly Need[] {
   const by = flow.dataOf(process);

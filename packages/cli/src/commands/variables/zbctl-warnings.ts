@@ -27,8 +27,8 @@ export const setVariablesWithWarnings: ZbctlCommand = {
 };
 
 /**
- * Handles a failure of the REST check. The command must work without the REST API, so it fails only if the gRPC call would store
- * a placeholder.
+ * Handles a failure of the REST request that looks for warnings. The command must work without the REST API, so it fails only if
+ * the variables contain the placeholder of a masked value, which the gRPC call would store.
  */
 function withoutWarnings(error: unknown): readonly string[] {
   if (error instanceof RestFailure && error.reason?.kind === 'UNRESOLVED_PLACEHOLDER')

@@ -1,6 +1,6 @@
 /**
- * The providers in the templates of Camunda 8.10, where `backend` says who hosts the model (spec 34 §6.6). Not all of
- * their names are known, so a setting that is not read here is rejected.
+ * Reads the provider settings of the Camunda 8.10 templates, where `backend` says who hosts the model (spec 34 §6.6). Grevy does
+ * not know every setting of these templates, so it rejects an unknown setting instead of ignoring it.
  */
 import type { JsonValue } from '@grevy/client';
 import { ConnectorInputError } from '../../errors.js';

@@ -38,8 +38,8 @@ const json: Reader = (text) => {
 };
 
 /**
- * Wraps a reader with a check of the value's format. The statement itself can change a format, and a connection pooler can run it
- * in another session.
+ * Wraps a reader with a check that the value has the expected text format. That format depends on a session setting, which the
+ * statement itself may change, and which may differ if a connection pooler runs the statement in another session.
  */
 function inFormat(format: RegExp, setting: string, read: Reader): Reader {
   return (text) => {

@@ -49,8 +49,8 @@ export function planFlush(processing: Processing, processInstanceKey: Key, parti
   const catchUp = catchUpOf(processing.state, processInstanceKey);
   if (catchUp === undefined) return;
   const { rootKey, partitionIds, flushCount } = catchUp;
-  // Limit the planned flushes, so that new messages cannot postpone an event for ever. An event needs one flush to fetch its
-  // message, and then at most one per partition.
+  // The number of flushes before one event is limited, so that new messages cannot postpone that event for ever. One flush to
+  // fetch the event's message and one for each partition are enough.
   if (
     partitionIds.includes(partitionId, flushCount) ||
     partitionIds.length > processing.environment.partitionCount
@@ -74,8 +74,8 @@ export function isTimerOutOfTurn(state: EngineState, { key, value }: Timer): boo
 }
 
 /**
- * Whether a catch-up has to process an earlier event before this message. That is never true for an unbuffered message, because
- * it could not be fetched again.
+ * Whether a message has to wait because a resumed instance must first process an earlier missed event. An unbuffered message
+ * never waits, because it could not be delivered again later.
  */
 export function isMessageOutOfTurn(
   state: EngineState,
@@ -84,7 +84,8 @@ export function isMessageOutOfTurn(
 ): boolean {
   const catchUp = catchUpOf(state, processInstanceKey);
   if (catchUp === undefined || publishedMs === 0) return false;
-  // A message that the catch-up did not fetch must wait, because an earlier message may be on its way to another subscription.
+  // A message from before the resumption must wait unless the catch-up itself has asked for it. An earlier message may still be
+  // on its way to another subscription.
   const isFetched = subscription.key === catchUp.releasedKey && subscription.state === 'OPENING';
   if (!isFetched && publishedMs <= catchUp.resumedMs) return true;
   const next = state.catchUps.earliestOf(catchUp.rootKey);

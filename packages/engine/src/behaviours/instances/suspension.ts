@@ -101,7 +101,10 @@ export function releaseCommand(
     processing.followUpInNextBatch(commandValue.type, intent, commandKey, commandValue.value);
 }
 
-/** Records the subscriptions whose conditions are evaluated on resumption, once each, with the variables of that time. */
+/**
+ * Records that the conditions of these subscriptions have to be evaluated when the instance is resumed. Each is evaluated once,
+ * with the variables as they are at that time.
+ */
 export function deferConditions(processing: Processing, processInstanceKey: Key, keys: readonly Key[]): void {
   const known = new Set(
     processing.state.suspensions.table.getOrThrow(processInstanceKey).changedConditionKeys,

@@ -23,8 +23,9 @@ export function publisherOf(processing: Processing, { inbound }: MessageValue): 
 }
 
 /**
- * Returns the actor who completes a user task. If the command has no sender, the assignee is recorded instead, but only if the
- * process reads completers, or if an earlier completion would otherwise remain the latest.
+ * Returns the actor who completes a user task, which is normally the command's sender. Without a sender, the assignee is used,
+ * but only where it matters: if the process calls `completed by()`, or if the instance has an earlier completion on record that
+ * would otherwise seem to be the latest.
  */
 export function completerOf({ processing, process, value }: ElementContext, assignee: string): Actor {
   const { state, command } = processing;

@@ -7,8 +7,8 @@ import type { EngineState } from '../../state/engine-state.js';
 import { starterOf } from '../user-tasks/actors.js';
 
 /**
- * Returns `started by` or `completed by` for a scope. It returns undefined for other names and outside a process instance, where
- * the built-in functions report why they have no value.
+ * Returns the FEEL function `started by` or `completed by` for a scope. It returns undefined for any other name. It also does so
+ * outside a process instance, where the built-in function of that name explains why there is no value.
  */
 export function actorFunction(
   state: EngineState,

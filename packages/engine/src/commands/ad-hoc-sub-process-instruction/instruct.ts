@@ -79,8 +79,8 @@ function whyInactive({ processing: { state }, key, value }: Context): string | u
 }
 
 /**
- * Activates the requested elements. If the remaining children are canceled, they are terminated first, in this same step, so that
- * the sub-process does not complete.
+ * Activates the requested elements. With `cancelRemainingInstances`, the running children are terminated first. Both happen in
+ * one step, so that the sub-process does not complete in between for lack of children.
  */
 function activate(context: Context, instruction: Instruction): void {
   const { processing, key } = context;

@@ -48,7 +48,8 @@ const fromClient = contentHandler((processing, value, hash) => {
     return answer(processing, 'REJECTED', { findings: [conflictingContent(entryName(entry))] });
   if (isSame === true) {
     processing.event('IMPORT', 'REPEATED', NO_KEY, importValue.create({}));
-    // The first distribution may still be under way. This empty distribution arrives after it, so the response waits for both.
+    // The resource was imported before, but may still be on its way to the other partitions. An empty distribution arrives there
+    // after it, so the response is sent only when both have arrived.
     return distributeAndRespond(processing, 'REPEATED', [], hash);
   }
   const checked = checkResource(processing, entry);

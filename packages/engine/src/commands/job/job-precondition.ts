@@ -9,8 +9,8 @@ export interface KeyedJob extends Pick<Job, 'state' | 'value'> {
 }
 
 /**
- * The states in which a worker may report an outcome. The job need not be activated, and may still be suspended after a
- * resumption.
+ * The job states in which a worker may report an outcome. The job need not be activated. SUSPENDED is included because a job may
+ * still be in that state shortly after its instance was resumed.
  */
 export const REPORTABLE_STATES: readonly JobState[] = ['ACTIVATABLE', 'ACTIVATED', 'SUSPENDED'];
 

@@ -46,8 +46,8 @@ export const deliverQueuedMessage: CommandHandler<'MESSAGE_QUEUE'> = {
   },
 
   /**
-   * Dequeues, without delivery, a message whose receivers no longer fit into a compact batch, so that it does not block later
-   * messages.
+   * Handles a message with so many receivers that its delivery fits into no batch. The message is dequeued without being
+   * delivered, so that it does not block later messages.
    */
   onTooLarge(processing, { value }) {
     processing.reject('EXCEEDED_BATCH_RECORD_SIZE', '');

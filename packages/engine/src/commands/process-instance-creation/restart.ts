@@ -89,8 +89,8 @@ function restoreElement(
   processing.event('PROCESS_INSTANCE', 'ELEMENT_ACTIVATING', key, value);
   mergeLocal(processing, key, value, restored.variables, secretPlacesOf(context));
   for (const name of restored.removedVariables) {
-    // Exporters receive no DELETED event, so the variable is first set to null, which is the value that expressions see (ADR
-    // 312).
+    // The variable is set to null before it is deleted, because exporters receive no DELETED event. Null is also what expressions
+    // see for a missing variable (ADR 312).
     setLocalVariable(processing, key, value, name, JSON_NULL);
     deleteVariable(processing, key, value, name);
   }

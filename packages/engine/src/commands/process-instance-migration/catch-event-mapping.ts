@@ -25,8 +25,8 @@ export function mapCatchEvents(migration: Migration, mapped: MappedInstance): Ca
       successor === undefined
         ? detached(mapped, event, targetId)
         : (changedEventType(event, successor) ?? merged(mapped, sourceIds.get(successor), event, successor));
-    // Earlier releases accept such an instruction, so until the upgrade is finished it is ignored if it names no event of the
-    // element.
+    // An invalid instruction is rejected only once the upgrade is finished, because earlier releases accept it. Until then, an
+    // instruction whose target is not an event of the element is ignored.
     if (violation !== undefined && migration.isUpgraded) return violation;
     if (successor === undefined) continue;
     mapping.set(event.id, successor);

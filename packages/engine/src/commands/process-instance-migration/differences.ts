@@ -29,7 +29,10 @@ export interface Comparison {
   readonly elementId: string;
   readonly source: readonly Declaration[];
   readonly target: readonly Declaration[];
-  /** The properties as the state stores them. They also reveal values that migrations of earlier releases have kept. */
+  /**
+   * The values of the properties that the engine's state stores. They take precedence over `source`, because a migration by an
+   * earlier release may have kept an older value.
+   */
   readonly stored?: Partial<Record<KeptPropertyName, readonly Declaration[] | undefined>>;
   /** Returns the remedy for a difference, or undefined if the target's declaration already applies or gives the same value. */
   readonly remedyOf: (declaration: Declaration) => MigrationRemedy | undefined;
@@ -81,8 +84,8 @@ export function isRemedied(migration: Migration, { remedy, elementId }: Differen
 }
 
 /**
- * Stores the unremedied differences on the element instance, so that a later migration can still remedy them after the source
- * definition is deleted. Headers are left out, because a job or task stores its own headers.
+ * Stores on the element instance the old values that it keeps although the target model differs. A later migration can then still
+ * update them, even after the source definition is deleted. Headers are left out, because a job or task stores its own headers.
  */
 export function noteKeptDeclarations(context: ElementContext, kept: readonly Difference[]): void {
   const notes = kept

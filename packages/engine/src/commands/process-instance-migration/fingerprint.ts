@@ -1,6 +1,6 @@
 /**
- * A digest of all that the check of a migration depends on. A client that sends the digest of its dry run with the migration knows
- * that the instance is migrated as it was checked (spec 30 §8.10).
+ * Computes a digest of everything that the check of a migration depends on (spec 30 §8.10). A client can send the digest from its
+ * dry run with the migration, to be sure that nothing has changed since the check.
  */
 import { keyToText, type TokenConflictValue } from '@grevy/protocol';
 import { sha256 } from '@noble/hashes/sha2.js';

@@ -1,6 +1,6 @@
 /**
- * A migration must not bring an activated job under another `maxActive` (spec 38 §4). The partition cannot know whether that limit
- * has a free slot, and cannot take the job back from its worker.
+ * Rejects a migration that would move an activated job under a different `maxActive` limit (spec 38 §4). The partition cannot
+ * know whether that limit has a free slot, and cannot take the job back from its worker.
  */
 import { jobPolicyName } from '@grevy/protocol';
 import type { ElementPlan } from './element-plan.js';

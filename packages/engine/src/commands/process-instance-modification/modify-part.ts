@@ -1,6 +1,7 @@
 /**
- * One part of a modification that fits into no batch (ADR 271). The elements that are to be terminated are emptied first, and the
- * rest is an ordinary modification. If that has too many instructions, it is divided: activations, moves, and then terminations.
+ * Applies a modification that is too large for one batch, in several parts (ADR 271). The first parts terminate the children of
+ * the elements that are to be terminated. The instructions follow, over several batches if necessary: activations, then moves,
+ * then terminations.
  */
 import type {
   ActivateInstruction,
@@ -58,8 +59,9 @@ export function modifyPart(
 }
 
 /**
- * Counts a deferred activation as a token on a sequence flow until the last part, so that its scope is neither terminated as
- * empty nor completed. If no flow leads to the element, it returns the key of the scope instead.
+ * Keeps a scope alive while the activation of one of its elements is deferred to a later part of the modification. It does so by
+ * counting a token on an incoming sequence flow. If the element has no incoming flow, it returns the scope's key, and the caller
+ * must keep that scope alive.
  */
 function countToken(
   { processing, process, key }: ElementContext,
@@ -75,15 +77,15 @@ function countToken(
 }
 
 /**
- * Returns the moves and terminations that remain, ignoring scopes that earlier parts have created. The terminations begin with
- * the sources of the moves, in the same order.
+ * Returns the moves and terminations that are still to be applied. Element instances that earlier parts have created are ignored.
+ * The list of terminations begins with the source elements of the moves, in the order of the moves.
  */
 function pendingInstructions(modification: Modification, repairKey: Key): ResolvedInstructions {
   const isPending = (key: Key) => key < repairKey && modification.state.elementInstances.has(key);
   const resolved = resolvedRequests.get(modification.value) ?? resolveInstructions(modification);
   resolvedRequests.set(modification.value, resolved);
-  // Merged moves come before the move that activates their target, or else the next part would activate the target again. Inner
-  // elements have higher keys, and are moved before their scopes.
+  // Several moves may be merged into one activation of their target. The move that activates it comes last, or else a later part
+  // would activate the target again. Apart from that, higher keys come first, so that inner elements move before their scopes.
   const moves = resolved.moves
     .filter(({ source }) => isPending(source.key))
     .sort((a, b) => Number(b.isMerged) - Number(a.isMerged) || b.source.key - a.source.key);
@@ -96,7 +98,10 @@ function pendingInstructions(modification: Modification, repairKey: Key): Resolv
   };
 }
 
-/** Terminates the contents of the part's elements, except for other elements of the part. Returns false if the batch is full. */
+/**
+ * Terminates the children of the elements that this part of a modification terminates. Children that the part names itself are
+ * left alone. Returns false if the batch is full.
+ */
 function emptyTerminated(
   root: ElementContext,
   repair: Repair,

@@ -15,7 +15,8 @@ export function terminateBanned(processing: Processing, { key, value }: ElementI
   const { records } = processing.batch;
   const before = records.length;
   const process = contextOf(processing, ELEMENTS, key, value);
-  // Count records rather than elements, because an element that waits for a listener writes nothing and so makes no progress.
+  // The batch's size is measured in records rather than elements. An element that waits for a listener writes no record, and so
+  // must not count as progress.
   const isFull = () => records.length > before && isBatchFull(processing, records.length - before);
   if (terminateContents(process, { callsListeners: true, pausesAfterElement: isFull }))
     endTerminatingProcess(process);

@@ -39,7 +39,8 @@ export function continuationViolation(state: EngineState, key: Key): string | un
   const instance = state.elementInstances.get(key);
   if (instance === undefined) return noInstance(key);
   if (instance.state === 'ELEMENT_TERMINATING' && instance.value.bpmnElementType === 'PROCESS') {
-    // The command of a start or end listener may have waited in the log while the termination began.
+    // A terminating process continues only after its `cancel` listener has ended. This command may instead belong to a start or
+    // end listener, and have waited in the log while the termination began.
     return waitsForCancelListener(state, instance)
       ? "Expected process instance to have no open 'cancel' listener, but it had one."
       : liveChildren(instance);
@@ -87,8 +88,9 @@ function flowScopeViolation(state: EngineState, value: Value): string | undefine
 }
 
 /**
- * Returns a violation if a completing scope has children, because an event sub-process or a client's activations began after its
- * completion was requested. The last child requests the completion again. Zeebe completes the scope and loses its children.
+ * Returns why a scope may not complete if it still has children. An event sub-process or a client may have started them after the
+ * completion was requested. The last of them requests the completion again. Zeebe, in contrast, completes the scope and loses the
+ * children.
  */
 function liveChildren(instance: ElementInstance): string | undefined {
   if (instance.childCount === 0) return undefined;

@@ -27,8 +27,8 @@ export const fireTimer = guarded<'TIMER', MatchingTimers>({
   process(processing, matching) {
     const timer = onlyTimer(processing, matching);
     if (timer === undefined) return;
-    // For a paused start timer, continue from its next run. Continuing from a run that the pause has skipped would shift the
-    // cycle.
+    // A paused start timer may still have the due date of a run that was skipped. Its next regular due date is used instead, so
+    // that firing it does not shift the cycle.
     const upcoming =
       isPausedStartTimer(timer) && !isParked(timer.value)
         ? dueDateWithoutMissedRuns(processing, timer.value)

@@ -12,9 +12,9 @@ import { localValue, parsed } from '../parsed-variables.js';
 import { rowPathOf } from './loop-rows.js';
 
 /**
- * For each edit of a loop item, adds the same edit of its row in the input list. It skips edits that name their scope by key, and
- * rows that the request already edits.
- * @param scopesOf the scopes in which a row may be edited, from the outermost one down to the item's own
+ * For each edit of a multi-instance iteration's input element, adds the same edit of the matching item in the input collection.
+ * It skips edits that name their scope by key, and items that the request already edits.
+ * @param scopesOf returns the scopes in which the collection may be edited, from the outermost scope down to the iteration
  */
 export function withEditsOfRows(
   edits: readonly TargetedEdit[],

@@ -1,6 +1,6 @@
 /**
- * The variables that a request reaches: those that it names, and the copies that are computed from their edited parts (spec 13 §9.7).
- * Whether a copy is reached follows from the model and the paths, and not from the values, which may be masked.
+ * Finds the variables that a correction affects: those that it names, and the copies that mappings have computed from their
+ * edited parts (spec 13 §9.7). This depends only on the model and the edited paths, never on the values, which may be masked.
  */
 import type { Lookup } from '@grevy/feel';
 import type { JsonText } from '@grevy/protocol';

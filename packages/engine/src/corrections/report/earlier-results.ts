@@ -151,7 +151,10 @@ function resultsOf(
   return [...outputs.map(({ name }) => name), ...own.flatMap((name) => name ?? [])];
 }
 
-/** A called process returns the copies that it was given, and they become variables of its caller. */
+/**
+ * Returns the names of a call activity's inputs that depend on a changed value. The called process returns its inputs with its
+ * other variables, so they become variables of the caller.
+ */
 function returnedInputsOf(node: FlowNode, reads: (links: readonly Link[]) => boolean): readonly string[] {
   if (node.elementType !== 'CALL_ACTIVITY' || !node.propagateAllChildVariables) return [];
   const names: string[] = [];

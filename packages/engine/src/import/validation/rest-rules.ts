@@ -64,7 +64,8 @@ function jobViolation(node: Node): Violation {
       : ['inconsistent-entry', 'has the job of an execution listener that it does not wait for'];
   }
   if (jobKind === 'TASK_LISTENER') {
-    // After a migration to a task without listeners, the listener's job remains but the count is zero.
+    // A task's `startedListeners` may be zero although a listener's job exists, if the task was migrated to one without
+    // listeners.
     const event = jobListenerEventType.toLowerCase();
     const hasListeners =
       'task' in element &&
@@ -132,7 +133,8 @@ function counterViolation(node: Node): Violation {
   if (entry.activeSequenceFlows < NOT_REPORTED)
     return ['inconsistent-entry', 'has a negative number of tokens'];
   if (isEnding(node)) return undefined;
-  // A lower count is accepted, because an element that a modification activates consumes a token that was never counted.
+  // The source's count of active flows may be lower than the number of waiting tokens, because activating an element by a
+  // modification decrements that count too. A higher count means that a token is still moving.
   if (entry.activeSequenceFlows > tokenCountOf(node))
     return ['not-at-rest', 'has a token on its way to an element'];
   for (const flowId of tokens?.keys() ?? []) {

@@ -121,9 +121,9 @@ function takeRequest({ instances }: FoldedState, scope: RunningElement, elementI
 }
 
 /**
- * Removes the tokens that an activated element consumes. A joining gateway takes one token from each flow that has any, and other
- * elements take one in total. An element that a client activates takes no token, but the source still decrements the count by
- * which it completes the scope (spec 10 §2.5).
+ * Removes the tokens that an activated element consumes: one from each incoming flow for a joining gateway, and otherwise one in
+ * total. An element that a client activates consumes no token. The source still decrements the scope's count of active flows in
+ * that case, so this does too (spec 10 §2.5).
  */
 function consumeTokens(scope: RunningElement, element: FlowNode, isRequested: boolean): void {
   const arrived = isRequested
@@ -156,8 +156,8 @@ function addTokens(scope: RunningElement | undefined, sequenceFlowId: string, ad
 
 /**
  * Drops the waiting tokens of a scope.
- * @param model if it is given, tokens at parallel joins are kept, because they move again if a client has activated the event
- * sub-process
+ * @param model if it is given, tokens at parallel joins are kept. They can still move if the scope was interrupted by an event
+ * sub-process that a client has activated.
  */
 function dropTokens(scope: RunningElement, model?: ExecutableProcess): void {
   for (const { sequenceFlowId } of entriesOfType(scope, 'WAITING_TOKENS')) {

@@ -42,8 +42,8 @@ const DEFAULT_TYPES: readonly ValueType[] = [
 const DEPLOYED_TYPES: readonly ValueType[] = ['PROCESS', 'DECISION_REQUIREMENTS', 'FORM', 'RESOURCE'];
 
 /**
- * Pairs of a value type and its witness type. If a source shows the witness type, and no record implies the first type, the
- * source is known to have no entity of the first type.
+ * Pairs of a value type and a "witness" type, whose records show that the first type would be exported too. If the source has the
+ * witness type and no record suggests an entity of the first type, the source is assumed to have no such entity.
  */
 const WITNESSES: readonly (readonly [ValueType, ValueType])[] = [
   ...DEPLOYED_TYPES.map((type) => [type, 'DEPLOYMENT'] as const),
@@ -82,8 +82,8 @@ export class PartitionWitness {
   sequence(sign: SequenceSign, valueType: string): void {
     this.#isFirstOfItsType = sign === 'first';
     if (sign === 'late') this.#own.hasLateStart = true;
-    // A late start counts as a gap only for variables. For other types, the models show whether an instance needed the earlier
-    // records.
+    // If the earliest records of a type are missing (`late`), that counts as a gap only for variables. For other types, the
+    // models show whether an instance needed those records.
     if (sign === 'gap' || (sign === 'late' && valueType === 'VARIABLE')) this.gap();
   }
 
@@ -128,7 +128,8 @@ export class PartitionWitness {
     if (recordType !== 'EVENT' || this.#own.lastBatches.has('PROCESS_INSTANCE')) return false;
     if (!DEPLOYED_TYPES.includes(valueType)) return false;
     if (this.#isFirstOfItsType || sourceRecordPosition === 1) return true;
-    // Retention is based on time, so a partition that still has the first deployment is as complete as partition 1.
+    // The source deletes old records by age. A partition that still has the record of the first deployment has therefore lost no
+    // more than partition 1 has.
     const { global, resources } = this.state;
     return (
       global.evidence.get(FIRST_PARTITION_ID)?.hasBeginning === true &&
@@ -209,7 +210,10 @@ function issuedKeyOf({ key, valueType, intent, value }: AnyRecord): Key {
   return valueType === 'JOB' || DEPLOYED_TYPES.includes(valueType) ? key : NO_KEY;
 }
 
-/** Whether the newest version of the source exports only the default types, or the records lack all deployments or creations. */
+/**
+ * Whether the source's exporter omits some value types. That is assumed if its newest version has exported only the default
+ * types, or if all deployment or creation records are missing.
+ */
 export function isReduced({ global }: FoldedState): boolean {
   const { valueTypes: seen, calledFor, unreducedVersions, brokerVersion } = global;
   return (
@@ -249,7 +253,8 @@ function firstKeyAfterGap({ instances, global }: FoldedState, partitionId: numbe
 
 function shownTypes({ global }: FoldedState): ReadonlySet<ValueType> {
   const { valueTypes: seen, calledFor, brokerVersion } = global;
-  // An upgrade to Camunda 8.8 silently ends the export of the other types.
+  // Types outside `DEFAULT_TYPES` count only if the newest broker version has exported some, because an upgrade to Camunda 8.8
+  // silently stops their export.
   const isUnreduced = global.unreducedVersions.has(brokerVersion);
   const shown = new Set([...seen].filter((type) => isUnreduced || DEFAULT_TYPES.includes(type)));
   for (const [type, witness] of WITNESSES) if (shown.has(witness) && !calledFor.has(type)) shown.add(type);

@@ -25,8 +25,8 @@ export async function stepOf(searched: SearchedElement, derivation: Derivation):
   if (incident !== undefined && state === undefined) {
     const reason = `Searches do not show whether the incident of ${nameOf(searched)} has stopped its start or its end.`;
     derivation.report('unsearchable-state', reason);
-    // The activation is assumed. In both possible states the element waits for no event, so this choice causes no findings about
-    // missing subscriptions.
+    // It is unknown whether the activation or the completion has failed, so the activation is assumed. The element waits for no
+    // event in either state, so a wrong guess causes no findings about missing subscriptions.
     return { state: 'ELEMENT_ACTIVATING' };
   }
   if (state === 'ELEMENT_ACTIVATING') reportEventVariables(searched, derivation);
@@ -58,7 +58,8 @@ async function interruptionOf(
   const isStillSubscribed = ofStartEvents.some(
     ({ messageSubscriptionState: state }) => state === 'CREATED' || state === 'MIGRATED',
   );
-  // An interruption closes the subscriptions of all event sub-processes, but searches show only message subscriptions.
+  // An interruption closes the subscriptions of all event sub-processes. Searches show only message subscriptions, so only those
+  // can prove an interruption.
   const showsInterruption = ofStartEvents.some(
     ({ elementId, messageSubscriptionState: state }) => state === 'DELETED' || elementId === startEvent.id,
   );
@@ -93,8 +94,9 @@ function stepOfListener(searched: SearchedElement, job: Job, derivation: Derivat
 }
 
 /**
- * Finds the listener that a job belongs to. After an incident all listeners run again, so the job count identifies the listener
- * only if no listener can fail to start.
+ * Returns the index of the listener that a job belongs to, or undefined if that is ambiguous. If the job type is not unique, the
+ * number of jobs so far decides. That works only if no listener's expression can fail, because after such an incident all
+ * listeners run again.
  */
 function indexOfListener(
   listeners: readonly JobDefinition[],
@@ -118,7 +120,8 @@ function indexOfListener(
 function reportEventVariables(searched: SearchedElement, { report }: Derivation): void {
   const { element } = searched;
   if (element.elementType === 'PROCESS') {
-    // Start instructions activate the process without its listeners.
+    // The process is in its start listeners, so a start event has started it: start instructions skip those listeners. The event
+    // is certain only if the process has just a none start event.
     if (element.startEvents.some((event) => event !== element.noneStartEvent))
       report('unsearchable-state', `Searches do not show which event has started ${nameOf(searched)}.`);
   } else if (holdsEventWhileActivating(element)) {
@@ -144,7 +147,8 @@ async function stateAtIncident(
   const hasWorked = await hasDoneItsWork(searched, derivation);
   if (hasWorked !== undefined) return hasWorked ? 'ELEMENT_COMPLETING' : 'ELEMENT_ACTIVATING';
   if (element.elementType === 'PROCESS') return undefined;
-  // These events do all their work when they complete: a start event also opens the subscriptions of its scope.
+  // A start event or a boundary event does all its work during its completion, so its incident must come from that step, unless a
+  // start listener could have raised it.
   if (element.elementType === 'START_EVENT' || element.elementType === 'BOUNDARY_EVENT')
     return element.listeners.start.length === 0 ? 'ELEMENT_COMPLETING' : undefined;
   if (isFromEarlierModel(errorType, element)) return undefined;

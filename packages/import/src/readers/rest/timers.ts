@@ -35,7 +35,8 @@ export async function addTimers(
   const reported = reportedOccurrences(searched);
   const derived = new Map<CatchEvent, Occurrence | undefined>();
   for (const event of timerEvents) derived.set(event, await derivedOccurrence(searched, event, derivation));
-  // A wait state does not name its event, so the due dates that can be derived are matched first.
+  // The source reports due dates without naming their timer events. Events whose due date can be derived from the model are
+  // therefore matched with the reported dates first.
   const confirmed = timerEvents.filter((event) => takeEqual(reported, derived.get(event)));
   const open = timerEvents.filter((event) => !confirmed.includes(event));
   const waiting = open.length === 1 ? open : open.filter((event) => derived.get(event) !== 'none');

@@ -83,7 +83,7 @@ export function endItem(
   );
 }
 
-/** The item key of a single decision has the number of that decision after a dash. */
+/** Returns the text of an item's key. For a single evaluated decision, it ends with a dash and that decision's number. */
 function itemKeyText({ itemKey, decisionNumber }: ItemName): string {
   return decisionNumber === 0 ? keyToText(itemKey) : `${keyToText(itemKey)}-${decisionNumber}`;
 }

@@ -1,4 +1,4 @@
-/** Cluster variables leave no history, so retention has nothing to remove. */
+/** The retention rules of cluster variables. They leave no history, so there is nothing to remove. */
 import { type TableRules, WHILE_OPEN } from '../../retention/table-rule.js';
 import type { ClusterVariableTables } from './row.js';
 

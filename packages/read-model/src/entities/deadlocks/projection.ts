@@ -22,8 +22,8 @@ interface ScopeTables {
 
 export class DeadlockProjection {
   /**
-   * The scopes of the element commands that wait in the log, by position. A token between two elements has no row, so such a scope is
-   * checked after its command.
+   * The scopes of the element commands that have not been processed yet, by log position. A token between two elements has no
+   * row, so its scope could look deadlocked. Such a scope is checked only after its command has been processed.
    */
   readonly #pending = new Map<number, { readonly scopes: readonly number[]; readonly instance: number }>();
   /** The keys of the scopes to check for a deadlock at the next write, because one of their commands has been processed. */

@@ -5,7 +5,10 @@ import type { DocumentReferenceRow } from './row.js';
 
 export const TYPE_FIELD = 'camunda.document.type';
 
-/** The digest of an id is also the key of the document in its store, so this function must not change. */
+/**
+ * Returns a short SHA-256 digest of a text. The digest of a document's ID is also that document's key in its store, so this
+ * function must not change.
+ */
 export function digestOf(text: string): string {
   return createHash('sha256').update(text).digest('hex').slice(0, 32);
 }

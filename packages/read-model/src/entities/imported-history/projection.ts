@@ -145,7 +145,8 @@ class PastRows {
   #addElement(entry: HistoryEntryOf<'ELEMENT_INSTANCE'>, instance: ProcessInstanceRow | undefined): void {
     const tables = this.#tables;
     if (instance === undefined || tables.elementInstances.find(entry.key) !== undefined) return;
-    // Elements that ended with their instance get its end position, because filters use their local variables (ADR 189).
+    // An element that ended together with its instance gets the instance's end position. Variable filters then still see the
+    // element's local variables (ADR 189).
     const position = instance.endedMs === entry.endedMs ? (instance.until ?? 0) : 0;
     const row = addEndedElement(tables, { ...this.#endOf(entry), position });
     changeElement(tables, row, { startedMs: entry.startedMs, cardinality: entry.value.loopCardinality });
@@ -191,7 +192,8 @@ class PastRows {
   #importedInstance(key: Key, tenantId: string): ProcessInstanceRow | undefined {
     const row = this.#tables.processInstances.find(key);
     if (row?.since !== 0) return undefined;
-    // The instance is exported again, because the target may have expired it and would then keep the new rows forever.
+    // The instance is marked for another export. The export's target may already have removed it by retention, and would then
+    // never remove the rows that are added now.
     this.#tables.noted.change('processInstances', key);
     const process = this.#tables.statements
       .prepared<{ tenantId: string }>('SELECT tenantId FROM processes WHERE id = ?')

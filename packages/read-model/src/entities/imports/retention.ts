@@ -1,4 +1,7 @@
-/** The parts of a hierarchy are removed with its last part, or with the end of the import. */
+/**
+ * The retention rule for the stored parts of a call hierarchy that is being imported. They are removed when its last part
+ * arrives, or when the import ends.
+ */
 import { partitionOf, type TableRules } from '../../retention/table-rule.js';
 import type { ImportTables } from './row.js';
 

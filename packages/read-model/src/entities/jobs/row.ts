@@ -40,8 +40,9 @@ const stateIn = (...states: readonly JobState[]) =>
   `state IN (${states.map((state) => JOB_STATES.indexOf(state)).join(', ')})`;
 
 /**
- * The condition of the index `retriedJobs`: the job has failed or timed out, and will be retried. A job keeps its error message
- * after its backoff, but starts afresh when its incident is resolved. A change of this condition needs a new index.
+ * The condition of the index `retriedJobs`: the job has failed or timed out, and will be retried. After its backoff, such a job
+ * is recognized by its error message. A job whose incident was resolved does not count. If this condition changes, a new index is
+ * needed.
  */
 export const IS_RETRIED_JOB = `(phase = ${JobPhase.BACKING_OFF} OR phase < ${JobPhase.BACKING_OFF} AND (
   ${stateIn('FAILED', 'TIMED_OUT')} OR errorMessage IS NOT NULL AND NOT ${stateIn('RETRIES_UPDATED', 'ERROR_THROWN')}))`;
@@ -54,15 +55,15 @@ export interface JobRow {
   readonly type: number;
   /** The custom headers as JSON text, or null if there are none. */
   readonly headers: string | null;
-  /** Index in `JOB_KINDS`. */
+  /** The job's kind, as an index in `JOB_KINDS`. */
   readonly kind: number;
-  /** Index in `JOB_LISTENER_EVENT_TYPES`. */
+  /** The event type of a listener's job, as an index in `JOB_LISTENER_EVENT_TYPES`. */
   readonly listenerEventType: number;
   readonly createdMs: number;
   updatedMs: number;
-  /** Index in `JOB_STATES`. */
+  /** The job's state, as an index in `JOB_STATES`. */
   state: number;
-  /** One of `JobPhase`. */
+  /** The job's phase, as a value of `JobPhase`. */
   phase: number;
   endedMs: number | null;
   retries: number;
@@ -158,7 +159,7 @@ export function priorityOfJob(job: string): string {
 
 /** The latest activation of a job type. */
 export interface JobActivationRow {
-  /** An id in the table `names`. */
+  /** The job's type, as an id in the table `names`. */
   readonly type: number;
   readonly activatedMs: number;
 }

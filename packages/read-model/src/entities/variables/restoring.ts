@@ -43,7 +43,10 @@ function removeOutdatedVariables(database: Database): void {
     DELETE FROM main.variables WHERE key IN outdatedVariables`);
 }
 
-/** Restores the origins of the values that came from the engine's state. An older value that differs becomes a former value. */
+/**
+ * Completes the variables that were restored from the engine's state with data from the older file. If the value is the same
+ * there, its time and author are taken over. If it differs, it becomes a former value.
+ */
 function completeVariables(database: Database): void {
   const actor = currentId('actors', 'actor');
   const nothingInBetween = `NOT EXISTS (

@@ -28,7 +28,7 @@ export interface ReleasedReferencesQuery {
 
 export interface HeldDocumentsQuery {
   readonly documents: readonly { readonly documentId: string; readonly contentHash: string }[];
-  /** The holders that are about to be erased. */
+  /** The keys of the process instances and messages whose references do not count, because they are about to be erased. */
   readonly ignoredHolders: readonly number[];
   readonly nowMs: number;
 }
@@ -117,8 +117,8 @@ export const HELD_DOCUMENTS = internalQuery(
 );
 
 /**
- * Returns the content hashes in deployed files. A model has its document references inside FEEL and XML, whose escapes leave only
- * the hash unchanged.
+ * Returns the content hashes of the documents that deployed files refer to. Only the hash of a reference is searched for, because
+ * FEEL and XML escaping may have altered its other fields.
  */
 function hashesInResources(database: Database): ReadonlySet<string> {
   const hashes = new Set<string>();

@@ -1,6 +1,6 @@
 /**
- * Finds the candidates for the near misses of messages and subscriptions. A message and its subscription are often on different
- * partitions.
+ * Finds candidates for near misses: a message and a subscription that almost match, for example with a slightly different
+ * correlation key. The two are often on different partitions.
  */
 import type { ListedMessage } from '@grevy/api';
 import type { Access } from '@grevy/protocol';

@@ -28,7 +28,7 @@ export interface InstanceTotals {
   readonly durations: Histogram;
 }
 
-/** Intervals and versions in which nothing happened are left out. */
+/** The totals of a process's instances over time. Intervals and versions in which nothing happened are left out. */
 export interface ProcessTrend {
   readonly total: InstanceTotals;
   /** The totals of each interval, the oldest first. */

@@ -1,4 +1,7 @@
-/** Counts the deadlocked instances at each join. An instance with several such joins counts at the one that blocks the others. */
+/**
+ * Counts the deadlocked instances at each joining gateway. An instance that is stuck at several joins is counted only at the most
+ * upstream one, which blocks the others.
+ */
 import { CERTAIN_DEADLOCKS } from '../../entities/deadlocks/certain-deadlocks.js';
 import { keyTextOf } from '../result-rows.js';
 import {

@@ -33,8 +33,9 @@ export const UNLISTED_CONTENT: readonly BpmnElementType[] = ['MULTI_INSTANCE_BOD
 const LISTED = '(SELECT value FROM json_each(?2))';
 
 /**
- * Selects the position at which the cancellation took effect. That is the start of the termination, because other commands may be
- * processed after the cancellation's command. A modification ends its elements first, so its command's position is used.
+ * Selects the log position at which the cancellation took effect. Normally that is where the termination began, which may be
+ * later than the cancellation's command. If a modification ended the instance, it ended the elements first, so its command's
+ * position is used.
  */
 const CANCELLATION = `
   SELECT iif(EXISTS (SELECT 1 FROM elementInstances WHERE instance = ?1 AND until > n.since), n.since, commandPosition) AS position,

@@ -22,7 +22,7 @@ const CELL_CONTENT = 5;
 const RIGHT_CHILD = 8;
 const LEAF_CELLS = 8;
 const INTERIOR_CELLS = 12;
-/** SQLite rejects a deeper tree. */
+/** The maximum depth of a B-tree. SQLite rejects a deeper one. */
 const MAX_DEPTH = 20;
 
 type ReadPage = (page: number) => Buffer;

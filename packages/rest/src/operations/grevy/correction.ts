@@ -88,8 +88,8 @@ async function correct(
     return { changes };
   };
   const isPlain = !(showsAll || force || refreshesCopies || requested.length > 0);
-  // The plain list of changes omits a value that equals the stored one, and so could confirm a guess. Return it only to callers
-  // who see all values.
+  // The plain list of changes omits a variable that is set to its current value, so a caller could use it to confirm a guess of a
+  // masked value. Only callers who see all values get that list.
   if (isPlain && (!reportChanges || seesAllValues(call))) return correctPlainly();
 
   // A dry run without changes only lists the editable fields. It is sent as forced, so that outdated copies of variables are

@@ -1,7 +1,7 @@
 /**
- * Finds queues whose old jobs wait and which do not shrink. A queue has the jobs of one type and tenant, because one process's
- * jobs may wait behind another's bulk load. Jobs under a limit form a separate queue, because other jobs overtake them. The jobs
- * of a hung worker count as a backlog too.
+ * Finds job queues that have old waiting jobs and do not shrink. A queue has all jobs of one type and tenant, because one
+ * process's jobs may wait behind another's bulk load. Jobs that a job policy limits form a separate queue, because other jobs
+ * overtake them. The jobs of a hung worker count as a backlog too.
  */
 import { type BacklogReason, FEATURE_LEVELS } from '@grevy/protocol';
 import { groupBy } from '@grevy/protocol/group-by';
@@ -22,8 +22,8 @@ const OLD_MS = PERIOD_MS.min + BURST_MS;
  */
 const MIN_LEFT_PER_JOINED = 1.1;
 /**
- * The longest acceptable time to drain a queue. A nightly bulk load must be gone before the next one, unless a limit sets its
- * pace.
+ * The longest acceptable time to drain a queue: the jobs of a nightly bulk load must be done before the next load. It does not
+ * apply if a job policy limits the pace.
  */
 const MAX_DRAIN_MS = 24 * HOUR_MS;
 /** The thresholds of `mayBeLongJobs`. A round is the number of jobs that the workers hold at once. */
@@ -87,7 +87,8 @@ export const GROWING_BACKLOGS: ProblemCheck = {
       .map((jobs) =>
         Object.assign(findingOfJobs(jobs), stuck.get(jobs.largest), {
           isPaused: stuck.get(jobs.largest)?.reason === 'PAUSE',
-          // Activated jobs need another search, because the search by job type does not find them.
+          // For jobs that a worker holds, the problem links to a search by element, because the search by job type finds only
+          // waiting jobs.
           ...(jobs.largest.holder !== null && {
             search: searchOf({ state: 'active', at: jobs.largest.elementId }),
           }),
@@ -140,9 +141,9 @@ function reasonOf(queue: Queue, flows: readonly QueueFlow[], nowMs: number): Bac
 }
 
 /**
- * Returns whether long-running jobs may explain the queue: until such a job ends, its worker looks hung, and a short queue may
- * grow by chance. The result is false if draining would take too long even if each job took only as long as the current jobs have
- * been held.
+ * Whether the queue may be explained by jobs that simply take long, so that no problem is reported. Until such a job ends, its
+ * worker looks hung, and a short queue may grow by chance. The result is false if the queue would take too long to drain even in
+ * the best case.
  */
 function mayBeLongJobs({ waiting, held }: Queue, isMoving: boolean, nowMs: number): boolean {
   if (held.length === 0) return false;

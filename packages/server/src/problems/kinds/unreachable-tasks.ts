@@ -7,7 +7,9 @@ import type { ProblemCheck } from '../problem-check.js';
 import { searchOf, summed } from '../summed-groups.js';
 import { addresseesOf, TaskAudience } from '../task-audience.js';
 
-/** The time that a new colleague has to sign in at the provider for the first time. */
+/**
+ * How long a new user may take to sign in for the first time, before tasks that wait for that user are reported as unreachable.
+ */
 const FIRST_SIGN_IN_MS = 24 * 3_600_000;
 
 export const UNREACHABLE_TASKS: ProblemCheck = {

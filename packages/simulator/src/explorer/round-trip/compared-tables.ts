@@ -58,8 +58,8 @@ const UNCOMPARED_TABLES = /^(cluster-variables|scaling|feature-level|(process|fo
  * which proves that no behaviour depends on these fields.
  */
 const INERT_FIELDS: Readonly<Record<string, readonly string[]>> = {
-  // The import takes the order of waiting tokens from the bundle, and writes a long list to the log in full again, which changes
-  // its base position.
+  // The order of waiting tokens may differ, because the import takes it from the bundle. A variable's `basePosition` may differ,
+  // because the import writes a long list to the log again.
   'element-instances': ['takenSequenceFlows.order', 'awaitedScopes', 'value.loopCardinality'],
   variables: ['basePosition'],
   // An import does not keep this field.

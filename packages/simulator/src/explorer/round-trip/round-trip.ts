@@ -37,8 +37,8 @@ const EXPECTED_REJECTIONS: Readonly<Record<Reader, readonly string[]>> = {
 };
 
 /**
- * The kinds of findings that only warn that a source might not show something. The explorer's bundle has that data anyway, so
- * such instances are still compared.
+ * The kinds of findings that only warn that the source might be hiding some state. In the explorer that state is always in the
+ * bundle, so instances with these findings are still compared.
  */
 const DOUBTS: readonly string[] = ['unseen-state', 'unseen-messages', 'missing-resource', 'not-in-searches'];
 
@@ -46,7 +46,7 @@ const DOUBTS: readonly string[] = ['unseen-state', 'unseen-messages', 'missing-r
 export interface RoundTripCounts {
   readonly compared: number;
   readonly inexact: number;
-  /** The number of instances that bundles from damaged sources reported as exact. */
+  /** The number of instances that were still reported as exact when the bundle was read from a damaged source. */
   readonly damaged: number;
 }
 

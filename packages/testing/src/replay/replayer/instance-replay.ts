@@ -197,7 +197,8 @@ export class InstanceReplay implements InputContext {
     if ((isReopened || !this.#isRequired(event)) && !this.#bySignature.has(id)) return;
     const volatile = this.definitions.volatileAt(place);
     const isVolatile = event.valueType === 'VARIABLE' && volatile?.variables.has(event.value.name) === true;
-    // The replay may have randomly computed the variable's existing value, in which case it has written no event.
+    // The replay may by chance have computed the value that the variable already had. It has then written no event, so its
+    // current value is compared instead.
     const unchanged = isVolatile && !this.#bySignature.has(id) ? this.#ownVariable(event) : undefined;
     if (unchanged !== undefined) return this.#compare(recorded, unchanged);
     const isCause = this.#assumesRaces
@@ -309,7 +310,8 @@ export class InstanceReplay implements InputContext {
 
   #reportMissing({ event, place }: Placed): never {
     const instead = this.#firstSurplus();
-    // A runtime instruction may have terminated the instance, and only the creation record would show that instruction.
+    // If the recorded instance terminates here, a runtime instruction may have caused that. Only the creation record shows such
+    // an instruction, so that record is required.
     const { start } = this.#recording;
     if (event.key === start.key && event.intent === 'ELEMENT_TERMINATING')
       requireRecords(this.facts, start, 'PROCESS_INSTANCE_CREATION');
@@ -323,8 +325,9 @@ export class InstanceReplay implements InputContext {
       this.#reportSurplus(instead);
     const { action } = wordsOf(event);
     const recorded = { recorded: sentence(event), recordedNextId: enteredBy(event) };
-    // An event at another element is treated as part of a parallel branch, unless it is an incident or the recorded event enters
-    // a next element.
+    // The replay's unmatched event is reported as the counterpart of the recorded one only if the two seem related. An event at
+    // another element usually belongs to a parallel branch, unless it is an incident or the recorded event enters the next
+    // element.
     const isRelated =
       instead?.place.elementId === place.elementId ||
       instead?.event.valueType === 'INCIDENT' ||

@@ -91,7 +91,8 @@ function withFittingDraws(recording: Recording, zone: string, assumesRaces = fal
     };
     if (outcome.verdict !== 'different') return compared();
     const { place } = outcome;
-    // Only draws at the differing element count, because a replay that has left the recorded path may draw again before it stops.
+    // Only the random numbers that were drawn at the differing element are considered. After it has left the recorded path, a
+    // replay may draw further numbers that are irrelevant.
     const atElement = draws.filter((draw) => draw.place.elementId === place.elementId);
     const command = (atElement.findLast(({ position }) => position < outcome.position) ?? atElement[0])
       ?.command;
@@ -110,7 +111,10 @@ function withFittingDraws(recording: Recording, zone: string, assumesRaces = fal
 interface Attempt {
   readonly zone: string;
   readonly assumesRaces: boolean;
-  /** The attempt number for each command that draws random numbers. It seeds those numbers, so that a replay is reproducible. */
+  /**
+   * For each command that draws random numbers, how many times its numbers have been redrawn. This count seeds the numbers, so
+   * that a replay is reproducible.
+   */
   readonly attempts: ReadonlyMap<number, number>;
   readonly probe?: Probe;
 }

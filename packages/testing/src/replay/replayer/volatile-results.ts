@@ -138,7 +138,8 @@ function verdictByClock({ recorded, own }: Field, early: string, late: string): 
   if (jsonTypeOf(own) === 'number') {
     const isBetween = (value: string): boolean =>
       (Number(value) - Number(early)) * (Number(value) - Number(late)) <= 0;
-    // A number such as `now().second` may wrap around between the probes.
+    // If even the replay's own value is not between the two probed values, the number has wrapped around, as `now().second` does,
+    // and cannot be compared.
     if (!isBetween(own)) return 'clock';
     return isBetween(recorded) ? 'same' : 'different';
   }

@@ -66,7 +66,10 @@ type Scope = (name: string) => Domain;
 export class ExpressionReader {
   readonly #definitions: (readonly [name: string, value: Node])[] = [];
 
-  /** @param variables the outermost context */
+  /**
+   * Creates a reader that adds what it finds to the given domain.
+   * @param variables the domain of the top-level variables
+   */
   constructor(private readonly variables: Domain) {}
 
   /**

@@ -35,7 +35,8 @@ export function addConcurrency(
   const [sidePathOf, upstreamOf] = [pathsOf('later'), pathsOf('earlier')];
   const concurrentFlowsOf = memoized<TokenNode, Map<TokenNode, number>>(() => new Map());
   /**
-   * Whether a token that enters `node` stays concurrent with `other`. It is called once for each concurrent edge into the node.
+   * Whether a token that moves into `node` can still exist at the same time as a token at `other`. It is called once for each
+   * incoming edge of `node` that is concurrent with `other`.
    */
   const entersBeside = (node: TokenNode, other: TokenNode): boolean => {
     if (sideEvents.has(node)) return !sidePathOf(node).has(other);

@@ -358,8 +358,8 @@ function deletesResource(context: RequestContext): Verdict {
       if (context.fields['deleteHistory'] !== true || !mayDelete) return mayDelete;
       const mayDeleteProcesses = rights.mayCreateBatch('DELETE_PROCESS_DEFINITION');
       if (kind !== 'decision requirements') return mayDeleteProcesses;
-      // The verdict is open if the two permissions differ, because a decision requirements graph without history is treated like
-      // any other resource.
+      // The required permission depends on whether the decision requirements graph has any history, which this rule does not
+      // know. The verdict is therefore open if the caller has only one of the two permissions.
       return mayDeleteProcesses === rights.mayCreateBatch('DELETE_DECISION_DEFINITION')
         ? mayDeleteProcesses
         : undefined;

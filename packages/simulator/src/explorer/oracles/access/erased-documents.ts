@@ -1,4 +1,4 @@
-/** An erasure also needs `DELETE` on `DOCUMENT` if a case has documents (docs/guides/erasure.md). */
+/** Checks the rule that an erasure also needs `DELETE` on `DOCUMENT` if a case has documents (docs/guides/erasure.md). */
 import type { Exchange } from '../../oracle.js';
 import { ADMINISTRATOR, type Product } from '../../product.js';
 import type { Directory } from './directory.js';

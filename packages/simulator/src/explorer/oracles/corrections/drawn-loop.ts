@@ -46,7 +46,8 @@ export function drawLoop(dice: Dice, id: string): DrawnLoop {
   );
   const finished = dice.integer(0, count - 1);
   const failed = isSequential ? 1 : dice.integer(1, count - finished);
-  // A sequential loop of 8.3 sorts its list again for each item, so changed ranks would break it even without a correction.
+  // In Zeebe 8.3, a sequential loop evaluates its sorted list again for each item. Changing the sort order would break such a
+  // loop even without a correction, so it is not tried.
   const isReranked = isSorted && !(isSequential && platform === '8.3.0') && dice.chance(0.5);
   const ranks = shuffled(dice, rows).map(({ rank }) => rank);
   const rerankedRows = isReranked

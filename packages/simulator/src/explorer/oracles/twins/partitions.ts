@@ -26,8 +26,8 @@ export function hadChoice(outcome: Outcome): boolean {
       return value.jobs.length >= value.maxJobsToActivate || isLimited(outcome, value.type);
     if (valueType === 'RESOURCE_DELETION') return rejectionType === 'INVALID_STATE';
     if (valueType === 'PROCESS_INSTANCE_MODIFICATION') return missesElementOfOtherPartition(outcome, record);
-    // Only the partition of a waiting instance rejects a signal for lack of this permission (spec 32 §4.1). Start events are
-    // known to all partitions, so they make no difference.
+    // The outcome depends on the partitioning here, because only the partition of a waiting instance rejects a signal for lack of
+    // this permission (spec 32 §4.1). Signal start events do not matter, because all partitions know them.
     if (valueType === 'SIGNAL')
       return rejectionType === 'FORBIDDEN' && rejectionReason.includes("'UPDATE_PROCESS_INSTANCE'");
     if (valueType !== 'MESSAGE_SUBSCRIPTION' || intent !== 'CORRELATING') return false;
@@ -53,8 +53,8 @@ function missesElementOfOtherPartition(
 }
 
 /**
- * Whether a job policy limits the job type. The partitions then take turns, so which job is activated depends on the
- * partitioning.
+ * Whether a job policy limits the job type. The partitions then share the limit, so the order in which jobs are activated depends
+ * on the number of partitions.
  */
 function isLimited({ product }: Outcome, jobType: string): boolean {
   return [...product.stateOf(1).jobPolicies.all()].some(
