@@ -206,7 +206,10 @@ export const MAX_KEPT_VALUE_MATCHES = 100;
  */
 export const MAX_CHECKED_TASKS = 1_000;
 
-/** The number of characters of a value that are stored in the variable's row. A longer value is stored in a separate table. */
+/**
+ * The number of characters of a value that are stored in the variable's row, and that a search shows by default. A longer value
+ * is stored in a separate table.
+ */
 export const MAX_INLINE_VALUE_LENGTH = 8_191;
 
 /** The number of leading characters of a variable's value that are indexed. */

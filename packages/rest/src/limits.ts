@@ -39,9 +39,6 @@ export const MAX_CONNECTIONS = 10_000;
 /** Responses of at least this many bytes are compressed for clients that accept it. */
 export const MIN_COMPRESSED_BYTES = 8 * 1024;
 
-/** The maximum characters of a variable's value in search results, unless the search requests full values. */
-export const MAX_SHOWN_VALUE_LENGTH = 8_191;
-
 /** How long a read waits for the position that it names, in ms. */
 export const POSITION_TIMEOUT_MS = 10_000;
 
@@ -272,8 +269,8 @@ export const EXPORTED_INSTANCES_PER_GROUP = 500;
 /** The number of tasks, elements or jobs that an export reads per search. */
 export const EXPORTED_ROWS_PER_SEARCH = 5_000;
 /**
- * The maximum number of variables that an export holds in memory, each with up to `MAX_SHOWN_VALUE_LENGTH` characters. Longer
- * values are read one at a time.
+ * The maximum number of variables that an export holds in memory, each with up to the read model's
+ * `MAX_INLINE_VALUE_LENGTH` characters. Longer values are read one at a time.
  */
 export const MAX_HELD_EXPORTED_VARIABLES = 2_000;
 /** The number of characters that an export collects before it sends them. */
