@@ -71,7 +71,7 @@ export function failed({ code, message }: Omit<Failed, 'kind'>): GrpcError {
     case 'PARTITION_LEADER_MISMATCH':
     case 'NOT_SENT':
       return unavailable(message);
-    // Not UNAVAILABLE or DEADLINE_EXCEEDED: clients repeat those by themselves, and would do the same thing twice.
+    // Use ABORTED, because clients retry UNAVAILABLE and DEADLINE_EXCEEDED automatically, which could execute the command twice.
     case 'OUTCOME_UNKNOWN':
       return new GrpcError(StatusCode.ABORTED, `Time out between gateway and broker: ${message}`);
     case 'TIMEOUT':

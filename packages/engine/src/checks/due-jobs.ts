@@ -7,7 +7,8 @@ import { takeDue, type DueCommands } from './due-command.js';
 export const dueJobTimeouts = dueJobs('jobDeadlines', 'TIME_OUT');
 
 /**
- * Finds the backoffs that ended strictly before `now`. In the exact millisecond, the command would be rejected (spec 13 §3.6).
+ * Finds the backoffs that ended strictly before `now`, because a command in the very millisecond of the end is rejected
+ * (spec 13 §3.6).
  */
 export const dueJobBackoffs = dueJobs('jobBackoffs', 'RECUR_AFTER_BACKOFF');
 

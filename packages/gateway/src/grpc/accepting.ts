@@ -40,7 +40,10 @@ export function tlsOptionsOf({ tls, connections }: Http2TransportOptions): TlsOp
   };
 }
 
-/** @throws Error if the address cannot be bound. */
+/**
+ * Starts the server, and returns the transport with which the gateway replaces its TLS keys and closes it.
+ * @throws Error if the address cannot be bound
+ */
 export async function startAccepting(
   server: NetServer,
   options: Http2TransportOptions,
@@ -63,7 +66,7 @@ export async function startAccepting(
   };
 }
 
-/** @returns the port that connections come from */
+/** Starts accepting connections, by listening or from `options.accepted`, and returns the port. */
 function begin(server: NetServer, options: Http2TransportOptions): Promise<number> {
   const { accepted, port } = options;
   if (accepted === undefined) return listen(server, options);

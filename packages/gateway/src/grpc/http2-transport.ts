@@ -99,7 +99,10 @@ export async function startHttp2Transport(
   return startAccepting(server, options, open, context);
 }
 
-/** The platform holds a client to the limit of headers as soon as it has acknowledged it, and not before. */
+/**
+ * Whether the headers are too large while `node:http2` does not enforce the limit yet, which it does only after the client
+ * acknowledges the settings.
+ */
 function exceedsNewLimit({ session }: ServerHttp2Stream, headerBytes: number): boolean {
   return session?.pendingSettingsAck === true && headerBytes > MAX_REQUEST_HEADER_BYTES;
 }

@@ -2,7 +2,7 @@
  * IMPORT RELEASE ends the hold, during which partitions only accept imported state (spec 37 §4). No step can fail, so a release
  * that has begun ends on all partitions:
  * 1. Partition 1 stops accepting entries. It sends its instances' message subscriptions and business id claims to the partitions
- * that own them, page by page. No message is correlated yet.
+ *    that own them, page by page. No message is correlated yet.
  * 2. PREPARE: the other partitions do the same, and acknowledge after their last page.
  * 3. FINISH: each partition ends its hold. By now, every partition that it may send a command to has its complete state.
  */

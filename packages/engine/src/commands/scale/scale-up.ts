@@ -5,6 +5,7 @@
  * 2. COPY_DEFINITIONS, page by page: the definitions, cluster variables and group names from before the announcement.
  * 3. COPY_START_EVENTS, page by page: the subscriptions of the definitions' start events.
  * 4. FINISH: the new partitions accept requests.
+ *
  * Pages and later changes are sent through the same queue, so they arrive in order. The new partitions therefore end up with the
  * state of partition 1, and deployments need not wait.
  */

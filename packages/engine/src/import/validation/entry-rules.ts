@@ -217,7 +217,7 @@ function ownerOfEntity(
     : undefined;
 }
 
-/** As `ownerOfEntity`, for an entity whose value names its element instance. */
+/** Calls `ownerOfEntity` with the element instance that the entity's own value names. */
 function elementOfEntity(
   hierarchy: Hierarchy,
   subject: string,
