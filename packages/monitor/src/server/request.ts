@@ -74,11 +74,7 @@ export async function getText(path: string): Promise<string> {
  * Sends a POST request and returns the response body. Each `JsonText` in `body` is sent verbatim.
  * @throws Rejection or Unreachable
  */
-export async function post<Body = void>(
-  path: string,
-  body?: unknown,
-  signal?: AbortSignal,
-): Promise<Body> {
+export async function post<Body = void>(path: string, body?: unknown, signal?: AbortSignal): Promise<Body> {
   return (await answered('POST', path, body ?? {}, signal)) as Body;
 }
 
