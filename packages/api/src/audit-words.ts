@@ -9,7 +9,7 @@ export interface AuditWords {
   readonly detail: string;
 }
 
-/** The wording of the actions for the kinds of entries whose operation type says too little. */
+/** The display text of the action, for those kinds of audit entries whose operation type alone would be too vague. */
 const ACTIONS: Readonly<Partial<Record<AuditedKind, string>>> = {
   'Ad-hoc activation': 'Activate elements of',
   'Conditional start': 'Evaluate conditional start events',
@@ -27,8 +27,8 @@ const ACTIONS: Readonly<Partial<Record<AuditedKind, string>>> = {
 
 export function auditWordsOf(entry: AuditLog): AuditWords {
   const { entityType, operationType, entityKey, entityDescription } = entry;
-  // A description may begin with the kind of the entry. It is not parsed for a successful change in a process instance, where it
-  // may be a variable's name that only looks like a kind.
+  // A description may begin with a word that gives the entry's kind. For a successful change in a process instance, that word is
+  // not looked for, because the description may be a variable's name that happens to look like a kind.
   const hasKind = entry.result === 'FAIL' || entry.processInstanceKey === null;
   const description = entityDescription ?? '';
   const { kind, detail } = hasKind

@@ -63,7 +63,10 @@ export function readBpmn(resource: BpmnResource, options: ReadBpmnOptions): Read
   });
 }
 
-/** Reads a file that has been deployed before, at the level that is stored with it, without the rules and without a budget. */
+/**
+ * Reads a BPMN file that has already been deployed, with the semantics level that was stored with it. It applies no validation
+ * rules and no limit on the work.
+ */
 export function readDeployedBpmn(
   resource: BpmnResource,
   semanticsLevel = LATEST_SEMANTICS_LEVEL,

@@ -38,7 +38,10 @@ export class StreamTurns<S extends Stream> {
     return this.#byId.get(streamId);
   }
 
-  /** The stream whose turn it is, or undefined when none may see the jobs of this tenant and process. */
+  /**
+   * Returns the next job stream for this job type, round-robin. Returns undefined if no stream may receive the jobs of this
+   * tenant and process.
+   */
   next(jobType: string, tenantId: string, processId: string): S | undefined {
     const streams = this.#byType.get(jobType) ?? [];
     for (let tried = 0; tried < streams.length; tried += 1) {

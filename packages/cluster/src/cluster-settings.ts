@@ -20,8 +20,8 @@ export interface MemberSettings {
   /** The new secret, to which the cluster switches once all brokers and gateways have it (ADR 163). */
   readonly nextSecret?: string;
   /**
-   * The ID that separates a restored installation's routes from those of its original (ADR 76). It comes from the data or the
-   * contact points, never from a setting.
+   * The ID of the restore from which this installation began. It keeps its NATS servers from connecting to those of the original
+   * (ADR 76). It is read from the data directory or learned from the contact points, and is never configured.
    */
   readonly restoreId?: string | undefined;
   /** The TLS settings for traffic between the cluster's processes. Without them, that traffic is not encrypted. */
@@ -63,7 +63,10 @@ export interface ClusterSettings extends MemberSettings {
   readonly clusterSize: number;
   readonly partitionsCount: number;
   readonly replicationFactor: number;
-  /** Whether the broker brings the data of a single broker, which only a new cluster can import (ADR 163). */
+  /**
+   * Whether this broker has data from its time as a single broker. Only a cluster that is being created can import such data (ADR
+   * 163).
+   */
   readonly bringsData?: boolean;
 }
 

@@ -10,7 +10,8 @@ import { flatName, startsWithAny } from './sources/spelling.js';
 import { isOn } from './values/raw-value.js';
 
 /**
- * The sections that only Camunda 8.6 and later have. Operate's and Tasklist's sections are not listed, because they are older.
+ * The configuration sections that only Camunda 8.6 and later have, and that therefore indicate such a version. The sections of
+ * Operate and Tasklist are not listed, because older versions have them too.
  */
 const NEWER_SECTIONS = [
   ...['api', 'backup.webapps', 'cluster', 'data', 'database', 'identity', 'license', 'mcp']
@@ -19,7 +20,10 @@ const NEWER_SECTIONS = [
   'management.server',
   'server.servlet.context-path',
 ];
-/** This setting does not indicate a newer version, because clients of Camunda's cloud set the same variable. */
+/**
+ * `camunda.cluster.id` is not taken as a sign that the configuration was written for a newer Camunda version, because clients of
+ * Camunda's cloud use the same environment variable.
+ */
 const CLUSTER_ID = flatName('camunda.cluster.id');
 const NEWER_EXPORTER_CLASS = /^io\.camunda\.exporter\./;
 const NEWER_PROFILES = ['consolidated-auth', 'admin'];
@@ -89,8 +93,9 @@ function newerSetting(given: readonly GivenSetting[], profiles: ReadonlySet<stri
 }
 
 /**
- * Whether `server.port` means the management port, as in 8.3, although another setting suggests a newer version. That is assumed
- * if no management port is given, and `server.port` either has the default management port or the REST port is set separately.
+ * Whether `server.port` means the management port, as in Zeebe 8.3, although other settings suggest a newer version. This is
+ * never so if `management.server.port` is given. Otherwise it is so if `server.port` equals the default management port, or if
+ * `grevy.rest.port` is given.
  */
 function isServerPortForManagement(configuration: Configuration): boolean {
   const management = SETTINGS['management.server.port'];

@@ -23,8 +23,8 @@ export interface BatchLimits {
   /** The maximum number of records in a batch. The default is 1,000. */
   readonly records: number;
   /**
-   * A higher record limit for when that many records are already waiting, so that a backlog goes in fewer batches. The default is
-   * `records`.
+   * The maximum number of records in a batch while a backlog is waiting. Set it higher than `records` to export a backlog in
+   * fewer batches. The default is `records`.
    */
   readonly waitingRecords?: number;
   /** The limit on a batch's total JSON size, in bytes; 10 MiB by default. The record that reaches the limit is still included. */
@@ -38,8 +38,8 @@ export interface BatchExporterContext extends ExporterContext {
   /** The clock, timers and randomness. Use them instead of the global ones, so that tests can advance the time. */
   readonly runtime: Runtime;
   /**
-   * The time at which the broker's process started, in epoch milliseconds. Records after this time may still predate the opening
-   * of the exporter.
+   * The time at which the broker's process started, in epoch milliseconds. The exporter may be opened later, so a record can be
+   * newer than this time and still older than the exporter's opening.
    */
   readonly brokerStartedAt?: number;
   /** Sets the limits of a batch. Limits that are omitted keep their defaults. */

@@ -20,7 +20,10 @@ export interface CamundaSources {
   readonly tenant: ClusterVariableSource;
   /** The process instance's properties. They are absent if the expression is evaluated outside a process instance. */
   readonly processInstance?: FeelContext | undefined;
-  /** The placeholder text for each secret that the expression names. It is set only in input mappings (spec 36 §7). */
+  /**
+   * The entries of `camunda.secrets`: a placeholder for each secret that the expression refers to. Only input mappings have them
+   * (spec 36 §7).
+   */
   readonly secrets?: FeelContext | undefined;
 }
 

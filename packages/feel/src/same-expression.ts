@@ -19,8 +19,8 @@ function canonicalTree(text: string): string | undefined {
 }
 
 /**
- * Returns whether a part has a `kind`. This also matches chain steps, which is harmless because `canonical` leaves them
- * unchanged.
+ * Returns whether a part of a syntax tree is a node, judging by its property `kind`. The steps of a chain have that property too,
+ * which is harmless because `canonical` leaves them unchanged.
  */
 function isNode(part: unknown): part is Node {
   return typeof part === 'object' && part !== null && 'kind' in part;
@@ -37,7 +37,8 @@ function canonical(node: Node): object {
     case 'chain':
       return canonicalChain(node);
     case 'arithmetic': {
-      // All operators are applied from the left, so the flat list keeps the meaning whatever their precedence.
+      // `(a + b) * c` is flattened to one list of operations. That keeps the meaning, because such a list is applied from left to
+      // right, without operator precedence.
       const { first, rest } = node;
       return first.kind === 'arithmetic' ? canonical({ ...first, rest: [...first.rest, ...rest] }) : node;
     }
@@ -53,8 +54,8 @@ function canonical(node: Node): object {
 }
 
 /**
- * Flattens nested chains such as `(a.b).c`. Parentheses around a variable are dropped. Those around a range are kept, because as
- * a function's argument a bare range is a value, but a range in parentheses is a test.
+ * Flattens nested chains such as `(a.b).c`, and drops the parentheses around a variable. Parentheses around a range are kept,
+ * because they change its meaning as a function's argument: a bare range is a value, but a range in parentheses is a unary test.
  */
 function canonicalChain(node: ChainNode): object {
   const { base, steps } = node;

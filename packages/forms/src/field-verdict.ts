@@ -16,8 +16,8 @@ export function verdictOn(
   const { binding, field, variable } = instance;
   if (instance.isDisabled) return undefined;
   if (variable instanceof Masked && isUntouched) {
-    // A masked value that the user has not touched stays unchanged. Unless the field has validation rules or expressions, it is
-    // therefore valid, and its conditions need not be evaluated.
+    // The user has not touched this masked value, so it stays unchanged. If the field has no validation rules or expressions
+    // either, nothing can make it invalid, and the checks below are skipped.
     if (!validatesOrComputes(binding)) return undefined;
     if (binding.row !== undefined || (field.type === 'expression' && variable instanceof MaskedPart))
       return { rule: 'masked' };

@@ -19,7 +19,10 @@ export interface ReadOptions {
   readonly isMasked?: (name: string) => boolean;
   /** The value that the placeholder at a JSON Pointer stands for. */
   readonly onPlaceholder?: (pointer: string) => FeelValue;
-  /** Returns the value for a string that contains the placeholder among other text. By default, the string is kept. */
+  /**
+   * Returns the value to use for a string that contains the placeholder of a masked value among other text. By default, the
+   * string itself is used.
+   */
   readonly onHiddenPart?: (pointer: string, text: string) => FeelValue;
   /** Keeps the text of each number, for a value that is only copied and written again. */
   readonly keepsNumberTexts?: boolean;
@@ -52,7 +55,8 @@ export function readValue(json: string, budget: FormBudget, options: ReadOptions
       if (keepsNumberTexts && /\d/.test(text)) return new NumberText(text);
       if (!text.includes('.')) return fromJson(text);
       budget.spend('field');
-      // A form does not distinguish 5.0 from 5. Normalizing through a double is safe, because a text this short loses no digits.
+      // A form does not distinguish 5.0 from 5, so the number is normalized by converting it to a double. This is done only for
+      // up to 16 characters, where no digits can be lost.
       return fromJson(text.length <= 16 ? String(Number(text)) : text);
     }
     const items: FeelValue[] = [];

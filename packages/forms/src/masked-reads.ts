@@ -21,7 +21,10 @@ export function guardedLookup(lookup: Lookup): Lookup {
   };
 }
 
-/** Caches the guarded copies, because every row of a list may read the same long list. */
+/**
+ * Caches the copies of values that throw when a masked part is read. Without the cache, each row of a dynamic list could copy the
+ * same long list again.
+ */
 const GUARDED = new WeakMap<object, FeelValue>();
 
 function guarded(value: FeelValue): FeelValue {

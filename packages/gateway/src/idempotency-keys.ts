@@ -10,8 +10,8 @@ import type { CommandServices } from './command.js';
 import { invalidArgument } from './errors.js';
 
 /**
- * An idempotency key, with a hash that scopes it to its tenant and caller. The partition also scopes it to the process, because
- * the gateway may know only the definition's key.
+ * An idempotency key, with a hash of the key, the tenant and the caller. Keys are also separate per process, but the partition
+ * adds that part, because the gateway may know only the process definition's key and not the process id.
  */
 export interface ScopedKey {
   readonly key: string;
@@ -72,7 +72,8 @@ export function warnOfIgnoredKey({ idempotencyHeader }: Caller, { commands, logg
  */
 export function areKeysAccepted(cluster: ClusterTopology | undefined): boolean {
   const level = cluster?.lowerFeatureLevel ?? Infinity;
-  // The level stays INITIAL until every broker has reported its own, so INITIAL does not indicate an old broker.
+  // The cluster's feature level is INITIAL until every broker has reported its level. INITIAL is therefore accepted, because it
+  // does not mean that a broker is old.
   return level === FEATURE_LEVELS.INITIAL || level >= FEATURE_LEVELS.GREVY_1_6;
 }
 

@@ -14,7 +14,10 @@ export interface LongPollingSettings {
   readonly enabled: boolean;
   /** How long a request without `requestTimeout` waits for jobs, in ms. */
   readonly timeoutMs: number;
-  /** The longest interval between two queries of a partition for unannounced jobs, in ms. */
+  /**
+   * The longest interval, in ms, at which long polling asks a partition whether it has jobs, even without a notification about
+   * new jobs.
+   */
   readonly probeTimeoutMs: number;
   /** This setting has no effect. It is accepted because Zeebe and earlier releases have it. */
   readonly minEmptyResponses: number;
@@ -23,7 +26,10 @@ export interface LongPollingSettings {
 export interface GatewaySettings {
   /** The version that Topology reports. Some clients parse it as a semantic version. */
   readonly gatewayVersion: string;
-  /** Whether DeleteResource lets a definition with running instances drain, as `/v2` does. Zeebe 8.3 rejects it (ADR 119). */
+  /**
+   * Whether the gRPC call DeleteResource accepts a definition that has running instances and lets them finish, as the REST API
+   * does. Zeebe 8.3 rejects such a call (ADR 119).
+   */
   readonly drainsOverGrpc: boolean;
   /** The name of the cluster, which Topology reports. */
   readonly clusterId: string;
@@ -43,7 +49,10 @@ export interface GatewaySettings {
    * sends `"(hidden)"` for one of them, the stored value is kept or the request is rejected, as over REST.
    */
   readonly hiddenNames?: readonly string[] | undefined;
-  /** Whether any variable may be masked. It is for an embedding program that does not supply `hiddenNames`. */
+  /**
+   * Whether every variable is treated as possibly masked if `hiddenNames` is empty. This is for a program that embeds the gateway
+   * and does not supply the names.
+   */
   readonly keepsHiddenValues?: boolean | undefined;
   /** Where the gateway finds the values of `camunda.secrets.NAME`. */
   readonly secrets?: SecretSettings | undefined;

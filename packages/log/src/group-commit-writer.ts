@@ -62,7 +62,7 @@ export class GroupCommitWriter implements LogWriter {
     return this.#enqueue(request.recordCount, request.payload);
   }
 
-  /** Appends a batch without records, which proves that everything before it was durable. */
+  /** Appends a batch without records. Its presence in the log proves that all earlier batches were durable. */
   appendEmptyBatch(): Promise<AppendOutcome> {
     return this.#enqueue(0, NO_BYTES);
   }

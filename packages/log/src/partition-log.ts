@@ -58,7 +58,10 @@ export interface LeaderInfo {
   readonly version: string;
 }
 
-/** The last entry of an epoch whose writer has closed with no append in flight. */
+/**
+ * The position at which the previous leader has stepped down gracefully: its epoch and its last log entry. It had no append in
+ * flight when it closed its writer.
+ */
 export type LeadershipTransfer = Pick<LogCursor, 'epoch' | 'entry'>;
 
 export type Leadership =
@@ -90,8 +93,8 @@ export interface PartitionLog {
    */
   find(position: number | 'start'): Promise<LogCursor>;
   /**
-   * Tries once to become the leader after `at`, and fences the previous leader. Settles within about `timeoutMs`, unless the
-   * initial entry is on the log by then.
+   * Tries once to become the leader by appending an initial entry after `at`, and fences the previous leader. It gives up after
+   * about `timeoutMs`, unless that entry has already reached the log.
    * @param transfer the leadership transfer of a previous leader that has stepped down gracefully, and therefore needs no fencing
    * @throws {LogError} CORRUPT, LOST, CLOSED, DISK_FULL, IO_FAILED
    */
@@ -109,7 +112,10 @@ export interface PartitionLog {
 
 /** The options for following a log. Only a replicated log uses them. */
 export interface FollowOptions {
-  /** Whether the caller knows from elsewhere that it has missed no batch, so that the log need not poll for one. */
+  /**
+   * Returns true if the caller knows from another source that it has not missed a batch. The log then need not poll for missed
+   * batches.
+   */
   readonly isAtEnd?: () => boolean;
   /**
    * A hook with which the caller can pause reading. The reader awaits it whenever it has delivered the newest batch, and an abort
@@ -136,7 +142,10 @@ export interface LogWriter {
   append(request: AppendRequest): Promise<AppendOutcome>;
   /** True if a write begins only after the previous write is durable. In a replicated log, appends overlap instead. */
   readonly isSerial: boolean;
-  /** The monotonic time of the log's last progress, in milliseconds. It is undefined if no append is waiting. */
+  /**
+   * The monotonic time, in milliseconds, since which waiting appends have made no progress. It is undefined if no append is
+   * waiting.
+   */
   readonly stalledSince: number | undefined;
   /** The cursor after the last durable append. Only the writer of a replicated log provides it. */
   readonly confirmed?: LogCursor | undefined;

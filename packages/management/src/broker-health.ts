@@ -24,8 +24,8 @@ export interface ObservedBroker {
 export async function brokerHealth(observed: ObservedBroker): Promise<ComponentHealth> {
   const broker = observed.broker();
   if (broker === undefined) return upOrDown(false);
-  // The health is read before the files of refused records, because an exporter stops being blocked only after it has written
-  // those files.
+  // The order matters. An exporter writes a record to its file of refused records before it stops being blocked. Reading its
+  // status first and the files second therefore shows at least one of the two problems.
   const { isHealthy, stalls = [] } = broker;
   const exporters = exporterProblems(broker);
   const hungPartitions = broker.partitions

@@ -30,7 +30,8 @@ export type PartitionOperation =
   /** Passes the committed records to the replica's exporters at once. A follower otherwise does so only in large batches. */
   | { readonly kind: 'update-replica-exporters' }
   /**
-   * Reports whether the disk has enough space. Without it, clients' commands are rejected, and nothing is processed or written.
+   * Tells the partition whether the disk has enough free space. While it does not, only cancellations and suspensions are
+   * accepted and processed.
    */
   | { readonly kind: 'disk-space'; readonly isEnough: boolean }
   /**

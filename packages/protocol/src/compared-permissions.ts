@@ -20,7 +20,7 @@ import type { ValueType } from './value-types.js';
 interface Compared {
   /** The permissions that the command needs. A caller who has all of them for every resource is not restricted. */
   readonly needed: readonly Permission[];
-  /** Lesser permissions that allow some of the commands. */
+  /** Weaker permissions that are enough for some of these commands, such as claiming a user task. */
   readonly lesser?: readonly Permission[];
 }
 
@@ -38,7 +38,10 @@ const ON_USER_TASKS = {
   ],
 } as const satisfies Compared;
 
-/** Completing a job also compares the permissions on user tasks, because the key may belong to a native user task. */
+/**
+ * The permissions that are relevant for completing a job. They include the permissions on user tasks, because the job key in the
+ * request may be the key of a native user task.
+ */
 const TO_COMPLETE_JOB: Compared = { needed: [UPDATE, ...ON_USER_TASKS.needed], lesser: ON_USER_TASKS.lesser };
 
 const COMPARED_PERMISSIONS: Readonly<Partial<Record<ValueType, Compared>>> = {

@@ -39,8 +39,9 @@ export class TraceIds {
 
   /** Returns the span ID of a single record, for events that can happen several times to the same key. */
   spanIdOfRecord(partitionId: number, position: number): string {
-    // The partition is included, because positions repeat across partitions. The value is subtracted from the seed, whereas
-    // `spanId` adds its key, so that a record and a key with the same number get different IDs.
+    // Positions repeat across partitions, so the partition and the position are combined like a key. That number is subtracted
+    // from the seed, whereas `spanId` adds its key. A record thus never gets the span ID of an entity whose key is the same
+    // number.
     return hex(scramble(scramble(this.#seed - keyToInt64(makeKey(partitionId, position)))));
   }
 

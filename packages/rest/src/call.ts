@@ -55,7 +55,7 @@ export interface CallOrigin extends AccessLifetime {
   readonly signIn: SignIn | undefined;
   /** The log positions that the read model must reach before this request reads it, from the header `Grevy-Position`. */
   readonly asked: Positions;
-  /** The positions that the earlier commands of the same client have reached. */
+  /** The log positions of the commands that the same client has sent in earlier requests. */
   readonly followed: Positions;
   /** The number of the last change notification that the client has received, or undefined if the request names none. */
   readonly heard: number | undefined;
@@ -202,7 +202,10 @@ export class Call implements Caller {
     this.origin.reached.reach(partitionId, position);
   }
 
-  /** Reuses a cached response if it is as new as the client's last change notification. Otherwise `answered` makes a new one. */
+  /**
+   * Returns the cached response to a query, unless it is older than the last change notification that the client has received.
+   * Otherwise it calls `answered` to compute a new response.
+   */
   shared(query: readonly unknown[], answered: (call: Call) => Promise<RestResponse>): Promise<RestResponse> {
     const { heard, asked, signal } = this.origin;
     const { responseCache } = this.services;
@@ -282,8 +285,8 @@ export class Call implements Caller {
   }
 
   /**
-   * Returns the import hold (the pause of a server during an import) that the partition leaders have last reported, or undefined
-   * if there is none.
+   * Returns the reason why the server is on hold, that is, paused for an import or an export, as the partition leaders last
+   * reported it. Returns undefined if it is not on hold.
    */
   async hold(): Promise<PartitionState['hold']> {
     return (await this.#partitionsInTime(false)).find(({ hold }) => hold !== undefined)?.hold;
@@ -302,7 +305,10 @@ export class Call implements Caller {
     return all.filter((partitionId) => key !== undefined && partitionOfKey(key) === partitionId);
   }
 
-  /** Resolves to whether the read model shows what the call itself has done; false when that takes too long. */
+  /**
+   * Waits until the read model shows the commands that this call has sent. Resolves to false if that takes longer than
+   * `timeoutMs`.
+   */
   reachedBy(readModel: ReadModel, timeoutMs: number): Promise<boolean> {
     return this.origin.reached.shownBy(readModel, timeoutMs);
   }

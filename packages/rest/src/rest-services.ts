@@ -31,7 +31,10 @@ export interface ServerState {
   /** The retention of this broker's read model; a standalone gateway has none. */
   readonly retention?: Retention | undefined;
   readonly connectors: ConnectorReportStore;
-  /** Removes the mark of a restored copy, if there is one. */
+  /**
+   * If the installation was restored as a copy, which has no effects outside its data directories, releases it for normal
+   * operation.
+   */
   releaseCopy?(): Promise<void>;
   /** The id of the last purge or change of the cluster; absent, or -1, if there was none. */
   lastCompletedChangeId?(): Promise<number>;
@@ -46,20 +49,23 @@ export interface ServerProblem {
   readonly reason: ServerProblemReason;
   /** Distinguishes problems that have the same reason. It is, for example, the name of a broker or an exporter. */
   readonly subject: string;
-  /** The message quotes neither data nor settings, because alerts store it. */
+  /** The description of the problem. It must not quote user data or settings, because alerts store it. */
   readonly message: string;
 }
 
 export interface BrokerReport {
   readonly nodeId: number;
   readonly disk: ReturnType<ServerState['disk']>;
-  /** The step of the change of the cluster that is in progress, as a sentence. */
+  /** A sentence that describes the current step of the running cluster change. */
   readonly change?: string | undefined;
   /** The problems that only the broker itself can see. */
   readonly problems: readonly ServerProblem[];
   /** The broker's running transfers of history and backups. */
   readonly transfers: readonly TransferProgress[];
-  /** The snapshot transfers of all brokers, from their heartbeats. A starting broker cannot report until it has its state. */
+  /**
+   * The snapshot transfers of all brokers, taken from their heartbeats. They are included here because a starting broker that is
+   * still downloading its state cannot send a report of its own.
+   */
   readonly snapshotTransfers?: readonly { readonly nodeId: number; readonly transfer: TransferProgress }[];
   readonly replicas: readonly {
     readonly partitionId: number;
@@ -97,7 +103,7 @@ export interface RestServices {
   /** Lists the workers of all gateways and tenants. */
   readonly listWorkers: () => Promise<readonly ConnectedWorker[]>;
   readonly documents: DocumentStores;
-  /** Reads the secret that seals sessions unless the settings have their own. */
+  /** Reads the installation's own secret. It encrypts session cookies if the settings give no secret for that. */
   readonly installationSecret: ReadSecret;
   readonly runtime: Runtime;
   readonly server: ServerState;
@@ -105,9 +111,12 @@ export interface RestServices {
   readonly isReadOnly: boolean;
   /** Whether the monitor, the task list and the admin page are served. */
   readonly hasPages: boolean;
-  /** Whether the monitor offers Play. */
+  /**
+   * Whether the monitor offers Play, a development tool that completes jobs, fires timers and publishes messages without a
+   * confirmation.
+   */
   readonly hasPlay: boolean;
-  /** Whether every search of message subscriptions has a start event once, and not once for each partition. */
+  /** Whether a search of message subscriptions lists each start event once, instead of once per partition. */
   readonly listsStartEventsOnce: boolean;
   /** The API version that `GET /topology` reports. Clients use it to decide which features to offer. */
   readonly apiVersion: string;

@@ -10,9 +10,9 @@ const EARLY_MS = 3;
 const MAX_SHORTENING = 0.1;
 
 /**
- * Like `runtime.after`, but aligns periodic timers so that they fire together. The callback sets the timer again, and each period
- * is shortened by up to a tenth until the timer fires at a full second of the wall clock. A period below one second is aligned
- * with its own multiples instead.
+ * Like `runtime.after`, but aligns periodic timers so that they fire together. The callback must set the timer again for the next
+ * period. Each period is shortened by up to a tenth, until the timer fires at a full second of the wall clock.
+ * A timer with a period below one second is aligned to the multiples of its period instead.
  */
 export function afterAligned(
   runtime: Pick<Runtime, 'after' | 'now'>,

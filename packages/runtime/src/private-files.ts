@@ -17,8 +17,8 @@ export function privateDirectoryMode(): number {
 }
 
 /**
- * Restricts the umask, which also protects new files in existing directories. Only a CLI command may call this, because an
- * embedded server does not own its process.
+ * Restricts the process's umask, so that new files are private even in directories that others may read. Only a CLI command may
+ * call this, because an embedded server must not change the umask of its host application.
  */
 export function restrictUmask(): void {
   const inherited = process.umask(deniedBits());

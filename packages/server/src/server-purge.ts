@@ -46,8 +46,8 @@ export class ServerPurge implements ManagedPurge {
   /** Returns the ID of the last completed change or purge for the topology, or -1 if there was none. */
   async lastCompletedChangeId(): Promise<number> {
     const changeId = await this.options.scaling.lastChangeId();
-    // While this server runs a purge, the previous ID is returned. The purge is complete only after the documents and the history
-    // are deleted too.
+    // While this server runs a purge, the previous ID is returned. The partitions may already report the new ID, but the purge is
+    // complete only after the documents and the history are deleted too.
     if (!this.#isRunning) this.#completed(changeId);
     return this.#lastCompletedId;
   }

@@ -123,7 +123,10 @@ export class SimulatedClients {
     });
   }
 
-  /** Describes a wrong response, or a confirmation that the logs do not show yet. Returns undefined if there is none. */
+  /**
+   * Describes a wrong response, or a job completion or instance that was confirmed to a client but is not finished in the logs.
+   * Returns undefined if there is no such fault.
+   */
   lossIn({ ended, completed }: ConfirmedEvents): string | undefined {
     if (this.#wrongJob !== undefined) return `Job ${this.#wrongJob} came without the note of its order.`;
     if (this.#wrongResponse !== undefined) return this.#wrongResponse;
@@ -196,8 +199,8 @@ export class SimulatedClients {
   }
 
   /**
-   * Starts an instance with an idempotency key, retrying until it succeeds. `ConfirmedEvents` detects it if the retries start an
-   * order twice.
+   * Starts a process instance with an idempotency key, and retries until it succeeds. If the retries start a second instance for
+   * the same order, `ConfirmedEvents` detects the duplicate.
    */
   async #createWithKey(
     bpmnProcessId: string,

@@ -83,13 +83,14 @@ export function forgetDataSize(directory: string): void {
 }
 
 /**
- * Returns the recorded size, or undefined if it is unreadable. That is acceptable, because the size only guards against a rare
- * case.
+ * Returns the recorded size of the data file, or undefined if the size file is unreadable. That is not an error, because the size
+ * serves only to detect the rare case of a truncated data file.
  */
 function recordedSize(directory: string): number | undefined {
   try {
     const size = Number(readFileSync(join(directory, SIZE_FILE), 'utf8'));
-    // The data file grows by whole pages. Any other number means that the size file is damaged, and not the checkpoint.
+    // The data file grows by whole pages. A recorded size that is not a multiple of the page size is therefore ignored: it shows
+    // damage to the size file, not to the checkpoint.
     return size > 0 && size % SMALLEST_SYSTEM_PAGE_BYTES === 0 ? size : undefined;
   } catch {
     return undefined;

@@ -1,4 +1,4 @@
-/** The version that a test engine says it has. */
+/** The version number that a test engine reports. */
 import { DEFAULT_SETTINGS } from '@grevy/gateway';
 
 /** The version that the test engine's records and topology report. */

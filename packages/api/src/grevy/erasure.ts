@@ -30,7 +30,10 @@ const preview = {
   kept: object({ sharedMessages: integer, waitingMessages: integer, documents: integer }),
   /** The cases that match the filter but cannot be erased, with one entry per case. */
   skipped: listOf(skippedInstance),
-  /** The instances that restarts link to the erased cases. They have copies of the variables, and are not erased with them. */
+  /**
+   * The instances that are linked to an erased case because one was restarted from the other. They have copies of the case's
+   * variables, but are not erased.
+   */
   linked: listOf(object({ processInstanceKey: key, isRunning: flag })),
 };
 

@@ -73,7 +73,10 @@ const instanceEvent = object({
    * The process version. It is set only for a start and for the target of a migration, and only if the audit log has the version.
    */
   version: nullable(integer),
-  /** The element of the event. The start and the end of an instance name its start event and its end event. */
+  /**
+   * The BPMN element at which the event happened. For the start or the end of an instance, it is the start event or the end
+   * event.
+   */
   element: nullable(object({ id: text, name: text, type: text, item: nullable(integer) })),
   /** The scopes around the event, outermost first. */
   scopes: listOf(eventScope),
@@ -97,8 +100,8 @@ const instanceEvent = object({
   /** The number of the job's failures up to this event. */
   failures: nullable(integer),
   /**
-   * The variables that changed with the event. Input variables, and the copies in a called instance, are listed only with the
-   * option `allSteps`.
+   * The variables that changed with the event. Those set by input mappings, and those copied into a called instance, are listed
+   * only with the option `allSteps`.
    */
   variables: listOf(eventVariable),
   omittedVariables: integer,

@@ -18,13 +18,14 @@ export type StartableProcess = Result<typeof startableProcess>;
 
 export const requestSearch = object(
   {
-    /** A part of the name of the process, of the case or of the key. */
+    /** A text to search for within the process name, the case name and the instance key. */
     search: optional(searchText, ''),
     limit: optional(integer, DEFAULT_REQUESTS),
     /** The `nextCursor` of the page before. */
     after: optional(text),
     /**
-     * Limits the search to these instances. An anonymous caller has no requests of their own, and must therefore list the keys.
+     * Limits the search to these process instances. An anonymous caller must list the keys, because the server cannot tell which
+     * instances that caller has started.
      */
     processInstanceKeys: optional(listOf(key, MAX_REQUEST_KEYS)),
   },

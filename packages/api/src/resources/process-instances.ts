@@ -79,8 +79,8 @@ export function isRunning({ state }: { readonly state: string }): boolean {
 }
 
 /**
- * The filter fields for instances within one definition. The definition's own fields are omitted, because the path already
- * selects it.
+ * The filter fields for the instances of one process definition. The fields about the definition itself are left out, because the
+ * request's URL already selects it.
  */
 const FIELDS_WITHIN_DEFINITION = Object.fromEntries(
   Object.entries(processInstanceResource.filterFields).filter(

@@ -1,4 +1,4 @@
-/** Comparisons of filters for values that are in memory, with the meaning that they have in SQL. */
+/** Evaluates the comparisons of search filters on values in memory, with the same meaning as in SQL. */
 import { PATTERN_STEPS_PER_REPORT } from '../limits.js';
 import type { Comparison, Json } from './query.js';
 
@@ -76,8 +76,8 @@ export function like(pattern: string, countSteps?: CountSteps): (text: string) =
 }
 
 /**
- * The failure function of Knuth, Morris and Pratt: the part at which matching continues after a mismatch at each part. It is -1
- * directly after a `*`, and from a `?` to the next `*`.
+ * Returns the failure function of the Knuth-Morris-Pratt algorithm: for each position in the pattern, the position at which
+ * matching continues after a mismatch. There is none (-1) directly after a `*`, and between a `?` and the next `*`.
  */
 function fallbacksOf(parts: readonly number[]): readonly number[] {
   const fallbacks = [-1];

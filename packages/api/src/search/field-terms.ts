@@ -1,4 +1,4 @@
-/** The kinds of terms that compare their value with one field. */
+/** Defines the kinds of search terms, such as IDs, keys and dates, that filter by a single field. */
 import { containing, dateCondition, integerCondition, keyCondition, textCondition } from './conditions.js';
 import type { TermDefinition } from './terms.js';
 

@@ -1,5 +1,6 @@
 /**
- * The web pages search unindexed rows in growing steps, newest rows first. This file defines the sizes of those steps (ADR 189).
+ * Where no index helps, the web pages search only the newest rows at first, and then more rows in each further step. This file
+ * defines the sizes of those steps (ADR 189).
  */
 
 /**

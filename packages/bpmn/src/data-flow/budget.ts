@@ -1,4 +1,7 @@
-/** Limits the work of an analysis. A form or a decision is read once for each element that uses it, which could take quadratic time. */
+/**
+ * Limits the work of a data flow analysis. Without a limit it could take quadratic time, because a form or a decision is analysed
+ * again for each element that uses it.
+ */
 import { DATA_FLOW_LIMITS } from '../limits.js';
 import { union, UNKNOWN, type Shape } from './shape.js';
 
@@ -20,8 +23,8 @@ export class Budget {
   }
 
   /**
-   * Runs one level of a recursive inference, or returns an unknown shape at the limit. The depth needs a limit, because variables
-   * that are computed from each other nest as deeply as the model is long.
+   * Runs one level of a recursive type inference, or returns an unknown shape if the recursion is too deep. A limit is needed
+   * because each variable that is computed from another one adds a level, so a long model could overflow the stack.
    */
   nested(infer: () => Shape): Shape {
     if (!this.spend(1) || this.#depth >= DATA_FLOW_LIMITS.maxInferenceDepth) return UNKNOWN;

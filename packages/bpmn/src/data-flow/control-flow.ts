@@ -5,8 +5,8 @@ import type { Budget } from './budget.js';
 import { drawnScopeOf } from './reachability.js';
 
 /**
- * The stages that an element goes through, in order. The input collection is read at `loop`, and the input element is written at
- * `item`. Each execution listener is a stage too.
+ * The stages that an element goes through, in order. A multi-instance activity reads its input collection in the stage `loop`,
+ * and writes its input element in the stage `item`. Each execution listener is a stage too.
  */
 export type Stage =
   'entry' | 'loop' | 'item' | 'input' | 'active' | 'result' | 'output' | 'exit' | JobDefinition;
@@ -109,7 +109,8 @@ export class ControlFlow {
     if (!('startEvents' in inner)) chain('active', 'result');
     chain('result', 'output', ...end, 'exit');
     if (inner === node) return;
-    // These edges exist because a multi-instance activity may have no instances, and one instance may see the writes of another.
+    // The first edge skips the multi-instance activity, which may have no inner instances. The second edge leads back to its
+    // start, because one inner instance may see the variables that another has written.
     chain('loop', 'exit');
     chain(end.at(-1) ?? 'output', 'item');
   }

@@ -19,8 +19,8 @@ import {
 } from './shape.js';
 
 /**
- * The column types that are trusted. `string` is not among them, because modelers give it to each new column by default and
- * nothing checks it.
+ * The declared types of DMN columns that the analysis relies on. `string` is left out, because modeling tools give it to each new
+ * column by default, and nothing checks that the values are strings.
  */
 const DECLARED_TYPES: ReadonlyMap<string | undefined, Shape> = new Map([
   ['boolean', BOOLEAN],
@@ -163,8 +163,7 @@ export class DecisionVariables implements Field {
       const input = this.#at(expression, onRead).expression(textIn(expression), scope);
       for (const cell of cells) this.#at(cell, onRead).unaryTests(textIn(cell), input, scope);
     }
-    // If an output cell can be null, that is not reported as a mistake, because the rule may never match the inputs that make it
-    // null.
+    // An output cell that can be null is not reported as a mistake. It may be null only for inputs that its rule never matches.
     const infer = (cell: XmlElement): Shape =>
       withUnprovenNull(this.#at(cell, onRead).expression(textIn(cell), scope).shape);
     const rules = childrenOf(table, 'rule');

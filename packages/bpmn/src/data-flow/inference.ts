@@ -69,9 +69,10 @@ export class Inference {
   #assumed: Assumptions = { nonNull: [], tested: [], expectsNull: false, handlesNull: false };
 
   /**
-   * Creates the inference for the expressions of one place in a model.
-   * @param source the kind of model that contains the expressions. Among other things, it decides whether a string literal is the
-   * only possible value. In a process without a contract it is not, because a worker may overwrite the variable.
+   * Creates the type inference for the expressions at one place in a model.
+   * @param source the kind of model that contains the expressions. It decides, for example, whether a variable that is set to
+   * `"a"` is assumed to keep that value. In a process without a contract it is not, because any worker may overwrite the
+   * variable.
    */
   constructor(
     private readonly budget: Budget,
@@ -315,8 +316,8 @@ export class Inference {
       isOpen ||= each.isOpen === true;
     }
     const { nonNull, tested, expectsNull, handlesNull } = this.#assumed;
-    // A read is guarded if its condition tests a variable that also decided whether the value was written, as in `if express then
-    // fee else 0`.
+    // In `if express then fee else 0`, reading `fee` counts as safe if `express` also decided whether `fee` was written. This
+    // applies to any variable that was tested both before the write and before the read.
     const isChosen = value?.chosenBy.some((each) => tested.includes(each)) === true;
     const isGuarded = expectsNull || isChosen || nonNull.some(([first]) => first === name);
     this.readNames.push(name);
@@ -426,8 +427,8 @@ function resultOfArithmetic(operands: readonly Operand[], operators: readonly st
       : { ...TEMPORAL, times: operands[0]?.shape.times };
   if (operators.every((operator) => operator === '+'))
     return kinds.includes('string') ? STRING : kinds.includes('number') ? NUMBER : UNKNOWN;
-  // The result is a number unless an operand is a duration. A variable is JSON and so never a duration, but the result of an
-  // unknown function may be one.
+  // The result is a number unless an operand is a duration. A variable holds JSON and so is never a duration. Any other operand,
+  // such as the result of an unknown function, must be known to be a number.
   return operands.every(({ name }, index) => name !== undefined || kinds[index] === 'number')
     ? NUMBER
     : UNKNOWN;

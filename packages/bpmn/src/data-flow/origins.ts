@@ -10,8 +10,10 @@ import { isUnknown, NULL, UNKNOWN, type Shape } from './shape.js';
 import type { Write } from './variable.js';
 
 /**
- * A fact that is true on every path from an origin. `optional` means that a writer was free to omit the variable, `unsubmitted`
- * that a form was submitted without its optional field, and `uncertain` that possibly no instance takes the path.
+ * A fact that is true on every path from an origin of a variable's value to the current point.
+ * - `optional`: the writer was free to omit the variable.
+ * - `unsubmitted`: a form was submitted without this optional field.
+ * - `uncertain`: it may be that no instance takes the path.
  */
 export type Fact = Guard | 'optional' | 'unsubmitted' | 'uncertain';
 
@@ -34,13 +36,17 @@ export function costOf(origins: Origins): number {
   return steps;
 }
 
-/** Merges the origins of alternative paths, of which an instance takes one. */
+/**
+ * Merges the origins of a variable's value (the writes that it may come from) where alternative paths meet, of which an instance
+ * takes only one.
+ */
 export function either(alternatives: readonly Origins[]): Origins {
   if (alternatives.length === 1 && alternatives[0] !== undefined) return alternatives[0];
   const merged = new Map<Origin, readonly Fact[]>();
   for (const [origin, facts] of alternatives.flatMap((origins) => [...origins])) {
     const known = merged.get(origin) ?? facts;
-    // If an origin is certain on one path and uncertain on the other, the facts of the certain path are kept.
+    // If the value certainly arrives from this origin on one path, it does not matter that the origin is uncertain on another
+    // path. The facts of the certain path are kept.
     if (isDoubtful(known) !== isDoubtful(facts)) merged.set(origin, isDoubtful(known) ? facts : known);
     else merged.set(origin, commonFacts(known, facts));
   }
@@ -58,8 +64,8 @@ export function commonFacts(one: readonly Fact[], other: readonly Fact[]): reado
 }
 
 /**
- * Merges the origins of parallel branches. If only one branch writes the variable, the other branches' values may have been
- * overwritten.
+ * Merges the origins of a variable's value where parallel branches join. If one branch always writes the variable, it may
+ * overwrite the values from the other branches, so their origins are marked as uncertain.
  */
 export function together(branches: readonly Origins[], areAllTaken: boolean): Origins {
   if (branches.some(({ size }) => size === 0)) return new Map();
@@ -74,7 +80,10 @@ export function together(branches: readonly Origins[], areAllTaken: boolean): Or
   return joined;
 }
 
-/** Replaces the `unwritten` origin with the origins at an earlier point or in an outer scope. */
+/**
+ * Where the variable may not have been written (`unwritten`), substitutes the origins that its value has at an earlier point or
+ * in an outer scope.
+ */
 export function orEarlier(origins: Origins, earlier: () => Origins): Origins {
   const facts = origins.get('unwritten');
   if (facts === undefined) return origins;
@@ -105,11 +114,13 @@ export function valueFrom(name: string, origins: Origins, budget: Budget, trusts
     if (origin === 'undeclared') return [];
     const guards = guardsIn(facts);
     const chosenBy = guards.flatMap((guard) => (shared.has(guard) ? [] : guard.names));
-    // A later gateway that tests the same variable may prevent this origin from reaching the read.
+    // Conditions on some variables have led to this origin. If a later gateway tests one of these variables too, it may exclude
+    // this origin, so the origin is not certain.
     const isCertain = !isDoubtful(facts) && !chosenBy.some((each) => tested.has(each));
     const written = origin === 'unwritten' ? NULL : (origin.infer?.() ?? UNKNOWN);
     const isTypedByForm = trustsForms && origin === 'unwritten' && facts.includes('unsubmitted');
-    // If the variable also has an undeclared writer, that writer is assumed to write the same type as the known writers.
+    // A writer that may send any variable (`undeclared`) could have supplied the missing value. The value is then assumed to have
+    // the type that the known writers give it.
     const isSupplied = origins.has('undeclared') && isUnknown(written) && !isTypedByForm;
     const shape = narrowed(
       name,
@@ -148,8 +159,8 @@ export function valueFrom(name: string, origins: Origins, budget: Budget, trusts
 }
 
 /**
- * Makes a variable's shape nullable or not, depending on whether its origins can leave it null. The rest of the shape stays
- * unchanged, because without a contract a worker may write any value of that shape.
+ * Returns the variable's shape with or without null, depending on whether the writes that reach this point can leave it null. The
+ * rest of the shape is not narrowed to these writes, because without a contract a worker may write any value of that shape.
  */
 export function withNullFrom(name: string, shape: Shape, origins: Origins, budget: Budget): Shape {
   const [first = [], ...others] = origins.values();

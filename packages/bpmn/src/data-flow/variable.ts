@@ -34,8 +34,8 @@ export class Variable implements Field {
     }
     this.#isInferring = true;
     const shape = this.budget.union(this.writes.flatMap(({ infer }) => infer?.() ?? []));
-    // If the only write reads the variable itself, as in `amount` = `number(amount)`, the initial value comes from elsewhere and
-    // is unknown.
+    // If the variable's only write reads the variable itself, as when `amount` is set to `number(amount)`, it must have an
+    // earlier value from outside the model. That value is unknown.
     return (this.#shape =
       this.#dependsOnItself && this.writes.length === 1 ? orElse(shape, 'unknown') : shape);
   }
@@ -62,7 +62,10 @@ export class VariableScope implements Scope {
     return variable;
   }
 
-  /** The scope that a propagated value reaches: the nearest with this name, or else that of the process (spec 10 §5.3). */
+  /**
+   * Returns the scope into which a propagated variable is written: the nearest scope that has a variable with this name, or else
+   * the process scope (spec 10 §5.3).
+   */
   nearest(name: string): VariableScope {
     this.budget.spend(1 / 8);
     return this.fields.has(name) ? this : (this.parent?.nearest(name) ?? this);

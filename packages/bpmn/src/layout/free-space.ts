@@ -20,8 +20,8 @@ export function claimSpace(plane: Plane, container: Shape | undefined, wanted: B
     y: fits(wanted) ? wanted.y : Math.max(wanted.y, container.box.y + PADDING.y),
   };
   const [below, above] = freeBoxes(start ?? wanted, obstaclesIn(plane, container));
-  // Branches are read from the top down, so a new box goes below. It goes above only in an existing diagram, and only if that is
-  // much nearer.
+  // People read branches from top to bottom, so a new shape goes below the obstacles. It goes above them only in an existing
+  // diagram, and only if there is no space below or the space above is much nearer.
   const isAboveBetter = !fits(below) || 1.5 * (wanted.y - above.y) < below.y - wanted.y;
   const box = plane.stored.size > 0 && fits(above) && isAboveBetter ? above : below;
   if (container === undefined) return box;
@@ -47,8 +47,8 @@ function freeBoxes(wanted: Box, obstacles: readonly Box[]): readonly [below: Box
 }
 
 /**
- * Returns the obstacles in a container. Shapes outside it do not count, because they move when it grows. Lines that leave it do
- * not count either.
+ * Returns the boxes that a new shape in a container must not overlap. Shapes outside the container are left out, because they are
+ * moved away when it grows. Lines and labels count only if they lie completely inside it.
  */
 function obstaclesIn(plane: Plane, container: Shape | undefined): readonly Box[] {
   const isAround = ({ element, box }: Shape) =>

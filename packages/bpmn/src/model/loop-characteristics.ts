@@ -7,7 +7,10 @@ export interface LoopCharacteristics {
   readonly inputCollection: Expression;
   /** Whether the collection is read once and stored, instead of anew for each inner instance (spec 30 §14). */
   readonly readsInputOnce: boolean;
-  /** Whether called processes are kept from overwriting the output collection with their copy of it. */
+  /**
+   * Whether the output collection is protected when a called process returns its variables. Otherwise that process's outdated
+   * copy of the collection could overwrite it.
+   */
   readonly protectsOutput: boolean;
   /** Variable that holds the item of an inner instance. */
   readonly inputElement: string | undefined;

@@ -44,8 +44,8 @@ export class CommandScheduler {
   #restsUntilMs: number | undefined;
 
   /**
-   * Takes over the unprocessed commands of the previous leader. Their chains are unknown, so all follow-up commands among them
-   * count as one chain.
+   * Takes over the unprocessed commands of the previous leader. It is unknown which client command each follow-up command stems
+   * from, so they all count as one chain of commands.
    */
   constructor(
     private readonly engine: Engine,
@@ -104,8 +104,8 @@ export class CommandScheduler {
 
   push(command: LoggedCommand): void {
     const { last } = this.#queue;
-    // The order is checked only for commands that this leader has written. The positions of replayed commands come from the log's
-    // files.
+    // The order is asserted only after a command that this leader has written. A replayed command has its position from the log's
+    // files, so a wrong order there would not be a programming error.
     if (last?.loggedMs !== undefined)
       invariant(command.record.position > last.record.position, 'Commands must be queued in log order');
     this.#queue.push(command);
@@ -134,8 +134,9 @@ export class CommandScheduler {
   /** Accounts for the cost of the command that `next` has returned. @param turnMs the time since the turn began */
   processed(chain: Chain, steps: number, turnMs: number, monotonicMs: number): void {
     this.#leadSteps = this.#isPostponedRunning ? steps * STEPS_PER_POSTPONED_STEP : this.#leadSteps - steps;
-    // After a large chain of commands has used up a whole turn, postponed commands pause briefly. A client's request needs
-    // several rounds of the event loop, and would otherwise wait for a whole turn in each round.
+    // If a large chain of commands has used up the time of a processing turn, postponed commands pause briefly. This keeps
+    // clients responsive: a request needs several rounds of the event loop, and each round would otherwise be delayed by a full
+    // turn.
     if (chain.isLarge && turnMs > TURN_MS)
       this.#restsUntilMs = monotonicMs + Math.min(turnMs * POSTPONED_REST_SHARE, MAX_POSTPONED_REST_MS);
   }

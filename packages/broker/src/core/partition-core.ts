@@ -1,12 +1,13 @@
 /**
- * The processing loop of a partition's leader, without I/O, clock or promises. The caller passes in commands and the time, appends
- * the resulting batches to a log, and reports how far that log is durable (docs/ARCHITECTURE.md, step by step).
- *
+ * The processing loop of a partition's leader, without I/O, clock or promises. The caller passes in commands and the time,
+ * appends the resulting batches to a log, and reports how far that log is durable (docs/ARCHITECTURE.md, step by step). A turn is
+ * one run of the loop, which processes some commands and gives one batch.
  * Invariants:
- *  1. Commands are processed one turn at a time, in log order unless they are postponed (command-scheduler.ts).
- *  2. The responses and other side effects of a turn are released in log order, and only when its batch is durable.
- *  3. While processing is paused, commands are written to the log only. Without disk space, turns run only for a remedy.
- *  4. The same calls with the same times give the same batches, byte by byte.
+ * 1. Commands are processed one turn at a time, in log order unless they are postponed (command-scheduler.ts).
+ * 2. The responses and other side effects of a turn are released in log order, and only when its batch is durable.
+ * 3. While processing is paused, commands are only written to the log. Without disk space, turns run only to cancel or suspend
+ * instances.
+ * 4. The same calls with the same times give the same batches, byte by byte.
  */
 import {
   currentPartitionCount,
@@ -142,7 +143,8 @@ export class PartitionCore {
       send: (command) => this.#repeated.push({ kind: 'send-command', command }),
       barrier: () => {
         const isSettled = this.#exchange.barrier();
-        // A command that a partition sends to itself is written to its log at once.
+        // Commands that this partition sends to itself go straight into its log. They have therefore all been processed once no
+        // logged command is queued.
         return (partitionId) =>
           partitionId === this.partitionId ? this.#logged.queued.length === 0 : isSettled(partitionId);
       },
@@ -219,9 +221,10 @@ export class PartitionCore {
   }
 
   /**
-   * Responds to a query, or rejects a request during an import or export hold. Returns undefined for any other request, which the
-   * caller must pass to `offer`. No record is written, so this also works while processing is paused. The caller must not send
-   * the response before all earlier turns are durable.
+   * Responds to a query, or rejects a request while an import or export has put the partition on hold. Returns undefined for any
+   * other request, which the caller must pass to `offer`.
+   * It writes no record, so it works while processing is paused. The response may reflect records that are not durable yet, so
+   * the caller must send it only after all earlier turns are committed.
    */
   query<V extends ValueType>(request: CommandRequest<V>, nowMs: number): EngineResponse | undefined {
     if (this.#phase !== 'LEADING') return undefined;
@@ -296,7 +299,8 @@ export class PartitionCore {
     if (this.#phase !== 'LEADING') return undefined;
     if (!this.#hasDiskSpace)
       return this.#runsRemedy && !this.#isPaused ? this.#logged.restMs(at.monotonicMs) : undefined;
-    // A paused partition still sends its pending commands to other partitions, so only its own work is left out here.
+    // A paused partition runs no scheduled checks and no postponed commands. It still sends commands to other partitions, so the
+    // time for that is considered below.
     const ownRestMs = this.#isPaused
       ? Infinity
       : Math.min(this.#checks.restMs(at) ?? Infinity, this.#logged.restMs(at.monotonicMs));
@@ -305,10 +309,11 @@ export class PartitionCore {
   }
 
   /**
-   * Runs one turn. The caller appends the batches in the order of their turns. A batch without records is not appended, but
-   * `committed` releases its side effects like those of any other.
-   * @param elapsedMs returns the time since the turn began, which limits the turn's length
-   * @param extended the last turn, if it has not been appended. This turn continues its batch, and the result covers both.
+   * Runs one turn, which processes commands for a limited time and returns their records as a batch. The caller must append the
+   * batches in order. An empty batch is not appended, but `committed` still releases its side effects.
+   * @param elapsedMs returns the time since the turn began
+   * @param extended the previous turn, if its batch has not been appended yet. This turn adds to that batch, and the result
+   * covers both turns.
    * @throws if the state cannot be read or an invariant is broken; the core must not be used afterwards
    */
   turn(at: Moment, elapsedMs: () => number, count?: CountEvent, extended?: TurnResult): TurnResult {
@@ -360,8 +365,8 @@ export class PartitionCore {
   }
 
   /**
-   * Records a period in which commands have queued; see `CommandLimiter.queued`. The caller of `turn` reports it, because the
-   * core cannot tell time in the queue from time spent waiting for the log.
+   * Tells the back-pressure limiter about a period in which commands were waiting to be processed (see `CommandLimiter.queued`).
+   * The caller of `turn` measures that period, because the core cannot tell it from time spent waiting for the log.
    */
   queued(fromMs: number, untilMs: number): void {
     this.#limiter.queued(fromMs, untilMs);
@@ -388,7 +393,8 @@ export class PartitionCore {
 
   /**
    * Ends the core, and discards the side effects of all uncommitted turns.
-   * @param lastPosition of the last record that may be on the log; for a fenced leader, of the last durable record
+   * @param lastPosition the position of the last record that may have reached the log; for a fenced leader, the position of the
+   * last durable record
    * @returns a function that gives the outcome of an unanswered request
    */
   end(lastPosition: number): (requestId: RequestId) => CommandFailure {

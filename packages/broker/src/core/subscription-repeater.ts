@@ -1,8 +1,8 @@
 /**
- * Resends the commands of message subscriptions that the other partition has not answered (spec 12 §12.6). The outbox loses
- * nothing (ADR 106), so this matters only for commands that were sent without it, or whose processing has failed. Send times are
- * not stored: a command counts as sent when a check first finds it unanswered. Checks therefore run about three times as often as
- * commands are resent.
+ * Resends message subscription commands that another partition has not answered (spec 12 §12.6). This is needed only if a command
+ * bypassed the reliable outbox (ADR 106), or if its processing has failed.
+ * Send times are not stored, so a command counts as sent when a periodic check first finds it unanswered. To keep that estimate
+ * close, checks run about three times per resend interval.
  */
 import {
   pendingSubscriptions,
@@ -37,7 +37,10 @@ export class SubscriptionRepeater {
   readonly #repeats: Period;
   /** The send time of each command that the last pass has seen, by the command's ID. */
   #sentAt: ReadonlyMap<string, Moment> = new Map();
-  /** The delivery barrier that covers the commands that the last pass has seen. */
+  /**
+   * Tells whether another partition has processed all commands that were sent to it up to the last pass over the subscriptions,
+   * and whether its responses have been processed here.
+   */
   #barrier: DeliveryBarrier;
   #pass: Pass | undefined;
   /** Whether new unanswered commands may have appeared since the last check. */
@@ -110,8 +113,8 @@ export class SubscriptionRepeater {
 }
 
 /**
- * The ID includes the intent and the message, because a subscription may have been answered since the last check and now wait for
- * another response.
+ * Returns an ID for the command that a subscription has sent and that is still unanswered. The subscription's key alone is not
+ * enough, because between two checks the subscription may get its response and send another command.
  */
 function idOf({ subscriptionKey, command: { intent, value } }: PendingSubscription): string {
   return `${subscriptionKey} ${intent} ${'messageKey' in value ? value.messageKey : ''}`;

@@ -1,8 +1,11 @@
-/** Checks the free space before Grevy writes a copy, so that its own copies never take a broker below its thresholds. */
+/**
+ * Checks the free disk space before Grevy writes a large copy of data, such as a snapshot. The copy must not use up the space
+ * that the broker needs for processing.
+ */
 import { freeBytesOf } from './disk-watermarks.js';
 
 export interface SpaceRequest {
-  /** An existing directory on the disk that gets the copy. */
+  /** An existing directory on the disk whose free space is checked. */
   readonly directory: string;
   readonly bytes: number;
   /** The space that has to stay free: `DiskWatermarks.processingBytes`, or 0 if the disk is not monitored. */

@@ -84,12 +84,13 @@ export class ExporterLoop {
   readonly #options: ExporterLoopOptions;
   readonly #selection: RecordSelection;
   /**
-   * Rebuilds the full values of lists. Undefined if the exporter takes no variables, or takes them as they are stored in the log.
+   * Rebuilds whole list variables from the log's updates of single items. It is undefined if the exporter accepts no variable
+   * records, or accepts them as they are stored in the log.
    */
   readonly #lists: WholeLists | undefined;
   /**
-   * Rebuilds the full variables of jobs. Undefined for the read model, and for an exporter that takes neither job activations nor
-   * job commands.
+   * Rebuilds the full variables in job records. It is undefined if the loop feeds the read model, or an exporter that accepts
+   * neither job activations nor job commands.
    */
   readonly #jobs: WholeJobs | undefined;
   #opening: Promise<ExportedPosition | undefined> | undefined;
@@ -170,7 +171,8 @@ export class ExporterLoop {
       refusedRecords: this.#refusedRecords,
       unresolvedRecords: progress.unresolvedRecords,
       failure: this.#failure,
-      // This uses the stored flag, because the log may be compacted only after the disabling of the exporter is durable.
+      // The flag is taken from the stored progress, not from memory. It allows compacting records that the exporter has not
+      // exported, which is safe only once the disabling of the exporter is durable.
       isGivenUp: progress.stored.isGivenUp === true,
     };
   }
@@ -184,7 +186,8 @@ export class ExporterLoop {
     if (!delivery.mayMove) this.#reader = await this.#openReader();
     if (!mustOpenAtStart) return;
     this.#opening = this.#asExporter(() => this.#open());
-    // If the exporter opens late, the loop awaits it and handles its failure.
+    // This only prevents an unhandled rejection. If opening fails after the timeout below, the export loop handles the error when
+    // it awaits `#opening`.
     this.#opening.catch(() => undefined);
     await Promise.race([this.#opening, sleep(context.runtime, context.timing.slowExportMs, stop.signal)]);
   }
@@ -316,8 +319,8 @@ export class ExporterLoop {
     try {
       const target = await (this.#opening ?? this.#openUntilItWorks());
       if (this.#options.stop.signal.aborted) return;
-      // The reader is opened before the target's position is stored. If the log no longer has the record after that position,
-      // opening fails and the stored position stays unchanged.
+      // The reader is opened before the position that the exporter has found in its target system is stored. If the log no longer
+      // has the record after that position, opening fails, and the stored position stays unchanged.
       this.#reader ??= await this.#openReader(target);
       if (target !== undefined) {
         this.#lists?.moved(this.progress.effective.position, target.position);
@@ -326,7 +329,8 @@ export class ExporterLoop {
       }
       await this.#exportUntilStopped();
     } catch (error) {
-      // A replica that stops without a quorum closes its log first. The exporter resumes at the next start.
+      // A closed log is not a failure of the exporter: a replica that stops without a quorum closes its log before its exporters.
+      // Exporting resumes at the next start.
       if (error instanceof LogError && error.code === 'CLOSED') this.#end();
       else this.fail(error);
     }
@@ -401,7 +405,8 @@ export class ExporterLoop {
     const wanted = records.filter(
       (exported) => (!exported.isLeftOut || view.readsWholeLog) && this.#selection.has(exported),
     );
-    // An exporter may buffer records. Detaching keeps a few buffered records from retaining many whole batches in memory.
+    // A record keeps its whole batch in memory, and an exporter may buffer records. If the exporter wants only a few records of
+    // this batch, they are therefore detached from the batch.
     const isSparse = wanted.length < records.length * SPARSE_SHARE;
     if (!(await this.#mayGoOn())) return;
     let next = 0;

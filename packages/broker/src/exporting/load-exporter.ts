@@ -90,7 +90,8 @@ export async function configureExporter(
 
 function instance(id: string, factory: NewableFunction | CallableFunction): unknown {
   try {
-    // A class cannot be called and an arrow function has no prototype, so the prototype tells them apart.
+    // The module may export a class, which needs `new`, or a factory function. A class is recognized by an export method on its
+    // prototype.
     return isObject(factory.prototype) && has(factory.prototype, ['export', 'exportBatch'], 'some')
       ? Reflect.construct(factory, [])
       : Reflect.apply(factory, undefined, []);

@@ -5,7 +5,8 @@ import { RECORD_TYPES, VALUE_TYPE_NAMES, type RecordType, type ValueType } from 
 export type SelectableRecord = Pick<ExportedRecord, 'position' | 'recordType' | 'valueType'>;
 
 export class RecordSelection {
-  // Filters are pure functions, so they are evaluated once for each type and not for each record.
+  // The record types and value types that the filters accept. They are computed once, because a filter always gives the same
+  // result for the same type.
   readonly #types: ReadonlySet<RecordType>;
   readonly #values: ReadonlySet<ValueType>;
   readonly #skippedPositions: ReadonlySet<number>;

@@ -53,7 +53,8 @@ export class SerialExecutor {
       this.#end();
       return undefined;
     }
-    // `Promise.resolve` also accepts other thenables, such as the promises of a library.
+    // The task may have returned any thenable, such as the promise of a library, so `Promise.resolve` converts it to a native
+    // promise.
     return Promise.resolve(running)
       .finally(() => this.#end())
       .then(() => undefined);

@@ -1,7 +1,8 @@
 /**
- * Gives one exporter the whole values of lists that the log has item by item (ADR 244). Each item update refers to a base, which
- * is an earlier record with the whole list. The lists in memory are only a cache: a missing list is rebuilt from the log,
- * starting at its base. The log therefore keeps every base that the records after the exporter's stored position may refer to.
+ * Rebuilds whole list variables for one exporter, where the log has only updates of single items (ADR 244). Each item update
+ * refers to a base, an earlier record with the whole list.
+ * The lists in memory are only a cache, and a missing list is rebuilt from the log, starting at its base. The log must therefore
+ * keep every base that a record not yet exported may refer to.
  */
 import { ExportedRecord } from '@grevy/exporter-api';
 import { decodeRecords, LogError } from '@grevy/log';
@@ -31,7 +32,10 @@ interface OpenList {
 export class WholeLists {
   readonly #options: RebuildOptions;
   readonly #lists = new UpdatedLists();
-  /** The open lists, by the key of their scope. A scope has at most one output collection. */
+  /**
+   * The lists that are still being updated item by item, by the key of their scope. Such a list is the output collection of a
+   * multi-instance body, so a scope has at most one.
+   */
   readonly #open = new Map<Key, OpenList>();
   #spans: BaseSpan[] = [];
   /** The position of the newest whole-list record that was needed to rebuild a list, but had been compacted away. */
@@ -42,16 +46,17 @@ export class WholeLists {
   }
 
   /**
-   * After a restart, keeps the log from the oldest whole-list record that later item updates may refer to. Its position was
-   * stored with the exporter's position.
+   * Restores, after a restart, the position from which the log must be kept. That is the oldest record with a whole list that
+   * later updates of single items may refer to.
    */
   restore({ basePosition }: StoredPosition): void {
     if (basePosition !== undefined) this.#keep(basePosition);
   }
 
   /**
-   * Resumes from a position that the exporter's target has reported. Later item updates may refer to an earlier record with the
-   * whole list (their base). Which records those are is unknown, so the log is kept from the earliest possible base.
+   * Continues at the position `to`, which the exporter has found in its target system. Later updates of single list items may
+   * refer to a skipped record with the whole list. It is unknown to which one, so the log is kept from the earliest position that
+   * is possible.
    */
   moved(from: number, to: number): void {
     for (const scopeKey of this.#open.keys()) this.#close(scopeKey, Infinity);
@@ -81,8 +86,9 @@ export class WholeLists {
       if (intent === 'ELEMENT_COMPLETED' || intent === 'ELEMENT_TERMINATED') this.#close(key, position);
     }
     if (exported.valueType === 'COMPACTION_POINT' && exported.record.intent === 'MARKED') {
-      // After a compaction point, no list update refers to an earlier record, so the log need not be kept for those records. This
-      // is also the only way to end a span that was restored after a restart, because it belongs to no known list.
+      // After a compaction point, no list update refers to an earlier record, so the spans of the log that are kept for such
+      // records end here. A span that was restored after a restart belongs to no known list, so this is the only way in which it
+      // ends.
       for (const span of this.#spans) {
         if (span.basePosition < exported.position)
           span.endPosition = Math.min(span.endPosition, exported.position);
@@ -100,8 +106,8 @@ export class WholeLists {
   }
 
   /**
-   * Returns an UPDATED record with the whole list, for the item update that was observed last. Returns undefined if the log no
-   * longer has the earlier record of the list on which the update builds.
+   * Returns a variable UPDATED record with the whole list, in place of the last observed record that updates a single list item.
+   * Returns undefined if the log no longer has the earlier record with the whole list.
    */
   async wholeRecordOf(
     update: ListUpdate,

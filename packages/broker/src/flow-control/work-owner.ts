@@ -1,6 +1,6 @@
 /**
- * Finds the process that a command for new work, or a batch of records, belongs to. Only a deployed process counts, so that
- * clients cannot create owners by sending made-up process ids.
+ * Finds the process that owns a command for new work or a batch of records, for flow control. Only a deployed process can be an
+ * owner. Otherwise clients could create any number of owners by sending made-up process ids.
  */
 import type { DueCommand, EngineState } from '@grevy/engine';
 import type { AnyRecord } from '@grevy/protocol';
@@ -41,8 +41,8 @@ export function ownerOfBatch(
   for (const { recordType, valueType, value } of records) {
     if (valueType !== 'PROCESS_INSTANCE' || recordType !== 'EVENT') continue;
     if (value.parentProcessInstanceKey <= 0) return value;
-    // If the root instance has ended in this batch, it is no longer in the state, but the loop finds its records later in the
-    // batch.
+    // A root instance that has ended in this batch is no longer in the state. In that case this `for` loop goes on, and reaches
+    // the root instance's own records later in the batch.
     const root = state.elementInstances.get(state.rootOf(value.parentProcessInstanceKey));
     if (root !== undefined) return root.value;
   }

@@ -1,6 +1,6 @@
 /**
- * Remembers the conditions that apply to all partitions of a broker, pauses and a full disk, so that a partition that opens later
- * gets them too.
+ * Remembers whether processing or exporting is paused and whether the disk is full. These apply to all partitions of a broker, so
+ * a partition that opens later must be told too.
  */
 import type { PartitionOperation } from '@grevy/management';
 import { readPauseFile } from '../exporting/pause-file.js';
@@ -26,7 +26,10 @@ export class StandingOperations {
     if (subject !== undefined) this.#latest.set(subject, operation);
   }
 
-  /** Takes over the pauses that a partition has kept across a restart. */
+  /**
+   * Reads the pauses of exporting and processing that a partition has stored in its directory before a restart, and remembers
+   * them.
+   */
   async restoreFrom(partitionDirectory: string): Promise<void> {
     const phase = await readPauseFile(partitionDirectory);
     if (phase === 'PAUSED') this.remember({ kind: 'pause-exporting' });
@@ -35,8 +38,8 @@ export class StandingOperations {
   }
 
   /**
-   * Applies the remembered operations to a partition. All of them start synchronously, so that none can overtake a newer
-   * operation.
+   * Applies the remembered operations, such as pauses, to a partition. They are all started at once and not one by one, so that
+   * none of them can start after a newer operation and undo it.
    */
   async applyTo(partition: PartitionPort): Promise<void> {
     await Promise.all([...this.#latest.values()].map((operation) => partition.operate(operation)));

@@ -19,14 +19,14 @@ function waitFor({ valueType, intent }: ValueOf<'COMMAND_DISTRIBUTION'>): Wait {
     case 'CLUSTER_VARIABLE':
     case 'GLOBAL_LISTENER':
       return 'limited';
-    // These changes wait for every partition, because after the response no partition may activate a paused job, give a task to a
-    // deleted group, or use the old time.
+    // The responses to these changes wait for every partition, without a timeout. Once the client has the response, no partition
+    // may still activate a paused job, give a task to a deleted group, or use the old clock time.
     case 'JOB_POLICY':
     case 'GROUP_NAMES':
     case 'CLOCK':
       return 'unlimited';
-    // Of the steps of an import, only a resource waits for the other partitions. For the other steps, the importer polls the
-    // progress itself.
+    // In an import, only the response to a RESOURCE command waits for the other partitions. For the other commands, the importer
+    // polls the progress itself.
     case 'IMPORT':
       return intent === 'RESOURCE' ? 'unlimited' : 'none';
     default:
@@ -40,7 +40,7 @@ export interface DistributionWaitEvents {
   timedOut(receiverId: number): void;
   /** Called when this partition stops while responses are waiting. */
   interrupted(): void;
-  /** Called when an evicted distribution cannot be read from the checkpoint. */
+  /** Called when a pending command distribution is no longer in memory, and reading it from the checkpoint fails. */
   failed(error: unknown): void;
 }
 
@@ -92,8 +92,8 @@ export class DistributionWait {
   }
 
   /**
-   * Sends the delayed responses that have a timeout, because the next leader finishes distributing their commands. Responses
-   * without a timeout are dropped, and the caller has to fail their requests.
+   * Stops waiting for other partitions when the leadership ends. Responses whose wait has a timeout are sent now, because the
+   * next leader finishes distributing their commands. The other responses are dropped, and the caller must fail their requests.
    */
   stop(): void {
     const limited = [...this.#delayed].filter(([, { timer }]) => timer !== undefined);

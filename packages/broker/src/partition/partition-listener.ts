@@ -22,9 +22,15 @@ export interface CheckpointTaken {
 
 export interface PartitionListener {
   recovered(recovered: Recovered): void;
-  /** Called if deployed definitions ignore a part of their model. Only partition 1 reports this. */
+  /**
+   * Called if deployed process definitions still behave as under the older release that deployed them (ADR 119). Only partition 1
+   * reports this.
+   */
   readonly outdatedDefinitionsFound?: (message: string) => void;
-  /** Called if the start had to read the whole checkpoint, because the checkpoint had no indexes that this version can use. */
+  /**
+   * Called if the partition had to read the whole checkpoint at startup to rebuild its indexes, because the checkpoint had none
+   * that this version can use.
+   */
   readonly indexesBuilt?: () => void;
   readonly countEvent?: CountEvent;
   /** Called when a batch is durable, so that exporters may read it. */
@@ -49,8 +55,8 @@ export interface PartitionListener {
    */
   catchUpTimedOut?(): void;
   /**
-   * Called whenever the partition refuses a command. The list has the processes whose starts have been rejected under load for
-   * some time, and is otherwise empty.
+   * Called whenever the partition refuses a command. `processes` lists the processes whose new instances back-pressure has been
+   * holding back for some time, and may be empty.
    */
   startsShed?(processes: readonly ShedStartsStatus[]): void;
   clockChanged?(): void;

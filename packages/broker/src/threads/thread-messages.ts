@@ -11,7 +11,10 @@ import type { PartitionSettings } from '../partition/partition-settings.js';
 /** A request from the broker to an open partition. Each request gets a response. */
 export type PartitionRequest =
   | { readonly kind: 'operate'; readonly operation: PartitionOperation }
-  /** `reading` identifies one of the log reads that are in progress on the thread. */
+  /**
+   * Reads from the partition's log. Several reads may be in progress on the thread, and `reading` is the ID of the one that this
+   * request belongs to.
+   */
   | { readonly kind: 'read-log'; readonly reading: number; readonly lastPosition: number }
   | { readonly kind: 'end-reading'; readonly reading: number }
   | { readonly kind: 'checkpoint' | 'status' | 'metrics' | 'close' };

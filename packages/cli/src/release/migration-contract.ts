@@ -42,7 +42,8 @@ export async function withContractVariables(
     contract === undefined
       ? problems.map((each) => `${each.file}: ${each.message}`).join(' ')
       : await checkVariables(contract, rows, plan, server).catch(messageOf);
-  // The engine's verdict is still of use if the contract cannot be applied.
+  // A string says why the contract could not be checked. The results of the engine's own check are still useful, so they are
+  // returned with that reason.
   if (typeof declared === 'string') {
     const uncheckedVariableReasons = [...found.uncheckedVariableReasons, declared];
     return { ...found, instancesWithUncheckedVariables: rows.length, uncheckedVariableReasons };
@@ -70,8 +71,8 @@ async function checkVariables(
   const openFiles: OpenFiles = new Map();
   const target = new MigrationTarget(bound, plan, openFiles, contract);
   const results: Partial<MigrationVariables>[] = [];
-  // The server groups the instances without saying which of them have a parent. They are therefore checked as called instances
-  // only if all of them have one.
+  // The server returns the instances in groups, and does not say which of them a call activity has started. They are therefore
+  // checked as called instances only if all selected instances have a parent.
   const isCalled = rows.every((row) => row.parentProcessInstanceKey !== null);
   for (const source of new Set(rows.map((row) => row.processDefinitionKey))) {
     const keys = rows.flatMap((row) => (row.processDefinitionKey === source ? row.processInstanceKey : []));

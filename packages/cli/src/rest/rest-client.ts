@@ -21,8 +21,8 @@ import { diagnoseOutage, outageBehind, signInOutageAdvice } from '../terminal/ou
 export type Method = RestRequest['method'];
 
 /**
- * A runtime whose timers keep the process alive. The server's timers do not, so with them a command would exit with status 0
- * while it waits to retry.
+ * A runtime whose timers keep the process alive. The timers of `SYSTEM_RUNTIME` do not, so a CLI command that used them would
+ * exit with status 0 while it waits to retry.
  */
 const FOREGROUND_RUNTIME: typeof SYSTEM_RUNTIME = {
   ...SYSTEM_RUNTIME,
@@ -123,7 +123,8 @@ export class RestClient {
     const response = await this.#responseTo(request);
     if (response.stream !== undefined && response.contentType?.startsWith(contentType) === true)
       return response.stream;
-    // An unread response would keep the process alive.
+    // The response has the wrong content type. Its stream is closed by starting to read it and stopping at once, because an open
+    // stream would keep the process alive.
     if (response.stream !== undefined) for await (const _ of response.stream) break;
     const answer = tryParseJson(new TextDecoder().decode(response.body));
     throw failureOfResponse(this.transport.root, response.status, answer);

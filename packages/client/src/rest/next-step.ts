@@ -41,15 +41,15 @@ export interface WaitForNextStepResponse {
   })[];
   readonly elements: readonly StepElement[];
   /**
-   * What the instance waits for, if the status is `TIMEOUT`. A `reason` has a `kind` and details from a server, or a
-   * `description` from the test engine.
+   * What the instance waits for, if the status is `TIMEOUT`. From a server, each `reason` has a `kind` and details. From the test
+   * engine, it has a `description`.
    */
   readonly waitingFor: readonly { readonly elementId: string; readonly reason: JsonObject }[];
   /** Whether the server's limit has cut off one of the lists. */
   readonly hasMoreItems: boolean;
   /**
-   * The instance's variables, merged with those of the first user task. Without a task, they are merged with the variables of the
-   * called instance that has the first incident or element.
+   * The instance's variables, merged with those of the first user task in the response. If there is no task, and the first
+   * incident or element in the response is in a called instance, that instance's variables are merged in instead.
    */
   readonly variables: JsonObject;
 }

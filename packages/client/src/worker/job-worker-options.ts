@@ -38,8 +38,10 @@ type Inferred<OfSchema, OfModel> = unknown extends OfSchema ? OfModel : NotInfer
 type Resolving<Expected> = unknown extends Expected ? unknown : (...args: never) => Promise<Expected>;
 
 /**
- * Keeps `openWorker` compatible with its earlier non-generic signature. In a call, `Use` has its default and this type adds
- * nothing. In an override, a mock or `Parameters<…>`, `Use` is `string` and this type is the plain `JobWorkerOptions`.
+ * Keeps `openWorker` compatible with code that was written for its non-generic signature. When `openWorker` is called, `Use` has
+ * its default, and this type adds no constraint.
+ * Where only its type is used, as in an override, a mock or `Parameters<…>`, `Use` is `string`, and this type is the plain
+ * `JobWorkerOptions`.
  */
 export type PlainUnlessCalled<Use extends string> = (Record<string, JobWorkerOptions> & {
   call: unknown;
@@ -63,7 +65,10 @@ export interface JobWorkerOptions<
     NotInferred<Resolving<ExpectedResult<Result, Output, JobTypes<T>['input']>>>;
   /** Validates and converts the variables before the handler runs. Invalid ones raise an incident without retries. */
   readonly input?: StandardSchema<unknown, Input>;
-  /** Validates and converts the variables that a job is completed with. The schema may add names to those of the model. */
+  /**
+   * Validates and converts the variables that a job is completed with. The schema may include more variables than the BPMN model
+   * declares for the job.
+   */
   readonly output?: StandardSchema<Output, unknown> &
     StandardSchema<unknown, IfTyped<Extensible<JobTypes<T>['output']>, unknown>>;
   readonly autoComplete?: boolean;
@@ -79,8 +84,9 @@ export interface JobWorkerOptions<
    */
   readonly renewLeaseForMs?: number;
   /**
-   * Whether each job comes with a lease token, so that a report is rejected once the job has been activated again. The context
-   * sends the token. A job that has been leased once is never given to a worker without this option.
+   * Whether each job comes with a lease token, which the job's context sends when it completes or fails the job. That call is
+   * rejected if the job has been activated again meanwhile. A job that has been leased once is never given to a worker without
+   * this option.
    */
   readonly withLease?: boolean;
   /** The maximum number of jobs that the worker has at once, counting waiting and running jobs from both polls and the stream. */

@@ -4,7 +4,7 @@
  * Invariant: active + reserved <= max + extra, unless `extra` has just been lowered. A poll reserves as many jobs as it requests.
  */
 export class WorkerCapacity {
-  /** Jobs that the worker may have beyond its settings. */
+  /** The number of jobs that the worker may take in addition to `max`. */
   extra = 0;
   #active = 0;
   #reserved = 0;

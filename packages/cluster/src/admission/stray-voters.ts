@@ -13,7 +13,7 @@ import type { SystemAccount } from '../nats/system-account.js';
 export interface Voter {
   /** The server's name. `nats-server` reports a placeholder for a server that it has not seen since its own start. */
   readonly name: string;
-  /** Raft id; undefined for the server that reports. */
+  /** The voter's Raft ID. It is undefined for the NATS server that sent the report. */
   readonly peer: string | undefined;
   readonly isOffline: boolean;
   /** Whether the voter has caught up. Only the leader knows this for the other voters. */
@@ -47,15 +47,15 @@ export function removeStrayVoters(
   let calmChecks = 0;
   void system.onConnectionChange(() => (calmChecks = 0));
   repeatUntilClosed(VOTER_CHECK_PERIOD_MS, waiting, async () => {
-    // Most checks are skipped while no connection changes, because the report is large and a server has to connect before it can
-    // become a voter.
+    // A server must connect before it can become a voter. While no connection changes, most checks are therefore skipped, which
+    // saves fetching the large report that lists the voters.
     calmChecks += 1;
     if (calmChecks > CALM_VOTER_CHECKS && calmChecks % CALM_VOTER_CHECKS !== 0) return;
     if (brokerOf(configuration.current, nodeId)?.state !== 'ACTIVE') return;
     const group = await currentMetaGroup(system);
     const hasLeader = group.leader !== undefined;
-    // A broker is added to the configuration before it becomes a voter, so a refreshed configuration lists every legitimate
-    // voter.
+    // Before a voter is removed, the configuration is refreshed, because the voter may be a broker that has just been added. A
+    // broker always enters the configuration before it becomes a voter.
     if (hasLeader && strayVoters(group, serverNames()).length > 0) await configuration.refresh();
     const brokers = serverNames();
     const [stray] = strayVoters(group, brokers);
@@ -81,8 +81,8 @@ export function removeStrayVoters(
 }
 
 /**
- * Returns the current voters. A server with an empty disk learns the voters only from a leader, so if there is no leader, the
- * other servers are queried too.
+ * Returns the voters of JetStream's Raft group. A server with an empty disk learns them only from a leader. If there is no
+ * leader, all servers are therefore asked, and the longest list is used.
  */
 async function currentMetaGroup(system: SystemAccount): Promise<MetaGroup> {
   const own = metaGroupOf(await system.askOwnServer('VARZ'));
@@ -92,8 +92,8 @@ async function currentMetaGroup(system: SystemAccount): Promise<MetaGroup> {
 }
 
 /**
- * Returns the voters that are not brokers. The result is empty while any broker is missing from the voters, because an unnamed
- * voter could be that broker.
+ * Returns the JetStream voters that are not brokers. The result is empty while any broker's name is missing among the voters,
+ * because a voter whose name is not known yet could be that broker.
  */
 export function strayVoters({ voters }: MetaGroup, brokers: readonly string[]): readonly Voter[] {
   const areAllIdentified = brokers.every((broker) => voters.some(({ name }) => name === broker));
@@ -101,9 +101,9 @@ export function strayVoters({ voters }: MetaGroup, brokers: readonly string[]): 
 }
 
 /**
- * Returns a reduced quorum with which the real brokers can elect a leader although voters that are not brokers are missing. It is
- * the number of brokers, or the current quorum if that is lower, and so never less than a majority of the brokers. Returns
- * undefined while a broker is down, because that broker may have the newest log.
+ * Returns a reduced quorum that lets the brokers elect a JetStream leader without the voters that are not brokers. It is the
+ * number of brokers, or the current quorum if that is lower, so it is always a majority of the brokers.
+ * Returns undefined while a broker is down, because that broker may have the newest log entries.
  */
 export function rescueQuorum({ voters, quorum }: MetaGroup, brokers: readonly string[]): number | undefined {
   const isOnline = (broker: string) => voters.some(({ name, isOffline }) => name === broker && !isOffline);

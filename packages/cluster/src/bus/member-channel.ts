@@ -77,9 +77,9 @@ export class MemberChannel implements Channel {
   }
 
   /**
-   * Detects the loss of the last frames, which no later frame would reveal. The side that opened the channel sends its count of
-   * received frames in each heartbeat. If the other side has sent more, it replies with its own count, and the opener closes the
-   * channel.
+   * Detects that the most recent frames were lost, which no gap can reveal because no frame follows them. Each heartbeat of the
+   * side that opened the channel says how many frames it has received.
+   * If the other side has sent more, it replies with its count of sent frames, and the opening side closes the channel.
    * @param count the other side's frame count; undefined if the frame is truncated
    */
   #compareCounts(count: number | undefined): void {

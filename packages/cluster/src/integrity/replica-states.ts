@@ -10,8 +10,8 @@ export interface ReplicaState {
   readonly lastSequence: number;
   readonly messages: number;
   /**
-   * The lower bound of the Raft index at which this state's message counts and sequences were read. `maxIndex` is the upper
-   * bound.
+   * The replica's Raft index just before its message count and sequence numbers were read. `maxIndex` is the index just after
+   * that, so the values belong to some index between the two.
    */
   readonly minIndex: number;
   readonly maxIndex: number;
@@ -57,8 +57,8 @@ export function absentMessages({ lastSequence, messages }: ReplicaState): number
 }
 
 /**
- * Whether this replica has lost messages. That is so if a peer has applied every deletion that this replica knows of, and still
- * has more messages.
+ * Whether this replica has lost messages. That is the case if a peer is at least as far in the Raft log, and so has applied the
+ * same deletions, but lacks fewer messages than this replica.
  */
 export function hasLostMessages(own: ReplicaState, peer: ReplicaState): boolean {
   const isAsFar =

@@ -1,6 +1,6 @@
 /**
- * Makes sure that a stream exists and has the configuration that Grevy needs. The stream is read first, because creating it needs
- * a majority of all brokers.
+ * Makes sure that a stream exists and has the configuration that Grevy needs. It looks for an existing stream before it tries to
+ * create one, because a request to create a stream works only while a majority of all brokers is up.
  */
 import type { NatsConnection } from '@nats-io/transport-node';
 import { ClusterError } from '../cluster-error.js';

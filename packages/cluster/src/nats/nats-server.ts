@@ -27,7 +27,10 @@ import { spawnServer } from './server-process.js';
 import { findServerProgram } from './server-program.js';
 
 const CONFIGURATION = 'server.conf';
-/** This file is written at the start, because the disk may be full by the time it is needed. */
+/**
+ * The configuration file for running the server without streams. It is written at startup, because the disk may be full by the
+ * time it is needed.
+ */
 const CONFIGURATION_WITHOUT_STREAMS = 'server-without-streams.conf';
 
 /** Keeps the server from opening damaged files. */

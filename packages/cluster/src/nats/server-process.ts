@@ -37,7 +37,10 @@ export function spawnServer(program: string, configuration: string, partitions: 
   }
 }
 
-/** Returns the previous slack, or undefined where the slack cannot be set, such as outside Linux or in some sandboxes. */
+/**
+ * Sets the Linux timer slack of the main thread, and returns the previous value. Returns undefined if it cannot be set, as
+ * outside Linux or in some sandboxes.
+ */
 function swapTimerSlack(slackNs: string): string | undefined {
   if (!isMainThread) return undefined;
   try {

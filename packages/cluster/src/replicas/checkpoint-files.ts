@@ -51,8 +51,8 @@ export class CheckpointFiles implements ReplicaDisk {
 
   async requireSpace(bytes: number): Promise<void> {
     const { directory, watermarks } = this;
-    // Keep the free space above the next disk watermark. If the space is already below the watermark that stops processing, the
-    // lower watermark applies, because the broker may need this snapshot to compact its log and recover.
+    // The snapshot must not take the free disk space below the next watermark. If the space is already below the watermark that
+    // stops processing, the lower watermark is used, because the broker may need this snapshot to compact its log and recover.
     const reservedBytes = watermarks === undefined ? 0 : await nextWatermark(directory, watermarks);
     await requireSpace({ directory, bytes, reservedBytes, purpose: 'a snapshot' });
   }

@@ -7,7 +7,10 @@ import { CAUGHT_UP_WITHIN_MS } from '../limits.js';
 export class FollowerLag {
   /** The end of the log that the follower is reading towards, and the time at which the leader reported that end. */
   #target: { readonly entry: number; readonly heardMs: number } | undefined;
-  /** The latest time for which the follower is known to have every entry that the log had then. */
+  /**
+   * The last time at which the follower was fully caught up, in the sense that it now has every entry that the leader's log had
+   * at that time.
+   */
   #levelAtMs = -Infinity;
   #leaderEntry: number | undefined;
 

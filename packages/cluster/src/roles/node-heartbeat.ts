@@ -27,7 +27,7 @@ export interface PartitionHeartbeat extends Pauses {
   readonly entry: number;
   /** The broker that is to lead next; a leader that steps down names it. */
   readonly successor?: number;
-  /** The last entry of the leader's epoch. A leader reports it if it steps down with no appends in flight. */
+  /** The number of the last log entry in the leader's epoch. A leader reports it if it steps down with no appends in flight. */
   readonly finalEntry?: number;
   /** The first position of the log that the replica still needs; undefined if the replica does not report one. */
   readonly neededPosition?: number;
@@ -47,7 +47,7 @@ export interface PartitionHeartbeat extends Pauses {
   readonly transfer?: TransferProgress | undefined;
 }
 
-/** A broker's evidence that its links and its disk work (ADR 35). */
+/** A broker's report on its network connections and its disk, which shows whether they work (ADR 35). */
 export interface Fitness {
   /**
    * The members, both brokers and gateways, to which the broker has a working link in both directions. The list includes the

@@ -3,7 +3,9 @@ import { hkdfSync } from 'node:crypto';
 
 export interface DialledRoute {
   readonly password: string;
-  /** A counter that is incremented to make the server drop the route and dial it again. */
+  /**
+   * A counter that is incremented to make the NATS server close this route, its connection to another server, and open it again.
+   */
   readonly redials: number;
 }
 
@@ -15,8 +17,8 @@ export interface RoutePasswords {
 }
 
 /**
- * Derives the route password. Without a secret, the password only separates clusters with different names, and restored
- * installations.
+ * Derives the password for the routes between the NATS servers. Without a secret, it gives no security. It then only keeps apart
+ * clusters with different names, and a restored cluster from its original.
  */
 export function routePassword(clusterName: string, secret: string | undefined, restoreId?: string): string {
   const purpose = restoreId === undefined ? 'routes' : `routes of ${restoreId}`;

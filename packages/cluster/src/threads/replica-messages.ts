@@ -31,6 +31,6 @@ export type ToReplicas =
 export interface FromReplicas {
   readonly kind: 'heartbeats';
   readonly partitions: readonly PartitionHeartbeat[];
-  /** Whether the report has a change that other brokers are waiting for. */
+  /** Whether these heartbeats contain a change that the other brokers need to hear about promptly. */
   readonly hasChanged: boolean;
 }

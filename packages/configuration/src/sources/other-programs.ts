@@ -1,4 +1,4 @@
-/** Variables that look like settings of a server, but are meant for clients or are set by Kubernetes. */
+/** Recognizes environment variables that look like settings of a server, but are meant for clients or are set by Kubernetes. */
 
 /** Matches the service link variables that Kubernetes sets in every container for each service of its namespace. */
 const SERVICE_LINK = /_(SERVICE_HOST|SERVICE_PORT(_\w+)?|PORT_\d+_(TCP|UDP|SCTP)(_(ADDR|PORT|PROTO))?)$/;
@@ -22,7 +22,7 @@ const CLIENT_NAMES = [
   '.*_OAUTH_AUDIENCE',
   '(IN)?SECURE_CONNECTION',
   'AUTHORIZATION_SERVER_URL|CA_CERTIFICATE_PATH|OVERRIDE_AUTHORITY|KEEP_ALIVE|TENANT_IDS?|LOG_LEVEL',
-  // The `.env` of the published compose files names the versions of their images.
+  // The `.env` file of Camunda's published Docker Compose setups has such variables for the versions of the images.
   '(.*_)?VERSION',
 ];
 const CLIENT_VARIABLE = new RegExp(`^(CAMUNDA|ZEEBE)_(${CLIENT_NAMES.join('|')})$`);
@@ -39,8 +39,8 @@ export function isForAnotherProgram(variable: string): boolean {
 }
 
 /**
- * Whether a variable is a Kubernetes service link. The value decides, because a service may be named like a tree of settings,
- * such as `document-store`.
+ * Whether an environment variable is a Kubernetes service link. The name alone is not enough, because the links of a service such
+ * as `document-store` look like settings. The value is therefore checked too.
  */
 export function isServiceLink(variable: string, value: string): boolean {
   if (SERVICE_ADDRESS.test(value)) return variable.endsWith('_PORT') || SERVICE_LINK.test(variable);

@@ -9,7 +9,10 @@ import { flatName, startsWithAny } from '../sources/spelling.js';
 import { SettingsJudge } from './judge-settings.js';
 import type { SettingPath } from './newer-names.js';
 
-/** The prefixes that are checked. Variables of Spring and of HTTP servers are not, because they may belong to the application. */
+/**
+ * The prefixes of the environment variables that are checked. Variables for Spring or an HTTP server are left alone, because they
+ * may belong to the host application.
+ */
 const FOR_THE_ENGINE = ['zeebe', 'camunda', 'grevy'];
 
 /**
@@ -29,7 +32,8 @@ export function checkEmbeddedEnvironment(
   });
   const given = settingsOfEnvironment(environment).filter(({ path }) => {
     const located = locate(path);
-    // Other supported variables are not checked, because the application may read them itself and pass them on as options.
+    // Supported settings that have nothing to do with security are not checked, because the application may read their
+    // environment variables itself and pass them on as options.
     const isJudged =
       located.kind !== 'setting' ||
       located.path in protections ||

@@ -39,7 +39,8 @@ export const AGENT_SUB_PROCESS = defineConnector({
     const step = await nextStep(memory, results, toolbox, agent);
     const answer = answerFields(step, agent);
     const saved = await saveMemory(step.memory, data.memory.storage, context);
-    // The results are cleared only after a call of the language model, so that events are kept until it has seen them.
+    // `toolCallResults` also collects the results of events in the sub-process. It is cleared only after the language model has
+    // been called, so that no result is lost before the model has seen it.
     const variables = { agentContext: saved, ...(step.answered && { toolCallResults: [] }) };
     const cancellation = { isCancelRemainingInstances: hasRunningTools };
     if (step.calls.length > 0) {
@@ -66,8 +67,8 @@ export const AGENT_SUB_PROCESS_WITH_BACKEND = defineConnector({
 });
 
 /**
- * Loads the agent's memory. Another element instance's conversation is continued only if the BPMN model maps `agentContext`. Its
- * open tool calls then count as cancelled.
+ * Loads the agent's memory. If another element instance has saved the conversation, the agent continues it only if an input
+ * mapping sets `agentContext`, and otherwise starts afresh. The open tool calls of a continued conversation count as cancelled.
  */
 async function memoryOf(value: JsonValue, { element, job, documents }: ConnectorContext): Promise<Memory> {
   const memory = await loadMemory(value, 'agentContext', documents);

@@ -56,7 +56,8 @@ export function credentialsOfServer(rest: RestGateway, secrets: ServerSecrets): 
     type Found = ClusterVariable & { readonly tenantId: string | null };
     for await (const each of rest.search<Found>('/cluster-variables/search?truncateValues=false', query))
       found.set(each.tenantId, each);
-    // The advice mentions the permission, because a search without it finds nothing instead of failing.
+    // The advice mentions the permission, because without that permission the search does not fail but finds nothing, just as if
+    // the variable did not exist.
     const advice = 'Create it, or give the connectors the permission READ on that CLUSTER_VARIABLE.';
     const { kind, value } = visibleVariable(reference, tenantId, (owner) => found.get(owner), advice);
     if (mayHaveHiddenPart(value) && (await hasMasks(rest)))

@@ -65,7 +65,10 @@ export function deduplicationIdOf({ properties }: InboundElement): string | unde
     : undefined;
 }
 
-/** Returns an element of the newest version that has the group's deduplication id, but different listener settings. */
+/**
+ * Returns an element that shares the group's listener but has different listener settings, or undefined if there is none. Only
+ * the elements of the newest process version are compared.
+ */
 export function conflictingElementOf([first, ...others]: ElementGroup): InboundElement | undefined {
   return others.find(
     (other) =>

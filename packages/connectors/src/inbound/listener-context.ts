@@ -54,8 +54,8 @@ export interface ListeningConnector {
   readonly inputs: InputFields;
   readonly credentials?: readonly string[];
   /**
-   * Reserves resources that the listener keeps even while it is down, and runs before the elements are checked. A connector that
-   * defines `reserve` must report from `listen` when it is up.
+   * Reserves resources that the listener keeps even while it is down. It is called before the BPMN elements are validated. A
+   * connector that defines `reserve` must itself report in `listen` that it is up.
    */
   readonly reserve?: (context: ListenerContext) => Promise<void>;
   readonly listen: (inputs: InputValues<InputFields>, context: ListenerContext) => Promise<void>;

@@ -12,9 +12,10 @@ const LOGIN = /^(authentication|connection)$/;
 const REQUEST_FIELDS = /^(headers|queryParameters)$/;
 
 /**
- * Rejects a secret placeholder that is left in a credential or an address.
+ * Rejects an unreplaced secret placeholder in a credential or an address.
  * @param value the value of the input or property `name`, after its secrets were replaced
- * @param fields the names that the element itself sets. Anything nested deeper is data, which may contain any text.
+ * @param fields the paths that the BPMN element sets directly. Values nested below these paths are data, and may contain any
+ * text.
  */
 export function rejectLeftPlaceholders(
   name: string,
@@ -38,7 +39,8 @@ export function rejectLeftPlaceholders(
       for (const [key, item] of childrenOf(part)) visit(item, [...path, key]);
     if (typeof part !== 'string' || !part.includes('secrets.')) return;
     for (const [placeholder, braced] of part.matchAll(PLACEHOLDER)) {
-      // A match without braces is not rejected, because it may be the name of a host or a user.
+      // Text such as `secrets.example` without braces is not rejected, because it may be a host name or a username and not a
+      // placeholder.
       if (braced === undefined || secrets.isPartOfValue(placeholder) || !isGuarded(path)) continue;
       throw new ConnectorInputError(
         `The input '${path.join('.')}' still has the placeholder ${placeholder}, so nothing was sent. A secret is replaced only where the model names it, and this text came from a variable. Name the secret in the element's own field.`,

@@ -1,4 +1,4 @@
-/** Random text for lease tokens and markers. */
+/** Generates random hexadecimal strings, for example for the lease tokens of jobs. */
 import type { Processing } from '../kernel/processing.js';
 
 /**

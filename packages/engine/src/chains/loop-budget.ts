@@ -12,7 +12,7 @@ import {
   REPEATED_STEPS_PER_FINITE_STEP,
 } from '../limits.js';
 
-/** The incidents that stop a loop which has used up its budget. */
+/** Describes the incidents with which a loop was stopped after it had used up its budget. */
 interface LoopStop {
   readonly errorMessage: string;
   /** Maps each root process instance to the element instance that has the incident. */
@@ -56,8 +56,8 @@ export class LoopBudget {
   }
 
   /**
-   * Renews the budget when the loop consumes a buffered message. That counts as waiting, because the message could have come
-   * later.
+   * Renews the budget of a loop that runs without waiting, when it consumes a buffered message. That counts as a wait, because
+   * the loop would have waited if the message had come later.
    */
   renew(): void {
     this.finiteSteps = Math.max(this.finiteSteps, this.repeatedSteps / REPEATED_STEPS_PER_FINITE_STEP);
@@ -65,8 +65,9 @@ export class LoopBudget {
   }
 
   /**
-   * Stops the loop if its postponed commands multiply. It is called when the partition has too many commands in memory. The items
-   * of a multi-instance activity do not count as multiplication.
+   * Marks the loop's budget as used up if the loop keeps producing more and more postponed commands. Commands for the items of a
+   * multi-instance activity are allowed, because their number is finite. The partition calls this when it has too many commands
+   * in memory.
    */
   stopIfMultiplying(): void {
     this.#isUsedUp ||=

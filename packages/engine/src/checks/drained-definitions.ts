@@ -1,4 +1,7 @@
-/** Draining process definitions whose last instance on this partition has ended, has been migrated or is banned (ADR 119). */
+/**
+ * Finds the process definitions that wait for their instances to end before they are deleted, and that have no running instance
+ * left on this partition. Banned instances do not count as running (ADR 119).
+ */
 import { NO_KEY } from '@grevy/protocol';
 import type { EngineState } from '../state/engine-state.js';
 import type { DueCommand } from './due-command.js';

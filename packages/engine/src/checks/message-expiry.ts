@@ -2,7 +2,7 @@
 import { isKey, NO_KEY } from '@grevy/protocol';
 import { takeDueKeys, type DueCheck } from './due-command.js';
 
-/** Returns one command that expires all due messages of this run, earliest deadline first. */
+/** Returns one command that expires the due messages, up to `limit` of them, earliest deadline first. */
 export const expiredMessages: DueCheck = (state, now, limit, isScheduled) => {
   const { keys, more } = takeDueKeys(state.messages.deadlines.dueKeys(now), limit, isScheduled);
   const messageKeys = keys.filter((key) => isKey(key));

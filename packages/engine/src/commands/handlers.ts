@@ -209,7 +209,7 @@ const HANDLERS: { readonly [V in WithCommands]: HandlersByIntent<V> } = {
   IDENTITY_SETUP: { INITIALIZE: initializeIdentities, APPLY: initializeIdentities },
   // The partition responds to this query without writing a record; see identity/query.ts.
   IDENTITY_QUERY: { QUERY: SKIPPED },
-  // The partition responds to QUERY without writing a record.
+  // QUERY needs no handler, because the partition responds to it without writing a record.
   PURGE: {
     PURGE: startPurge,
     CLEAR: clearPartition,

@@ -66,8 +66,8 @@ export function overlap(one: readonly PathStep[], other: readonly PathStep[]): b
  */
 export function partThrough({ at, source, passes, isCounted }: Link, part: Part): Part | undefined {
   const { path } = part;
-  // In FEEL, `list.field` is the list of that field of every item. The list indexes in the path are therefore collected, because
-  // they apply to the result too.
+  // In FEEL, `list.field` is the list of every item's `field`. A change of `list[2].field` therefore changes item 2 of the
+  // result, so the list indexes in the changed path are collected here.
   const positions: PathStep[] = [];
   let next = 0;
   for (const field of source.slice(1)) {

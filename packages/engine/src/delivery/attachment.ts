@@ -15,15 +15,18 @@ const truncation = object((field) => ({ partitionId: field.int(), firstIndex: fi
 const attachment = object((field) => ({
   /** The feature level from this record on; 0 leaves the level unchanged. */
   featureLevel: field.int(0),
-  /** The receipt of the other partition's command that this record contains. The list has at most one entry. */
+  /**
+   * The sending partition and the sequence number, if this record is a command from another partition. The list has at most one
+   * entry.
+   */
   received: field.listOf(receipt),
   /** The commands that the batch ending with this record sends to other partitions. */
   sent: field.listOf(outboxEntry),
-  /** Sent commands that need not be kept any longer. */
+  /** The commands to other partitions that the outbox need not keep any longer. */
   truncated: field.listOf(truncation),
   /**
-   * It is set on the first record of a batch that is processed ahead of postponed commands, and is the position of the oldest of
-   * those commands (ADR 266).
+   * The position of the oldest postponed command, if this batch was processed ahead of postponed commands (ADR 266). Only the
+   * first record of the batch has it.
    */
   overtakenPosition: field.long(0, STORED_ONLY_SINCE_1_1),
 }));

@@ -38,8 +38,8 @@ export function scopeHooks<E extends ExecutableElement>(
 }
 
 /**
- * Continues a scope when a child that was terminated on its own has finally ended, after waiting for its task listeners (spec 31
- * §3).
+ * Lets an active scope go on after one of its children has been terminated: fires the inclusive joins, and completes the scope if
+ * nothing in it is active. The child's task listeners may have delayed its termination (spec 31 §3).
  */
 function continueWithoutChild(scope: ElementContext): void {
   const { processing, key, value } = scope;

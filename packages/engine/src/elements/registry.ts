@@ -95,7 +95,8 @@ function taskProcessorOf(
       return businessRuleTask;
     case 'publishMessage':
       if (element.publication !== undefined) return sendTask;
-      // A definition of semantics level 1 cannot publish messages, so it fails here as in Zeebe 8.3 (spec 10 §4.1).
+      // A definition that was deployed with the semantics of Zeebe 8.3 (level 1) cannot publish messages, so it fails here as it
+      // does in that version (spec 10 §4.1).
       throw new InvariantError(
         `Expected '${element.id}' to have a task definition: zeebe:publishMessage cannot be executed`,
       );

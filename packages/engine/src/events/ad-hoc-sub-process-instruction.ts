@@ -1,4 +1,7 @@
-/** AD_HOC_SUB_PROCESS_INSTRUCTION COMPLETED: the decision to complete is remembered until the last child ends (spec 30 §4.4). */
+/**
+ * Applies AD_HOC_SUB_PROCESS_INSTRUCTION COMPLETED. It records that the ad-hoc sub-process is to complete once its last child has
+ * ended (spec 30 §4.4).
+ */
 import type { Applier } from './applier.js';
 
 export const adHocCompletionDecided: Applier<'AD_HOC_SUB_PROCESS_INSTRUCTION'> = (state, key) => {

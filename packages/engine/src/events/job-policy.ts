@@ -20,7 +20,7 @@ export const jobPolicySet: Applier<'JOB_POLICY'> = ({ jobPolicies, partitionId }
   if (hasLimit(policy)) {
     const balance =
       jobPolicies.accounts.get(policy.limitKey)?.balance ?? permitBalance.create({ partitionId });
-    // The unused permits are returned, because the limit may be lower now.
+    // The partition gives back the job permits that it has not used, because the policy's new limit may be lower.
     jobPolicies.accounts.put(policy.limitKey, {
       balance: { ...balance, settled: balance.granted },
       owesReport: true,

@@ -1,4 +1,7 @@
-/** A gateway yields a polled job that no worker has received by failing it with unchanged retries (spec 01 §4.1). */
+/**
+ * Recognizes the failure with which a gateway gives back a polled job that it could not deliver to a worker. Such a failure
+ * leaves the job's retries unchanged (spec 01 §4.1).
+ */
 import { UNDELIVERED_JOB_MESSAGES, type JobValue } from '@grevy/protocol';
 
 export function isUndelivered(job: JobValue, { retries, errorMessage }: JobValue): boolean {

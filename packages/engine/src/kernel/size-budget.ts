@@ -10,7 +10,7 @@
 
 export class SizeBudget<Item> {
   #bytes: number;
-  /** The items that have so far been counted only by their estimates. */
+  /** The accepted items that have not been measured yet, and are counted with their estimated sizes. */
   #estimated: Item[] = [];
 
   constructor(

@@ -1,6 +1,6 @@
 /**
- * A user with the ready role of a requester or a clerk may submit only the variables of the form that the task list shows. This
- * file enforces that (spec 31 §7, ADR 205).
+ * Enforces that a user with the predefined role of a requester or a clerk submits only the variables of the form that the task
+ * list shows (spec 31 §7, ADR 205).
  */
 import { EMBEDDED_FORM_PREFIX } from '@grevy/bpmn';
 import { checkSubmission, formatViolations, type Violation, withKeptValues } from '@grevy/forms';
@@ -47,7 +47,8 @@ export function formOfTask(
 ): FoundForm {
   const { formKey, externalFormReference, processDefinitionKey, tenantId } = task;
   if (formKey !== NO_KEY) {
-    // The tenant is checked, because the model of a job-based task can name any form key.
+    // The form's tenant is checked, because a job-based task takes its form key from the model, which could name the form of
+    // another tenant.
     const form = state.forms.get(formKey);
     return (form?.value.tenantId === tenantId ? textOf(form) : undefined) ?? MISSING_FORM;
   }
@@ -96,9 +97,9 @@ export function submissionRejection(
 }
 
 /**
- * Returns the variables of a task's completion, after restoring the masked values that the user has left unchanged in the form. A
- * completion with such values is always validated against the form. Otherwise, a sender could move a masked value into a visible
- * field or into another row of a list.
+ * Returns the variables of a task's completion, with the real values in place of the masked ones that the user has left
+ * unchanged. Such a completion is always validated against the form.
+ * Without that validation, a sender could move a masked value into a field where it is visible, or into another row of a list.
  */
 export function variablesOfCompletion(
   processing: Processing,
@@ -114,7 +115,7 @@ export function variablesOfCompletion(
   const shown = (name: string) => variableOf(state, task.elementInstanceKey, name);
   return (
     submissionRejection(processing, form, task.elementInstanceKey, submitted, completion) ??
-    // The document is rebuilt from canonical documents, so it is canonical too.
+    // The cast is safe, because the result is assembled from canonical JSON documents and so is canonical too.
     (withKeptValues({ shown, submitted, keptValues }) as JsonDocument)
   );
 }

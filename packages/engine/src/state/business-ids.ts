@@ -1,8 +1,8 @@
 /**
- * The business ids of the root instances that have not ended (spec 30 §7.2). They are stored even if uniqueness is not enforced,
- * so that the setting can be switched on later and does not affect replay. An entry is added when the instance is created, not
- * when it is activated, because another creation may come in between. The partition that owns an id also has entries for
- * instances on other partitions.
+ * The business ids of the running root instances (spec 30 §7.2). They are stored even if uniqueness is not enforced, so that
+ * enforcing it can be switched on later, and replay does not depend on that setting.
+ * An entry is added as soon as the instance is created, because another creation with the same id may be processed before its
+ * activation. The partition that is responsible for an id also has entries for instances on other partitions.
  */
 import { isKey, type Key } from '@grevy/protocol';
 import { object, type Infer } from '@grevy/protocol/schema';

@@ -1,15 +1,16 @@
 /**
- * Remembers recently ended message subscriptions, to detect one that is opened after its end by a repeated or delayed command
- * (spec 12 §12.6). Such a subscription is "doubted": its opening is acknowledged again, and the process instance's partition
- * closes it if it is obsolete. The list is kept only in memory. If a restart loses an entry, the obsolete subscription stays open
- * until its next message.
+ * Remembers recently ended message subscriptions, to detect when a repeated or delayed command opens one of them again (spec 12
+ * §12.6). Such a subscription is "doubted": its opening is acknowledged once more, and the process instance's partition closes it
+ * if it is obsolete.
+ * The list is kept only in memory. If a restart loses an entry, the obsolete subscription stays open until its next message.
  */
 import { partitionOfKey, type Key } from '@grevy/protocol';
 import { MAX_CHECKS_OF_DOUBTED, MAX_REMEMBERED_SUBSCRIPTIONS } from '../limits.js';
 
 export class EndedSubscriptions {
   /**
-   * The ended subscriptions are kept in two generations, because evicting single entries would require a search for the oldest.
+   * The recently ended subscriptions. When this set is full, it replaces `#endedBefore` and a new set begins. That limits the
+   * memory without having to find and evict the oldest entry.
    */
   #ended = new Set<string>();
   #endedBefore: ReadonlySet<string> = new Set();
@@ -21,7 +22,7 @@ export class EndedSubscriptions {
 
   constructor(private readonly ownPartitionId: number) {}
 
-  /** Records that a subscription has ended, if its element is on another partition. */
+  /** Records that a message subscription has ended. It does so only if the subscribing element is on another partition. */
   end(elementInstanceKey: Key, messageName: string): void {
     if (partitionOfKey(elementInstanceKey) !== this.ownPartitionId)
       this.endUnopened(elementInstanceKey, messageName);
@@ -37,8 +38,8 @@ export class EndedSubscriptions {
   }
 
   /**
-   * Records that a subscription was opened. If its end was recorded before this opening, it is marked as doubted, so that later
-   * checks find out whether it is obsolete.
+   * Records that a message subscription was opened. If its end has already been recorded, the opening may have arrived late. The
+   * subscription is then marked as doubted, so that later checks find out whether it is obsolete.
    */
   open(subscriptionKey: Key, elementInstanceKey: Key, messageName: string): void {
     if (this.#ended.size === 0 && this.#endedBefore.size === 0) return;
@@ -49,8 +50,9 @@ export class EndedSubscriptions {
   }
 
   /**
-   * Yields the keys of the subscriptions that may have been opened after their end, and that satisfy `isWaiting`. The caller
-   * acknowledges each opening again, so that the process instance's partition closes the subscription if it is obsolete.
+   * Yields the keys of the waiting message subscriptions that a late command may have opened after they had already ended. The
+   * caller resends the acknowledgement of each opening, to which the process instance's partition responds by closing an obsolete
+   * subscription.
    */
   *doubted(isWaiting: (subscriptionKey: Key) => boolean): Generator<Key, void, undefined> {
     for (const [key, left] of this.#doubted) {

@@ -13,7 +13,10 @@ type StoredGroup = Infer<typeof storedGroup>;
 const status = object((field) => ({
   /** The key of the last applied change. One partition makes all changes, so their keys ascend. */
   lastChangeKey: field.key(NO_KEY),
-  /** Whether further pages of the groups that an older version has stored are still to come. */
+  /**
+   * Whether the table is still incomplete after an upgrade, because the groups that the older version had stored are still
+   * arriving in pages.
+   */
   isIncomplete: field.boolean(false),
 }));
 type Status = Infer<typeof status>;
@@ -45,7 +48,8 @@ export class GroupNames {
 
   /** The ID of the only group with this name. Undefined if the text is itself an ID, or if no group or several have the name. */
   idOfName(text: string): string | undefined {
-    // Resolve nothing while the table is incomplete, because the text may be the ID of a missing group.
+    // No name is resolved while groups are still missing from the table, because the text might be the ID of one of them and not
+    // a name.
     if (this.table.size === 0 || this.status.isIncomplete || !this.#byId.isEmpty(text)) return undefined;
     const [key, otherKey] = this.#byName.keysOf(text);
     return key === undefined || otherKey !== undefined ? undefined : this.table.getOrThrow(key).groupId;

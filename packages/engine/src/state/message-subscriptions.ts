@@ -129,8 +129,8 @@ export class MessageSubscriptions {
   }
 
   /**
-   * Returns the subscriptions whose message is on its way to another partition: one for each process, message name and kind of
-   * event.
+   * Returns the subscriptions to which a message has been sent and not acknowledged yet. It returns one for each process, message
+   * name and kind of BPMN event.
    */
   inFlight(address: QueueAddress): readonly MessageSubscription[] {
     return this.#inFlight.headsOf(queueText(address)).flatMap((key) => this.#get(key) ?? []);

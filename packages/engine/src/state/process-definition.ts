@@ -23,7 +23,7 @@ export const processVersions = object((field) => ({
   latestChecksum: field.bytes(NO_BYTES),
 }));
 
-/** The key of a tenant's id in tables that are keyed by text. */
+/** Combines a tenant id and another id, such as a process id, into one string key for a table. */
 export function tenantScoped(tenantId: string, id: string): string {
   return `${tenantId}\u0000${id}`;
 }

@@ -55,7 +55,7 @@ interface Parsed<Result> extends ParsingCost {
 }
 
 class CachingReader extends JsonReader {
-  /** Both maps are keyed by the offset at which a large value begins. */
+  /** The cached large values, by the offset at which they begin in the JSON text. `#entries` has the same kind of key. */
   readonly #values = new Map<number, Parsed<FeelValue> & { readonly end: number }>();
   readonly #entries = new Map<number, Parsed<ReadonlyMap<string, number>>>();
   readonly #openedContexts: JsonContext[] = [];
@@ -70,10 +70,11 @@ class CachingReader extends JsonReader {
   }
 
   override root(): FeelValue {
-    // A second read of the variable in the same evaluation gets a fresh copy, because list functions compare contexts by
-    // identity.
+    // A second read of the variable in the same evaluation gets a fresh copy, as it would without the cache. Sharing the objects
+    // would change results, because list functions compare contexts by identity.
     if (this.#isInUse) return fromJson(this.text);
-    // The caller may have expanded cached contexts while it read the previous evaluation's result, so they are reset.
+    // The cached contexts are reset first, because the caller may have accessed their entries while it read the previous
+    // evaluation's result.
     this.#resetContexts();
     this.#isInUse = true;
     afterEvaluation(() => {
@@ -96,7 +97,8 @@ class CachingReader extends JsonReader {
     const before = meterReading();
     const value = super.value(position, depth);
     if (typeof value === 'object' && this.#keeps(position, this.end)) {
-      // A list holds copies of its strings that have escapes.
+      // A parsed list may use extra memory, because its strings with escape sequences are copied out of the JSON text. The length
+      // of the list's text is counted for that.
       const copiedBytes = isList(value) ? this.end - position : 0;
       this.#values.set(position, { ...this.#parsed(value, before, copiedBytes), end: this.end });
     }

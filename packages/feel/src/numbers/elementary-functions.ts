@@ -69,7 +69,7 @@ function fixedLogarithm(x: number): bigint {
   spend(STEPS.double);
   const { mantissa, exponent } = decompose(x);
   const binary = mantissa.toString(2);
-  // The series is shortest for m between 0.75 and 1.5.
+  // The mantissa m is scaled to between 0.75 and 1.5, because the series converges fastest near 1.
   const bits = binary.length - Number(binary.startsWith('10'));
   const near = shift(mantissa, PRECISION - BigInt(bits));
   const quotient = ((near - ONE) << PRECISION) / (near + ONE);

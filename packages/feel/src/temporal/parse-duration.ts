@@ -60,7 +60,7 @@ function yearsMonthsFrom(text: string): YearsMonthsDuration | undefined {
   return YearsMonthsDuration.ofParts(years, months);
 }
 
-/** Parses a number and applies the sign. Returns undefined unless it fits in 32 bits both before and after that. */
+/** Parses a number and multiplies it by `sign`. Returns undefined unless both the number and the product fit in 32 bits. */
 function int32From(digits: string, sign: number): number | undefined {
   const written = Number(digits);
   const isInt32 = (value: number): boolean => value >= -(2 ** 31) && value < 2 ** 31;

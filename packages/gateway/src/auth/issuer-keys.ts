@@ -79,7 +79,8 @@ export class IssuerKeys {
     if (ageMs < (this.#usable === undefined ? ISSUER_COOLDOWN_MS : ISSUER_KEYS_REFRESH_MS))
       return this.#usable;
     const fetched = this.#fetch();
-    // During an outage, calls do not wait for every attempt to time out.
+    // While the issuer is known to be unreachable, calls do not wait for the fetch, because each of them would be delayed until
+    // its timeout.
     const isOutage = this.isUnreachable && this.#msSince(this.#failedMs) < ISSUER_KEYS_REFRESH_MS;
     if (this.#usable === undefined || (ageMs >= ISSUER_KEYS_MAX_AGE_MS && !isOutage)) await fetched;
     return this.#usable;

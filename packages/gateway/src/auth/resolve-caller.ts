@@ -60,8 +60,8 @@ export function resolveCaller(data: IdentityData, principal: Principal): Resolve
 }
 
 /**
- * Returns the ids of the processes that the role `support` lets the caller repair. A process counts only while the caller may
- * read its instances, so deleting that authorization also ends the right to repair.
+ * Returns the ids of the processes whose instances the caller may repair through the role `support`. A process is included only
+ * if the caller may also read its instances, so revoking the read permission also ends the right to repair.
  */
 function repairedProcessIdsOf(assignments: Holdings['roleAssignments'], grants: Grants): readonly string[] {
   const readable = grants.PROCESS_DEFINITION?.READ_PROCESS_INSTANCE;

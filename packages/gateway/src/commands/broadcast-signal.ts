@@ -33,8 +33,8 @@ export const broadcastSignal: UnaryCommand<
     warnOfIgnoredKey(caller, services);
     const variables = parseNewVariables(request.variables, caller.access, settings);
     const tenantId = tenants.ofRequest('BroadcastSignal', request.tenantId, caller.access);
-    // The gateway checks the permission too. The engine's check is not enough, because the response may come from a partition on
-    // which no instance waits for the signal.
+    // The engine checks permissions only against the processes that wait for the signal, and the responding partition may have
+    // none. The gateway therefore rejects a caller who has no suitable permission at all.
     if (!RECEIVING.some((each) => isPermittedAnywhere(caller.access.permissions, each)))
       authorize(caller.access, RECEIVING);
     const value = VALUE_TYPES.SIGNAL.value.create({ signalName: request.signalName, variables, tenantId });

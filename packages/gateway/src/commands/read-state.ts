@@ -1,4 +1,7 @@
-/** Reads a page of a partition's state as the entries of an import, while the partition is on hold (spec 37 §6). */
+/**
+ * Reads a page of a partition's state in the format of import entries. The partition must be on hold (paused) for an import or an
+ * export (spec 37 §6).
+ */
 import { entriesOfItems, type ImportQueryValue } from '@grevy/protocol';
 import { invalidArgument, permissionDenied, rejected } from '../errors.js';
 import { administratorCommand, requireTenants, requireTenantsOf } from './import-access.js';
@@ -27,7 +30,8 @@ export const readState = administratorCommand(
         'Expected to read the state during an import or the hold of an export, but the server is not on hold';
       throw rejected({ intent: 'QUERY', rejectionType: 'INVALID_STATE', reason });
     }
-    // Refuse instead of filtering by tenant, because a filtered export would look complete.
+    // A caller who lacks one of the tenants is rejected. Leaving that tenant's data out instead would give an export that wrongly
+    // looks complete.
     requireTenantsOf(caller, [...entriesOfItems(page.resources), ...entriesOfItems(page.messages)]);
     requireTenants(
       caller,

@@ -64,7 +64,7 @@ export class UnreadResponses {
 
 class CallMeter implements UnreadOfCall {
   bytes = 0;
-  /** The call's index in the roster of calls with unread bytes. */
+  /** The call's index in the list of the calls that have unread bytes. */
   place = NOWHERE;
   #ended = false;
 

@@ -20,7 +20,7 @@ import type { GivenKey } from '../given-key.js';
 export type { Int64 };
 
 const TWO_TO_32 = 2 ** 32;
-/** Bits of the high half that belong to the key counter (51 - 32). */
+/** The number of bits of a key's counter that lie in the upper 32-bit half. The counter has 51 bits in all. */
 const HIGH_COUNTER_BITS = 19;
 const HIGH_COUNTER_MASK = 2 ** HIGH_COUNTER_BITS - 1;
 

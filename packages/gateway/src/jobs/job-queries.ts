@@ -70,7 +70,8 @@ export class JobQueries {
   }
 
   async #sendSoon(partitionId: number, batch: Batch): Promise<void> {
-    // A timer would collect more queries, but would stall the test engine under a test's fake timers.
+    // Queries are collected for one microtask only. A timer would collect more of them, but would never fire in a test engine
+    // that runs under fake timers.
     await Promise.resolve();
     this.#unsent.delete(partitionId);
     const queries = [...batch.queries.values()];

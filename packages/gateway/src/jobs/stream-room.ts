@@ -6,14 +6,20 @@ import { MAX_STREAM_WINDOW, SILENT_STREAM, STREAM_WINDOW_LEASE_SHARE } from '../
 import type { HeldJob } from './held-jobs.js';
 
 export class StreamRoom {
-  /** The unfinished jobs that the gateway has polled for the stream, each with the worker's load just after it got that job. */
+  /**
+   * The unfinished jobs that the gateway has activated for the stream. Each is mapped to the number of jobs that the worker had
+   * just after receiving it.
+   */
   readonly jobs = new Map<HeldJob, number>();
   /** How many unfinished jobs the worker has from its own polls. */
   polledJobs = 0;
   /** The maximum number of jobs that the worker's last poll asked for. */
   maxJobs = Infinity;
   #window = 1;
-  /** How many jobs the worker would finish in time at its last pace, even if it ran them one after the other. */
+  /**
+   * How many jobs the worker could finish well before they time out, judging by its last job, even if it ran them one after the
+   * other.
+   */
   #timelyJobs = Infinity;
   #lastChangeMs = 0;
   #suspectUntilMs = 0;

@@ -34,8 +34,8 @@ export function checkModels(
   const { contract, problems, warnings = [], unrelatedFiles = [], acceptances = [] } = read;
   const models = readModels(files, runtime);
   const targets = new ReferenceTargets(models);
-  // Check against the contract only if no file was rejected, or that file's variables would look unwritten and its contract
-  // entries unused.
+  // The contract is used only if all files are valid. The analysis skips a rejected file, so it would wrongly report that nothing
+  // writes that file's variables, and that its contract entries are unused.
   const mistakes = dataFlowFindings(models, models.every(({ resource }) => resource) ? contract : undefined);
   const checked = models.map((model) => ({
     file: model.path,
@@ -83,7 +83,8 @@ function* findingsOf(model: ReadModel, targets: ReferenceTargets): Generator<Fin
     }
   }
   if (document === undefined) return;
-  // Skip warnings about constants that the deployment evaluates and has already rejected, such as the timer of a start event.
+  // A constant expression that fails, such as the timer of a start event, may already have caused a rejection of its element. The
+  // warning about it is then skipped, so that it is not reported twice.
   const rejectedIds = new Set(model.problems.map((problem) => places.of(problem).elementId));
   for (const warning of warningsOf(model.name, document)) {
     if (warning.kind !== 'failing-constant' || !rejectedIds.has(warning.elementId)) yield warning;
@@ -92,7 +93,8 @@ function* findingsOf(model: ReadModel, targets: ReferenceTargets): Generator<Fin
     yield* [findingOf(need), ...lackingInputFindings(need), ...newerTemplateFindings(need)];
 
   const references = model.resource?.kind === 'bpmn' ? model.resource.processes.flatMap(referencesOf) : [];
-  // The engine does not read the form of a start event, so no deployment is rejected for it.
+  // The engine does not read the form of a start event. A missing start form is therefore only reported as a missing reference,
+  // and never as a rejected deployment.
   const startForms = new Set(startFormReferences(document));
   for (const reference of [...references, ...startForms]) {
     const message = targets.problemOf(reference);

@@ -13,7 +13,12 @@ export function lackingInputFindings({ element, kind, type }: ExternalNeed): rea
   return problems.map((message) => ({ ...placeOf(element), kind: 'connector-input', type, message }));
 }
 
-/** Returns the entries of an element's `zeebe:ioMapping` or `zeebe:properties`, as pairs of the attributes `name` and `text`. */
+/**
+ * Returns the entries of an element's `zeebe:ioMapping` or `zeebe:properties` as pairs of a name and a value.
+ * @param entry the XML name of the entries, such as `input`
+ * @param name the attribute that holds an entry's name
+ * @param text the attribute that holds an entry's value
+ */
 function settingsOf(
   element: XmlElement,
   entry: string,

@@ -46,7 +46,8 @@ function* warningsOf({ name, content }: ModelFile): Generator<ModelWarning> {
     }
     return;
   }
-  // Skip generic resources: they may be XML too, but no parsing budget has limited their size.
+  // Generic resources are skipped even if they are XML. Unlike models, they were not parsed under a budget at deployment, so
+  // parsing them here could take too long.
   if (modelKindOf(content) === undefined) return;
   const parsed = parseXml(content);
   if (!parsed.ok) return;

@@ -33,8 +33,8 @@ interface Context {
 }
 
 /**
- * Whether a sign-in is a person's. Without `clientIdClaim`, programs also count as users, but their tokens have no name or belong
- * to a service account.
+ * Whether a sign-in belongs to a person and not to a program. Without the setting `clientIdClaim`, programs count as users too.
+ * They are recognized by a token that has no name, username or e-mail address, or that belongs to a service account.
  */
 export function isOfPerson({ claims, idClaims }: ProviderSignIn): boolean {
   if (idClaims !== undefined) return true;
@@ -48,8 +48,8 @@ export function personOf(
 ): PersonValue {
   const { username, claims, idClaims } = signIn;
   const profile = { ...claims, ...idClaims };
-  // Stored values that the token lacks are kept, because a bearer token may just have fewer scopes. Only a browser sign-in with
-  // all its claims replaces them.
+  // A bearer token may lack claims only because it has fewer scopes, so the person's stored values are kept for the missing
+  // claims. Only a browser sign-in with a complete set of claims replaces all stored values.
   const kept = idClaims === undefined || signIn.isIncomplete === true ? stored : undefined;
   const keptClaims = kept?.mappedClaims.filter(({ claimName }) => !hasClaim(claims, claimName)) ?? [];
   const isKept = ({ claimName, claimValue }: MappingRule) =>

@@ -1,4 +1,7 @@
-/** Lists the restored values that the new instance would compute differently (spec 30 §7.6). */
+/**
+ * Lists the values that a restart copies from the canceled instance although the new instance would compute them differently,
+ * such as correlation keys (spec 30 §7.6).
+ */
 import type { CanceledElement } from '@grevy/api';
 import type { MessageDefinition, ProcessElement } from '@grevy/bpmn';
 import { CAMUNDA_VARIABLE, type FeelValue, fromJson, integerText, isNumber } from '@grevy/feel';
@@ -7,7 +10,7 @@ import type { Step } from './step.js';
 
 /**
  * A fixed clock and random source, which keep the restart plan deterministic. A correlation key that depends on the time or on
- * chance then differs from its old value and is reported as changed, as it would be with real ones.
+ * chance is still reported as changed, because these fixed values give another result than the original evaluation did.
  */
 const RUNTIME = { nowMs: 0, zone: 'UTC', random: () => 0 };
 

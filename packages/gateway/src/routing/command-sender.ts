@@ -56,7 +56,7 @@ export interface KeyedCommand<V extends ValueType> {
   valueFor(key: Key): ValueOf<V>;
   /** The reason with which the engine rejects a key that no entity has. */
   unknownKey(keyText: string): string;
-  /** The type of that rejection; NOT_FOUND by default. */
+  /** The rejection type for a key that no entity has; NOT_FOUND by default. */
   readonly unknownKeyRejection?: RejectionType;
 }
 
@@ -111,7 +111,8 @@ export class CommandSender {
   }
 
   /**
-   * Rejects a key outside the valid range as the engine would reject an unknown key, after checking that its partition exists.
+   * Rejects a command whose key is out of range, so that no entity can have it. It first checks that the key's partition exists,
+   * and then gives the same rejection as the engine gives for an unknown key.
    */
   async #rejectUnknownKey<V extends ValueType>(
     command: KeyedCommand<V>,
@@ -282,8 +283,8 @@ export class CommandSender {
   }
 
   /**
-   * Sends a command once. The caller must pass the outcome to `#ended`, because an `async` function that did both would slow down
-   * every command.
+   * Sends a command once, and the caller must pass the outcome to `#ended`. This method does not do so itself, because awaiting
+   * the outcome here would add a promise to every command.
    */
   #attempt<V extends ValueType>(
     partitionId: number,

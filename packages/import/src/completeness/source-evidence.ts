@@ -1,4 +1,7 @@
-/** Determines which data a source is known to show (ADR 217). Anything that the evidence does not cover counts as not shown. */
+/**
+ * Determines which kinds of data an import source provably contains in full (ADR 217). Without such proof, the data counts as
+ * possibly missing.
+ */
 import {
   counterOfKey,
   type Key,
@@ -11,7 +14,8 @@ import type { SourceSummary } from '../bundle/bundle-item.js';
 import type { Evidence } from '../bundle/evidence.js';
 
 /**
- * Returns the evidence for a source that shows its current state. Unlike records, such a source cannot lack an expired beginning.
+ * Returns the evidence of completeness for a source that shows its current state. Such a source is complete from the first key
+ * on, whereas exported records may have lost their oldest part to retention.
  */
 export function evidenceOfState(
   partitionCount: number,
@@ -26,8 +30,8 @@ export function evidenceOfState(
 }
 
 /**
- * Whether each reader sees the engine's own state. Third-party readers count as complete, because they must report their own
- * findings.
+ * For each kind of reader, whether it reads the source engine's complete state instead of reconstructing it. Third-party readers
+ * count as complete, because they must report any gaps themselves.
  */
 const READS_ENGINE_STATE: Readonly<Record<SourceSummary['reader'], boolean>> = {
   grevy: true,

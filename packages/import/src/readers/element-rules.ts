@@ -6,8 +6,8 @@ export function joinsTokens({ elementType }: FlowNode): boolean {
 }
 
 /**
- * Returns whether the element is activated by an event with variables, which it keeps as its trigger until its activation
- * finishes.
+ * Returns whether a message, a signal or an error can activate the element. The element then stores that event's variables until
+ * its activation finishes.
  */
 export function holdsEventWhileActivating(element: ExecutableProcess | FlowNode): boolean {
   if (element.elementType === 'PROCESS')

@@ -31,7 +31,10 @@ export interface RunningElement {
    * entries.
    */
   instance: ImportedElementInstance | undefined;
-  /** The owned entries, keyed by type and key. Tokens use the id of their sequence flow instead of a key. */
+  /**
+   * The import entries that belong to this element instance, such as its jobs and variables, by type and key. A token has no key,
+   * so the id of its sequence flow is used.
+   */
   readonly entries: Map<string, OwnedEntry>;
   /** The elements that a client has asked to activate in this scope, and that are not active yet. */
   requestedElementIds?: string[];
@@ -42,11 +45,14 @@ export interface RunningElement {
    */
   restoringBatch?: number;
   /**
-   * Set if the element may have been activated by a process instance restart. `batch` is removed once the element is known to
-   * have progressed.
+   * Set if a restart of the process instance may have activated the element. `batch` is the position of the restart's command,
+   * and is removed once later records show that the element has progressed.
    */
   restored?: { batch?: number; position: number; hasChild: boolean };
-  /** The values that the element's count of started listeners may have, as long as the records do not determine it. */
+  /**
+   * The possible numbers of listeners that the element has started. It is set while the records read so far do not determine the
+   * exact number.
+   */
   possibleListenerCounts?: readonly number[];
 }
 
@@ -139,7 +145,8 @@ export class RunningInstances {
   }
 
   /**
-   * Yields the hierarchies and their start locks.
+   * Yields the items for the bundle: each call hierarchy of process instances, followed by the correlation key locks that its
+   * instances hold.
    * @param inspect returns the reader's own findings about an instance
    */
   *items(
@@ -165,7 +172,10 @@ export class RunningInstances {
     }
   }
 
-  /** The lock belongs to the process in which its instance currently runs, even after a migration. */
+  /**
+   * Yields the lock on a correlation key that an instance holds if a message has started it. After a migration, the lock belongs
+   * to the instance's new process.
+   */
   *#startLockOf({ key, lockedCorrelationKey: correlationKey }: RunningInstance): Generator<BundleItem, void> {
     const bpmnProcessId = this.#valueOf(key)?.bpmnProcessId;
     if (correlationKey === undefined || bpmnProcessId === undefined) return;
@@ -213,8 +223,8 @@ export class RunningInstances {
       return [finding('missing-definition', reason)];
     }
     for (const element of elements) {
-      // Variables without their element are normal: a modification creates them before the activation, and a termination may come
-      // first.
+      // Variables without an element instance are no sign of missing records. A modification creates them before it activates the
+      // element, and the element may be terminated before it is ever activated.
       const orphan = [...element.entries.values()].find(({ type }) => type !== 'VARIABLE');
       if (element.instance !== undefined || orphan === undefined) continue;
       const what = orphan.type.toLowerCase().replaceAll('_', ' ');
@@ -267,7 +277,7 @@ export function changeElement(
 export function formKeyOf({ type, value }: InstanceEntry): Key {
   if (type === 'USER_TASK') return value.value.formKey;
   if (type !== 'JOB' || value.value.type !== USER_TASK_JOB_TYPE) return NO_KEY;
-  // Before Camunda 8.4, the header may contain arbitrary text from the model instead of a key.
+  // Before Camunda 8.4, the job's form key header may contain arbitrary text from the model instead of a key.
   const { formKey } = userTaskOfHeaders(value.value.customHeaders);
   return partitionOfKey(formKey) > 0 ? formKey : NO_KEY;
 }
@@ -280,8 +290,8 @@ export const NO_PATHS = {
 } as const;
 
 /**
- * Reports local variables that refer to secrets. Camunda 8.10 records where an input mapping has put such references, but does
- * not expose that (spec 36 §7).
+ * Reports local variables that refer to secrets, because a worker would get the reference and not the secret after the import.
+ * Camunda 8.10 knows which of these references it has to resolve, but does not export that (spec 36 §7).
  */
 function secretFindings({ elements }: RunningInstance): readonly Finding[] {
   for (const element of elements) {
@@ -308,7 +318,10 @@ function entriesOf({ instance, entries }: RunningElement): InstanceEntry[] {
   return [{ type: 'ELEMENT_INSTANCE', value: instance }, ...owned.map(([, entry]) => entry)];
 }
 
-/** The process of an instance whose start is missing, as far as any of its records names one. */
+/**
+ * Returns the process id and the tenant of an instance whose start is missing from the source. They are taken from the first of
+ * its elements or entries that has them, and are empty if none does.
+ */
 function ownerOf(elements: readonly RunningElement[]): ProcessName {
   for (const { instance, entries } of elements) {
     if (instance !== undefined) return instance.value;

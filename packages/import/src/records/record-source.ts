@@ -29,7 +29,10 @@ export interface RecordSelection {
   readonly afterPosition?: number | undefined;
   /** Selects only these value types. A filtered read adds no findings about missing records. */
   readonly valueTypes?: readonly ValueType[] | undefined;
-  /** Is called before each record that the exporter has numbered. */
+  /**
+   * Is called before each record to which the source's exporter has given a sequence number. `sign` says whether earlier records
+   * of that value type are missing.
+   */
   readonly onSequence?: ((sign: SequenceSign, valueType: string) => void) | undefined;
 }
 

@@ -30,8 +30,8 @@ export async function* readMessages(
 }
 
 /**
- * Yields a partition's hierarchies.
- * @param rootKeys the hierarchies to read; by default all are read
+ * Yields the call hierarchies of a partition, each a root process instance with the instances that it has called.
+ * @param rootKeys the keys of the root instances to read; by default all are read
  */
 export async function* readHierarchies(
   server: ServerConnection,

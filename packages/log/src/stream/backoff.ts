@@ -10,7 +10,10 @@ export class Backoff {
 
   constructor(private readonly runtime: Runtime) {}
 
-  /** Records that the stream did not respond. That does not show that anything is missing, so the timer is reset. */
+  /**
+   * Records that the stream did not respond. That is no evidence that data is missing, so the period that `isMissingFor` measures
+   * starts again.
+   */
   hadNoAnswer(): void {
     this.#missingSince = undefined;
   }

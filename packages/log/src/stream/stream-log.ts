@@ -26,7 +26,10 @@ export interface StreamLogOptions {
   readonly runtime?: Runtime;
   /** Largest payload of a batch that the stream takes. */
   readonly maxPayloadBytes?: number;
-  /** How long a new leader of the stream may lack its last entries before they count as lost. The default is 30 s. */
+  /**
+   * After the stream has got a new leader, how long its most recent entries may be missing before they count as lost. The default
+   * is 30 s.
+   */
   readonly lostAfterMs?: number;
 }
 
@@ -74,8 +77,8 @@ export class StreamLog implements PartitionLog {
   }
 
   /**
-   * Compacts the stream, but keeps the batch before the position, so that a cursor after that batch can be verified and the
-   * stream is never empty.
+   * Removes the batches before a position from the stream, except for the last of them. That batch is kept so that a cursor at
+   * the position can still be verified, and so that the stream is never empty.
    */
   async compactBefore(position: number): Promise<void> {
     try {

@@ -107,7 +107,7 @@ export function IdentityPage({ identity, security }: { identity: Identity; secur
       {isContainer(identity) && rejection === undefined && (
         <Members container={identity} security={security} />
       )}
-      {/* Shown even for an unknown ID, because a member or an owner need not be a stored identity. */}
+      {/* The access section is shown even for an unknown ID, because an ID can have memberships and authorizations without being stored. */}
       {isOwner(identity) && <Access owner={identity} security={security} isMissing={isMissing} />}
     </Page>
   );

@@ -58,8 +58,8 @@ export function ReadyRolesPage() {
 interface ReadyRoleTableProps {
   readonly rows: readonly HeldReadyRole[];
   /**
-   * The identity whose page shows the table. A role that it inherits, such as from a group, can be revoked only on that group's
-   * page.
+   * The user, group or other identity whose page shows the table. A role that is only inherited, for example from a group, cannot
+   * be revoked here, but only on that group's page.
    */
   readonly of?: Identity;
   readonly whenEmpty: string;

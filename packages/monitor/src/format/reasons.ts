@@ -279,8 +279,8 @@ function openTask(elementName: string, task: UserTaskReason, { names, now }: Mon
 }
 
 /**
- * Describes a call activity by the wait state of its called instance. It falls back to IDs, because the called process's model
- * and problems are not loaded.
+ * Describes a call activity by what its called instance is waiting for. Other elements of the called process appear by ID and not
+ * by name, because the model of that process is not loaded.
  */
 function calledWait(elementName: string, inner: WaitState, around: MonitorContext): ReasonMessages {
   const { short, title } = messageOf(inner, {
@@ -313,7 +313,10 @@ function calledIncident(
   };
 }
 
-/** Describes the effect of an event on the element, unless the element waits for nothing but this event. */
+/**
+ * Returns a sentence saying that an event, such as a boundary timer, happens only if the waiting element does not continue first.
+ * Returns undefined if the element is itself that event.
+ */
 function effectOf(
   { elementId, elementName, elementType, reason }: WaitState,
   happens: string,

@@ -47,7 +47,8 @@ export function useFoundInstances(query: InstanceQuery | undefined, concerns: Co
   const widerQuery =
     query === undefined || widerLine === undefined ? undefined : { ...query, line: widerLine };
   const exactKeys = new Set(exact.list?.rows.map(({ processInstanceKey }) => processInstanceKey));
-  // The substring search is expensive. If there are exact matches, it is repeated only when one of its own matches changes.
+  // The substring search is expensive. If the exact search has found instances, the substring search is therefore refreshed only
+  // when an instance that it has found itself changes.
   const wider = useWiderList(widerQuery, (change) =>
     exactKeys.size === 0
       ? concerns(change)
@@ -74,8 +75,8 @@ export function useFoundInstances(query: InstanceQuery | undefined, concerns: Co
 }
 
 /**
- * Returns the keys of the substring matches to hide: instances that also match exactly and, in a search for cases, other
- * instances of their cases.
+ * Returns the keys of the instances to hide from the results of the substring search, because the exact search already shows
+ * them. In a search for cases, this includes every instance with the same root instance as an exact match.
  */
 function repeatedKeys(
   exact: readonly ListedInstance[],

@@ -94,7 +94,8 @@ export function Migrate({ scope, processInstanceKey, selection, count = 0 }: Mig
   const some = migratable > 0 && migratable < checked ? `${numberText(migratable)} of ` : '';
   const what = isIncomplete || migratable === 0 ? 'instances' : some + counted(checked, 'instance');
   const migrateOne = async () => {
-    // The server reports all findings only if the request has `recreateJobElementIds`, so the field is always sent.
+    // `recreateJobElementIds` is always sent, even if it is empty, because only then does the server's response list everything
+    // that it has found about the migration.
     const result = await post<MigrationResult | ''>(path, { recreateJobElementIds: [], ...body });
     const found =
       result === ''
@@ -163,7 +164,7 @@ export function Migrate({ scope, processInstanceKey, selection, count = 0 }: Mig
   );
 }
 
-/** The remedies that the person has ticked for this pair of versions. */
+/** Holds the optional migration remedies, such as recreating a job, that the user has ticked for this pair of versions. */
 function useChosenRemedies(pair: string | undefined) {
   const [chosen, setChosen] = useState({ pair, remedies: NO_REMEDIES });
   return [
@@ -231,7 +232,10 @@ function useVersionChoice(scope: ProcessScope): VersionChoice {
   return { source, target, choice };
 }
 
-/** The proposed mapping, overridden by what the person has chosen for this pair of versions. */
+/**
+ * Returns the mapping from source elements to target elements for a pair of process versions. It is the proposed mapping,
+ * overridden by the user's choices.
+ */
 function useMapping(pair: string | undefined, sourceKey = '', targetKey = '') {
   const load = async () => {
     const [source, target] = await Promise.all([modelOf(sourceKey), modelOf(targetKey)]);

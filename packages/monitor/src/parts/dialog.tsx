@@ -26,8 +26,8 @@ export function Dialog({ title, subtitle, children, foot, isWide = false }: Dial
   // The focused element is read before the first render, because the dialog may hide that element.
   const opener = useRef(document.activeElement);
   useEffect(() => {
-    // If the opener was inside a dialog that this one replaced, it no longer exists. That dialog has restored the focus, so the
-    // focused element is used.
+    // `before` gets the focus back when this dialog closes. That is the element that opened it, unless that element was in
+    // another dialog, which this one has replaced. The element that the other dialog focused on closing is then used.
     const before = opener.current?.isConnected === true ? opener.current : document.activeElement;
     const first =
       sheet.current?.querySelector('[data-first]') ??

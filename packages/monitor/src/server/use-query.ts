@@ -33,7 +33,7 @@ export const never: Concerns = () => false;
 interface NewDefinitions {
   /** Whether a change may involve a new process definition, that is, one that has not been listed or notified before. */
   readonly concerns: Concerns;
-  /** Records the listed definitions as known, and returns its argument unchanged. */
+  /** Marks the process definitions in a search result as known, and returns the result unchanged. */
   list<Listed extends { readonly items: readonly { readonly processDefinitionKey: string }[] }>(
     listed: Listed,
   ): Listed;

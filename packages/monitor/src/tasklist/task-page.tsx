@@ -43,7 +43,8 @@ export function TaskPage({ taskKey, ...rest }: TaskPageProps) {
   const last = useRef(value);
   last.current = value ?? last.current;
   const isWithdrawn = rejection?.status === 403 || rejection?.status === 404;
-  // The form key is the component's `key`, so the task reopens when a migration has replaced its form.
+  // The form key serves as the component's `key`, so that the component is created anew when a migration replaces the task's
+  // form.
   if (last.current !== undefined)
     return <Task key={last.current.task.formKey} item={last.current} isWithdrawn={isWithdrawn} {...rest} />;
   if (rejection === undefined) return <Loading />;
@@ -83,7 +84,7 @@ function Task({ item, isWithdrawn, username, onFinished }: TaskProps) {
     if (isShown.current) onFinished();
   });
   const isOpen = !hasEnded(task) && !isWithdrawn;
-  // A task that was completed before the page opened shows what was submitted, and no draft.
+  // If the task was already completed when the page opened, the form shows the submitted values and not the user's draft.
   const [showsDraft] = useState(task.state !== 'COMPLETED');
   const isOthers = task.assignee !== null && task.assignee !== username;
   const isChecked = completion.isPending || task.state === 'COMPLETING';

@@ -76,8 +76,8 @@ export function alertNotice(
 }
 
 /**
- * Returns the monitor's path for a condition. A cause's ID is a hash of its error message, so it is included only if the message
- * is known to have no masked value.
+ * Returns the path of the monitor's page for an alert condition. The path filters by an incident's cause ID only if the error
+ * message is known to contain no masked value, because that ID is a hash of the message.
  */
 function pathOf({ tenantId, subject, search, incident }: Condition, error: ErrorMessage | undefined): string {
   const query = new URLSearchParams({

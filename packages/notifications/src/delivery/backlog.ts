@@ -1,8 +1,8 @@
 /**
- * The notifications that one channel of a partition has yet to send: events that are still in the log, and the outbox.
- *
- * Invariant: a position is acknowledged only together with the outbox and watermark that result from its records, so the next
- * leader loses nothing.
+ * The notifications that a partition has yet to send on one channel: the events that are still in the log, and those already
+ * moved to the outbox.
+ * Invariant: a log position is acknowledged only together with the resulting outbox and the watermark of reported overdue tasks.
+ * The next leader therefore loses no notification.
  */
 import type { ExporterController } from '@grevy/exporter-api';
 import { BoundedMap } from '@grevy/runtime';
@@ -19,8 +19,8 @@ export class Backlog {
   readonly watermark: OverdueWatermark;
   readonly #history: History;
   /**
-   * The overdue events that a query has already reported. The read model may be ahead of the queue, so the record that set the
-   * due date may come later.
+   * The overdue notifications that have already been handled, kept to avoid duplicates. A query of the read model may find an
+   * overdue task before the log record that set its due date leaves the queue.
    */
   readonly #reportedOverdue = new BoundedMap<string, true>(MAX_REMEMBERED);
 
@@ -56,8 +56,8 @@ export class Backlog {
     let { freeLength } = outbox;
     if (freeLength <= 0) return;
     while (freeLength > 0 && queue.oldest !== undefined && isTooOld(queue.oldest)) {
-      // The record stays in the queue until these queries have finished. If the queue became empty, the exporter would
-      // acknowledge the record's position before its events are in the outbox.
+      // The log record stays in the queue until `isCurrent` has checked all its events. If it were removed first and the queue
+      // became empty, the exporter would acknowledge its position before its events are in the outbox.
       const current = new Set<TaskEvent>();
       for (const event of queue.eventsOfOldest) if (await isCurrent(event)) current.add(event);
       for (const event of this.#shift(nowMs).filter((each) => current.has(each)))
@@ -66,7 +66,10 @@ export class Backlog {
     this.save();
   }
 
-  /** Puts the result of a query into the outbox. A result without tasks is not stored, so an idle partition writes nothing. */
+  /**
+   * Puts the overdue tasks that a query has found into the outbox. If there are none, the state is not saved, so that an idle
+   * partition writes nothing.
+   */
   takeDueTasks(
     tasks: readonly DueTask[],
     { nowMs: atMs, position }: Pick<PartitionReading, 'nowMs' | 'position'>,
@@ -91,7 +94,10 @@ export class Backlog {
     this.save();
   }
 
-  /** Removes the events from the beginning of the queue that are too old, and returns those that were to be sent. */
+  /**
+   * Removes the events that are too old from the beginning of the queue. Returns the removed events for which a notification
+   * would have been sent.
+   */
   discardQueued(isTooOld: (event: TaskEvent) => boolean, nowMs: number): readonly TaskEvent[] {
     const { queue } = this;
     const lengthBefore = queue.length;
@@ -109,8 +115,8 @@ export class Backlog {
       outbox: this.outbox.entries,
     });
     controller.updateLastExportedRecordPosition(this.queue.takenPosition, metadata);
-    // The call above ignores the metadata if the position is unchanged. That can happen, because a task becomes overdue without a
-    // record.
+    // The call above ignores the metadata if the position is unchanged, so the metadata is also stored separately. It can change
+    // without a new log record, for example when a task becomes overdue.
     controller.replaceMetadata?.(metadata);
   }
 

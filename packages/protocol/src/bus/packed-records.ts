@@ -18,8 +18,8 @@ const DEFAULT_TENANTS: readonly string[] = [DEFAULT_TENANT_ID];
 
 /**
  * Encodes a command as a record.
- * @param index the command's index in the packet. It serves as the record's position, so that consecutive records share an
- * envelope as they do in the log.
+ * @param index the command's index in the packet. It serves as the record's position, so that the codec can omit the metadata
+ * that consecutive records share, as it does in the log.
  */
 export function writeCommand(writer: BatchWriter, command: AnyCommand, index: number): void {
   const attachment = command.delivery && encodeDelivery(command.delivery);

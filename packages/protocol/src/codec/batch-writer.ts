@@ -15,7 +15,9 @@ const SHORT_STRING_LENGTH = 40;
 const TWO_POW_32 = 2 ** 32;
 
 export class BatchWriter {
-  /** The fields of the previous record, for the record codec. The numbers are -1 before the first record. */
+  /**
+   * Some fields of the record that was written last, for the use of the record codec. The numbers are -1 before the first record.
+   */
   readonly previous = {
     position: -1,
     sourceRecordPosition: -1,

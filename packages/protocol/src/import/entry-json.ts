@@ -45,7 +45,9 @@ export function entryToObject({ type, value }: ImportEntry): JsonObject {
   return { type, ...writeObject(ALL_ENTRIES[type], value) };
 }
 
-/** Converts an item of a bundle's other lists to the same JSON form as an entry, which `entryFromObject` can read. */
+/**
+ * Converts an item of a bundle that is not an import entry to the JSON form of an entry, so that `entryFromObject` can read it.
+ */
 export function variantToObject<V extends Variants>(variants: V, variant: VariantOf<V>): unknown {
   return writeField({ name: 'variant', variants }, variant);
 }

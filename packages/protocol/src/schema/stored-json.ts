@@ -206,7 +206,10 @@ export function objectCopier(
   return (source, target) => copyFields(source, target, readMask(source, fields.length));
 }
 
-/** Returns a function that writes the JSON of the fields from index `start` on. Its caller has already read their mask. */
+/**
+ * Returns a function that writes the JSON of an object's fields from index `start` on. The function's caller must already have
+ * read the bit mask that says which of these fields are stored.
+ */
 function fieldsCopier(
   allFields: readonly NamedField[],
   start: number,

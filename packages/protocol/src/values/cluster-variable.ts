@@ -22,8 +22,8 @@ export const clusterVariable = object((field) => ({
   /** The kind decides whether `camunda.secrets.NAME` in the value's strings refers to a secret. Only CREATE can set it. */
   kind: field.enumeration(CLUSTER_VARIABLE_KINDS, 'JSON', STORED_ONLY_SINCE_1_1),
   /**
-   * In UPDATE, whether the value names a secret that the sender may not use. The partition rejects that only for a variable of
-   * the kind SECRET_REFERENCE. The gateway cannot decide it, because it does not know the variable's kind.
+   * In UPDATE, whether the value refers to a secret that the sender may not use. That is forbidden only in a variable of the kind
+   * SECRET_REFERENCE. The gateway does not know the variable's kind, so it sets this flag and the partition decides.
    */
   namesForbiddenSecret: field.boolean(false, STORED_ONLY_SINCE_1_1),
 }));

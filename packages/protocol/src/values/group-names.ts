@@ -25,7 +25,7 @@ export const groupNames = object((field) => ({
   groups: field.listOf(namedGroup, STORED_ONLY_SINCE_HARDENING),
   /** Why the groups are sent. After an upgrade, the existing groups are sent in pages, and the last page has `END_OF_UPGRADE`. */
   origin: field.enumeration(ORIGINS, 'CHANGE'),
-  /** PUBLISH and RESOLVE continue after this key. */
+  /** The key at which the previous page has ended. The paged commands PUBLISH and RESOLVE continue after it. */
   lastKey: field.key(NO_KEY),
   /** In RESOLVE, the key at which to stop, because tasks from this key on had their groups resolved when they were created. */
   endKey: field.key(NO_KEY),

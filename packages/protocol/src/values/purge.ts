@@ -10,7 +10,10 @@ export const PURGE_PARTITION_ID = 1;
 export const purge = object((field) => ({
   /** The number of the purge, counted from 1. In QUERIED, the number of the running purge, or 0. */
   changeId: field.long(0),
-  /** In FLUSH, the key of the CLEAR command that is acknowledged once all partitions have received the FLUSH. */
+  /**
+   * In FLUSH, the key of the CLEAR command that led to this FLUSH. That CLEAR is acknowledged once all partitions have received
+   * the FLUSH.
+   */
   clearKey: field.key(NO_KEY),
   /** In CLEARED and PURGED, the position of the command that caused the event. */
   commandPosition: field.long(0),
@@ -27,8 +30,8 @@ export const purgeIntents = {
   FLUSHED: event(4),
   FINISH: command(5),
   /**
-   * The state is deleted a final time, together with the history. The event's key is higher than the key of anything deployed
-   * before.
+   * The partition's state is deleted again, this time together with the history, which ends its purge. The event's key is higher
+   * than the key of anything deployed before.
    */
   PURGED: event(6),
   /** All partitions are purged. */

@@ -16,7 +16,10 @@ export const webhookClaim = object((field) => ({
 export type WebhookClaimValue = Infer<typeof webhookClaim>;
 
 export const webhookClaimIntents = {
-  /** Proposes an owner for the webhook. The proposal is ignored if an owner is already stored for this claimant. */
+  /**
+   * Proposes a tenant as the owner of the webhook. The proposal is ignored if an owner is already stored for the same webhook and
+   * connector runtime.
+   */
   CLAIM: command(0),
   MOVE: command(1),
   CLAIMED: event(2),

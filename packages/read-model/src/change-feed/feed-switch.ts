@@ -5,7 +5,10 @@ import type { Database } from '../storage/sqlite.js';
 import { CHANGED_TABLES } from './changed-keys.js';
 import type { ChangeFeedRow } from './row.js';
 
-/** SQL for the highest key of each table. The audit log is left out, because its keys are derived from positions. */
+/**
+ * For each table of the change feed, SQL for the partition's highest key in it. The audit log is left out, because its keys are
+ * derived from log positions and are not entity keys.
+ */
 const HIGHEST_KEYS = CHANGED_TABLES.filter((table) => table !== 'auditLog').map((table) => {
   const key = table === 'decisionInstances' ? 'evaluation' : 'key';
   return `coalesce((SELECT max(${key}) FROM ${table} WHERE ${key} BETWEEN ?4 AND ?5), 0)`;
@@ -26,8 +29,8 @@ export function progressOf(database: Database, partitionId: number): PartitionRo
 }
 
 /**
- * Whether the change feed has recorded every write of its partition. It has not if an older release, which knows no feed, has
- * written to the file.
+ * Whether the change feed has recorded every write to its partition's read model. That is false if an older release, which has no
+ * change feed, has written to the file.
  */
 export function isUnbroken(feed: ChangeFeedRow | undefined, writtenPosition: number): feed is ChangeFeedRow {
   return feed !== undefined && feed.phase !== 'OFF' && feed.untilPosition === writtenPosition;

@@ -18,7 +18,7 @@ import { ImagePages } from './image-pages.js';
 import { hasPointerMap, portableBytes } from './portable-bytes.js';
 import { type FrameCounts, pendingFrames } from './write-ahead-log.js';
 
-/** A state of the database: the committed frames of its log, and its size. */
+/** The state of the database at one moment: the number of committed frames in its write-ahead log, and its number of pages. */
 interface LogEnd extends FrameCounts {
   readonly pageCount: number;
 }
@@ -32,8 +32,8 @@ export class PinnedFile {
   readonly #images = new Map<number, ImagePages>();
   #isPinned = false;
   /**
-   * The point in the write-ahead log up to which the images have saved the pages that will be overwritten. The frame number stays
-   * valid, because the log cannot restart while the pin blocks its checkpoint.
+   * The frame of the write-ahead log up to which the open images have saved the old content of the changed pages. This number
+   * stays valid, because the open read transaction (the pin) keeps SQLite from restarting the log.
    */
   #preserved = { frames: 0, pageCount: 0 };
 
@@ -66,8 +66,8 @@ export class PinnedFile {
   }
 
   /**
-   * Opens an image of the current state.
-   * @returns the length of the image in bytes, or undefined while a writer blocks it
+   * Opens an image, which is a view of the database file's current content that later writes do not change.
+   * @returns the length of the image in bytes, or undefined if concurrent writes prevent opening it now
    */
   openImage(id: number): number | undefined {
     this.preserveChanges();
@@ -77,7 +77,8 @@ export class PinnedFile {
       const { pageCount } = end;
       const image = new ImagePages(this.file, this.descriptor, this.#pageBytes, pageCount);
       this.#images.set(id, image);
-      // A long query or a large transaction may have kept the newest pages out of the database file.
+      // The newest pages may still be only in the write-ahead log, for example because a long query has blocked the checkpoint.
+      // The image takes them from there.
       for (const { page, content } of pendingFrames(this.file, this.#pageBytes, end))
         image.preserve(page, content);
       return pageCount * this.#pageBytes;
@@ -98,8 +99,8 @@ export class PinnedFile {
   }
 
   /**
-   * Prepares the next WAL checkpoint by saving the pages that open images still need. This is most of the checkpoint's work, and
-   * writers can continue meanwhile.
+   * Prepares the next WAL checkpoint. It saves the old content of the pages that the checkpoint will overwrite, because the open
+   * point-in-time images still need it. This is most of the work, and writers can continue meanwhile.
    */
   preserveChanges(): void {
     this.#closingImagesOnError(() => {
@@ -112,8 +113,8 @@ export class PinnedFile {
   }
 
   /**
-   * Moves the pin to the end of the log. It does nothing while a writer has the lock, or if too much was written since
-   * `preserveChanges`.
+   * Lets SQLite checkpoint its write-ahead log, by renewing the read transaction (the pin) at the end of that log. It does
+   * nothing while a writer has the lock, or if too much was written since `preserveChanges`.
    */
   checkpoint(): void {
     this.#closingImagesOnError(() => this.#movePin());
@@ -130,7 +131,10 @@ export class PinnedFile {
     for (const database of [this.#pin, this.#lock, this.#checkpointer]) database.close();
   }
 
-  /** Moves the pin to the end of the log. Returns the pinned state, or undefined if that state is not known. */
+  /**
+   * Moves the pin, an open read transaction, to the end of SQLite's write-ahead log. Returns the position of that end, or
+   * undefined if it is unknown or the pin could not be moved.
+   */
   #movePin(): LogEnd | undefined {
     return this.#withWriteLock((end) => {
       if (this.hasImages) {
@@ -140,9 +144,9 @@ export class PinnedFile {
         this.#preserve(end);
       }
       this.#unpin();
-      // Run a checkpoint before pinning again. The new pin then does not depend on the write-ahead log, so the next writer can
-      // restart that log. A large checkpoint would hold the write lock for too long, so it is left to the next commit or to
-      // `preserveChanges`.
+      // A WAL checkpoint runs before the pin, an open read transaction, is taken again. The new pin then needs nothing from the
+      // write-ahead log, so the next writer can restart that log.
+      // A large checkpoint would hold the write lock for too long, so it is left to the next commit or to `preserveChanges`.
       if (end.log - end.checkpointed <= MAX_LOCKED_PAGES) this.#runCheckpoint('PASSIVE');
       this.#pin.exec('BEGIN; SELECT count(*) FROM sqlite_master');
       this.#isPinned = true;
@@ -200,8 +204,8 @@ export class PinnedFile {
   }
 
   /**
-   * Runs the work, and closes all images if it fails. The pin may be lost then, and an image would mix pages from different
-   * times.
+   * Runs the work, and closes all images if it fails. The failure may have ended the read transaction that keeps the file
+   * unchanged, and an image would then mix pages from different times.
    */
   #closingImagesOnError<Result>(work: () => Result): Result {
     try {

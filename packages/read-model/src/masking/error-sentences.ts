@@ -1,7 +1,8 @@
 /**
- * A service may report an error under the name of a field, as in `{"errors":{"iban":["is not valid"]}}`. In a connector's
- * variable `error`, such a sentence is shown although the name is masked. Known masked values are removed from the sentence,
- * regardless of their spacing.
+ * Keeps error messages readable although they lie in a masked field. A service may report an error under a field's name, as in
+ * `{"errors":{"iban":["is not valid"]}}`.
+ * In a connector's variable `error`, such a message (a "sentence") is shown even if `iban` is masked. Any known masked value that
+ * it quotes is hidden, whatever its spacing.
  */
 import {
   MAX_COMPARED_SENTENCE_VALUES,
@@ -22,7 +23,10 @@ export function isConnectorError(json: string): boolean {
   return json.startsWith('{') && json.includes(CONNECTOR_ERROR);
 }
 
-/** Cuts the sentences under masked names out of a connector's error. `rest` has null in their places. */
+/**
+ * Extracts the error messages that lie in masked fields from a connector's error. `rest` is the error's JSON with null in their
+ * places.
+ */
 export function splitAtSentences(
   json: string,
   names: MaskedNames,
@@ -59,7 +63,7 @@ interface Place {
 const ROOT: Place = { isInBody: false, isMasked: false, isBelowErrors: false, isInList: false };
 
 function placeIn(outer: Place, name: string, names: MaskedNames): Place {
-  // If `response` or `body` itself is masked, all of it stays hidden, including its sentences.
+  // If the property `response` or `body` is itself masked, its whole content stays hidden, including any error messages in it.
   if (!outer.isInBody)
     return {
       ...ROOT,
@@ -75,8 +79,8 @@ function placeIn(outer: Place, name: string, names: MaskedNames): Place {
 }
 
 /**
- * Whether a string under a masked name is an error sentence, and so may be shown. Other strings stay hidden, because they may be
- * personal data from the called service, such as a name or an address.
+ * Whether a string in a masked field looks like an error message in prose, which may be shown. Other strings stay hidden, because
+ * they may be personal data from the called service, such as a name or an address.
  */
 function isSentence(text: string, { isInBody, isMasked, isBelowErrors, isInList }: Place): boolean {
   if (!isInBody || !isMasked || text.length > MAX_SHOWN_SENTENCE_LENGTH || !/\S\s+\S/.test(text))
@@ -86,10 +90,10 @@ function isSentence(text: string, { isInBody, isMasked, isBelowErrors, isInList 
 }
 
 /**
- * Finds the known values that the sentences repeat.
+ * Finds the places where error messages quote known variable values.
  * @param knownValues the values as JSON text
- * @returns for each sentence, the repeating parts as spelled there and the sentence without them; undefined if there is too much
- * to compare
+ * @returns for each message, the quoted parts as they are spelled there and the message without them; undefined if there are too
+ * many messages and values to compare
  */
 export function repetitionsIn(
   sentences: readonly string[],
@@ -138,7 +142,8 @@ function spansIn(text: string, values: readonly string[]): readonly (readonly [n
 }
 
 /**
- * Hides the masked fields of a connector's error, except for their error sentences. A field with a sentence keeps its structure.
+ * Hides the values of the masked fields in a connector's error, but keeps the error messages that are listed in `shown`. A field
+ * that contains such a message keeps its JSON structure, and only its other values are hidden.
  */
 export function withSentences(json: string, names: MaskedNames, shown: ReadonlyMap<string, string>): string {
   const own = new Set(splitAtSentences(json, names).sentences.filter((each) => shown.has(each)));

@@ -22,7 +22,8 @@ export class MaskedNames {
   }
 
   /**
-   * For each masked name, the longest run of ASCII letters, digits and underscores that every match contains. It may be empty.
+   * For each pattern of masked names, its longest literal run of ASCII letters, digits and underscores, such as `card` for
+   * `*card*`. Every matching name contains that run. It may be empty.
    */
   get plainParts(): readonly string[] {
     return this.pattern.source.split('|').map((name) =>
@@ -46,16 +47,16 @@ export class MaskedNames {
   }
 
   /**
-   * Whether any masked name also hides its values where they are repeated. The names that do not are in the pattern's last group,
-   * so this checks whether anything comes before that group.
+   * Whether any masked name also has its values hidden where they are repeated, for example in another variable. The pattern
+   * lists those names first and all other names in a final capture group, so this checks whether anything precedes that group.
    */
   get hidesAnyRepetitions(): boolean {
     return !this.pattern.source.startsWith('^(?:(');
   }
 
   /**
-   * Returns the values whose repetitions are hidden: the whole value of a masked variable, or else the values of its masked
-   * fields.
+   * Returns the values of a variable that must also be hidden wherever else they appear. That is its whole value if its name is
+   * masked, or else the values of its masked fields.
    */
   valuesIn(name: string, json: string): readonly string[] {
     return valuesUnder(name, json, (each) => this.hidesRepetitions(each));
@@ -67,8 +68,8 @@ export class MaskedNames {
   }
 
   /**
-   * Replaces the masked fields of a JSON text with a placeholder. The other fields stay visible. Otherwise, anybody could hide a
-   * whole object from others by adding a masked field to it.
+   * Replaces the masked fields of a JSON text with a placeholder, and leaves the other fields visible. If the whole object were
+   * hidden, anybody could hide it from other users by adding a masked field to it.
    */
   hideFieldsIn(json: string): string {
     return splitAtFields(json, (field) => this.has(field)).around.join(HIDDEN);

@@ -9,7 +9,8 @@ import { HIDDEN, MaskedNames } from './masked-names.js';
 import { searchableText } from './searchable-text.js';
 
 /**
- * The number of the last condition that was built. A higher number tells the SQL function that its cached rows may be outdated.
+ * A counter that grows with each condition that `isShownMatch` builds. When it changes, the SQL function `shownValue` drops its
+ * cache of masked values, which may be outdated.
  */
 let lastCondition = 0;
 
@@ -35,8 +36,8 @@ export function addShownValue(connection: Database): void {
 }
 
 /**
- * Returns the condition that a matching row of `variables` still matches after its value is masked.
- * @param matches returns the comparison for the masked value; its own parameters must come after that value
+ * Returns the SQL condition that a matching row of `variables` still matches after its value is masked.
+ * @param matches builds the comparison from the SQL for the masked value. Its own SQL parameters must come after that SQL.
  */
 export function isShownMatch(
   value: string,
@@ -46,8 +47,8 @@ export function isShownMatch(
 ): Condition {
   lastCondition += 1;
   const shown = `shownValue(${value}, variables.instance, ?, ?)`;
-  // With a range or a negation, a match could reveal something about the masked part of a string. For these operators `searched`
-  // is null, so that partly masked strings never match.
+  // A range or a negated comparison could reveal something about the masked part of a string. For these operators `searched` is
+  // null, which makes `shownValue` keep partly masked strings from matching.
   const searched =
     operator === '$like' ? String(operand) : operator === '$eq' || operator === '$in' ? '' : null;
   const { sql, parameters } = matches(shown);

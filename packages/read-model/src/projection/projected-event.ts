@@ -1,5 +1,6 @@
 /**
- * The parts of an event that the tables need. When the event itself is gone, restoring reconstructs them from the engine's state.
+ * The fields of a log event that the projections need. If the log no longer has the event, the restore of the read model rebuilds
+ * these fields from the engine's state.
  */
 import type { RecordOf, ValueType } from '@grevy/protocol';
 import { COMPLETED, TERMINATED } from '../storage/states.js';

@@ -39,7 +39,10 @@ export interface AuditGroup extends ChangeGroup {
 }
 
 export interface AuditGroups {
-  /** The groups, which may be more than the limit. Only the groups within the limit include their command. */
+  /**
+   * The groups of equal changes. There may be more than the query's limit, but only those within the limit have their `command`
+   * set.
+   */
   readonly groups: readonly AuditGroup[];
   /** The time of the newest change that was not read; null if all were read. */
   readonly unreadMs: number | null;
@@ -50,7 +53,7 @@ interface ChangeRows {
   readonly table: string;
   readonly condition: Condition;
   readonly time: string;
-  /** The columns that follow the time in the table's index by time. */
+  /** The columns that order rows with the same time. They are the further columns of the table's time index. */
   readonly order: readonly string[];
   readonly key: string;
   readonly process: string;
@@ -58,7 +61,10 @@ interface ChangeRows {
   readonly reason: string;
 }
 
-/** A row of changes. It also has the columns of `time` and `order`, whose names depend on the table. */
+/**
+ * A row that describes one change. It also has the columns that `ChangeRows.time` and `ChangeRows.order` name, which differ
+ * between tables.
+ */
 interface ChangeRow extends Readonly<SqlRow> {
   readonly changeKey: Key;
   readonly instance: Key | null;
@@ -73,8 +79,8 @@ const IS_OF_SETTINGS = `coalesce(instance, resource, deployment) IS NULL
   AND entityType IN (${ADMINISTERED.map((type) => AUDITED_ENTITIES.indexOf(type)).join(', ')})`;
 const IS_START = `entityType = ${AUDITED_ENTITIES.indexOf('PROCESS_INSTANCE')} AND operationType = ${AUDITED_OPERATIONS.indexOf('CREATE')}`;
 /**
- * The condition for audit entries of removed instances, which are listed in place of their removed commands. Routine work on
- * tasks is left out.
+ * The SQL condition for the audit entries of process instances whose history has been removed. Their commands are gone too, so
+ * these entries are listed instead. Entries about user tasks and about completions are left out as routine work.
  */
 const IS_OF_REMOVED_INSTANCE = `userTask IS NULL AND operationType <> ${AUDITED_OPERATIONS.indexOf('COMPLETE')}
   AND instance IN (SELECT instance FROM auditedInstances)`;
@@ -100,8 +106,8 @@ export const AUDIT_GROUPS: QueryDefinition<AuditGroupsQuery, AuditGroups> = {
 };
 
 /**
- * Reads changes, newest first, until the requested groups are complete. At most `MAX_GROUPED_CHANGES` are read, because a group
- * never ends if the same change is repeated continuously.
+ * Reads changes, newest first, and groups the equal ones until it has the requested number of complete groups. It reads at most
+ * `MAX_GROUPED_CHANGES`, because a change that is repeated continuously would make its group endless.
  */
 function auditGroups(database: Database, query: AuditGroupsQuery, access: Access): AuditGroups {
   const { source, limit } = query;
@@ -122,7 +128,7 @@ function auditGroups(database: Database, query: AuditGroupsQuery, access: Access
     source === 'commands'
       ? commandAt(database, Math.floor(key / KEYS_PER_PARTITION), key % KEYS_PER_PARTITION)
       : null;
-  // The groups beyond the limit stay, because they may continue a group of another shard.
+  // The groups beyond the limit are returned too, because merging the shards may add them to a group that is within the limit.
   const found = groups
     .all()
     .map((group, index) => ({ ...group, command: index < limit ? commandOf(group) : null }));
@@ -157,7 +163,10 @@ function mergeAuditGroups(results: readonly AuditGroups[]): AuditGroups {
   };
 }
 
-/** The condition for the listed commands. A command that was denied as FORBIDDEN is listed by its audit entry instead. */
+/**
+ * Returns the SQL condition for the rows of `commands` that are shown to the caller. It excludes commands that were rejected as
+ * FORBIDDEN, because their audit entries are shown instead.
+ */
 function listedCommands(database: Database, access: Access): Condition {
   return join([readableCommands(database, access), sql("rejectionType IS NOT 'FORBIDDEN'")], 'AND');
 }

@@ -33,11 +33,13 @@ export interface InstanceRecords {
   readonly records: readonly AnyRecord[];
   /** The reason why no test can be made from the records. Null if a test can be made. */
   readonly gap: string | null;
-  /** The permission that the caller lacks for a called instance or for a file. There are no records then. */
+  /** The permission that the caller lacks to read a called instance or a deployed file. If it is set, `records` is empty. */
   readonly missingPermission?: Permission;
 }
 
-/** A deployed file. Its content is null if it is missing in the history, or was deleted with it. */
+/**
+ * A deployed file. Its content is null if the history never had the content, or if the content has been deleted from the history.
+ */
 interface FileRow {
   readonly key: Key;
   readonly resourceName: string | null;
@@ -70,7 +72,10 @@ const FORMS = `
   WHERE f.tenantId = ? AND NOT EXISTS (
     SELECT 1 FROM forms newer WHERE newer.formId = f.formId AND newer.tenantId = f.tenantId AND newer.version > f.version)`;
 
-/** Selects the files that were deployed together with a file. The key of a deployment is higher than the keys of its files. */
+/**
+ * Selects the files that were deployed together with a given file. It uses the first deployment of that file, which is the one
+ * with the lowest key above the file's key.
+ */
 const DEPLOYED_TOGETHER = `
   SELECT f.key, processId, d.version, requirementsId, coalesce(d.resourceName, g.resourceName) AS resourceName, content
   FROM deployedFiles f JOIN resources r ON r.key = f.key LEFT JOIN decisionRequirements g ON g.key = f.key
@@ -157,8 +162,8 @@ class Files {
   ) {}
 
   /**
-   * Adds the files of an instance.
-   * @returns the timers, signals and conditions that the events of its process wait for
+   * Adds the deployed process and decision files that an instance uses to the list of records.
+   * @returns the timers, signals and conditions that the BPMN events of its process wait for
    */
   ofInstance(row: InstanceRow, process: InstanceProcess): ReadonlyMap<string, AwaitedEvent> {
     const { processDefinitionKey } = process;
@@ -186,8 +191,8 @@ class Files {
     this.#addForms(xml, tenantId);
     this.#addScripts(xml, tenantId);
     if (!DEPLOYMENT_BINDING.test(xml)) return;
-    // A process with a deployment binding can only be deployed with its targets, so these are added even if the instance never
-    // reached them.
+    // A process with the binding `deployment` can only be deployed together with the processes and decisions that it calls. Their
+    // files are therefore added even if the instance never called them.
     for (const other of this.database
       .prepare<ProcessFileRow | (GraphFileRow & { processId: null })>(DEPLOYED_TOGETHER)
       .all(key, key)) {
@@ -215,7 +220,10 @@ class Files {
     this.list.add({ ...FILE, valueType: 'DECISION_REQUIREMENTS', intent: 'CREATED', value });
   }
 
-  /** Adds the forms that the process names. Other tenants may have forms with the same ids. */
+  /**
+   * Adds the latest versions of the forms that the process refers to. Only the given tenant is searched, because other tenants
+   * may have forms with the same ids.
+   */
   #addForms(xml: string, tenantId: string): void {
     for (const row of this.database
       .prepare<FileRow & Pick<FormRow, 'formId' | 'version' | 'resourceName'>>(FORMS)
@@ -258,7 +266,7 @@ class Files {
   }
 }
 
-/** The records of files come before all other records. */
+/** The sort position of the records of deployed files, which come before all other records. */
 const FILE = { at: 0, order: Order.CAUSE, timestamp: 0 } as const;
 
 function contentOf({ content }: FileRow): Uint8Array {

@@ -11,7 +11,7 @@ import type { Database } from '../storage/sqlite.js';
 import { processCondition, READ_INSTANCES } from '../search/permissions.js';
 
 export interface JobTypesQuery extends PeriodicQuery {
-  /** The types whose waiting jobs are also counted by process, which reads each of these jobs. */
+  /** The job types whose waiting jobs are also counted per process. That count has to read every waiting job of these types. */
   readonly typesByProcess?: readonly string[];
 }
 
@@ -68,8 +68,8 @@ export function jobTypes(
   access: Access,
 ): readonly OpenJobs[] {
   const permitted = processCondition(database, (column) => ofInstance(ofProcess(column)), access);
-  // The job of a suspended instance does not count as waiting. The index does not include the instance, so it is checked only if
-  // any instance is suspended.
+  // The jobs of suspended instances do not count as waiting. The index of jobs does not contain their instance, so this costly
+  // check is added only if at least one instance is suspended.
   const hasSuspended = database.prepare(`SELECT 1 FROM ${SUSPENDED_KEYS} LIMIT 1`).get() !== undefined;
   const visible = hasSuspended
     ? { ...permitted, sql: `(phase IN (1, 3) OR ${IS_UNSUSPENDED_JOB}) AND ${permitted.sql}` }
@@ -99,7 +99,8 @@ export function jobTypes(
       .all(type, ...visible.parameters);
   return database
     .prepare<JobTypeRow>(
-      // The counts come from an index, and only one job of each type is read.
+      // The counts are computed from an index alone. Only one job row of each type is read, to get an example element and
+      // process.
       `SELECT n.name, t.*, elementId, e.name AS elementName, processId, tenantId, d.name AS processName,
          (SELECT max(bpmnProcessId <> '' OR (SELECT min(tenantId) <> max(tenantId) FROM processes))
            FROM jobPolicies WHERE jobType = n.name AND isRestricting) AS policiesDiffer

@@ -21,9 +21,10 @@ const USER = ACTOR_KINDS.indexOf('USER');
 const TREE = 'WITH tree AS (SELECT key FROM processInstances WHERE key = ?1 OR root = ?1)';
 
 /**
- * Selects the variables that were submitted with a request. These are the values written before the instance's activation at
- * position `?2`. An import also writes later values before that position, so the author is checked too: it must be the user `?3`
- * or, without authentication, any user or client.
+ * Selects the variables that a requester submitted when starting the instance `?1`: the values that were written before its
+ * activation at log position `?2`.
+ * An imported instance has its later values before that position too, so the author is checked as well. It must be the user `?3`,
+ * or any user or client if `?3` is null.
  */
 const SUBMITTED = `
   SELECT n.name, w.value, w.whole FROM (

@@ -91,7 +91,7 @@ interface SortedPage {
   readonly fields: readonly string[];
   readonly from: number;
   readonly limit: number;
-  /** The columns that together identify a row, and so end the sort order. */
+  /** The columns that together identify a row. They are appended to the sort order to break ties. */
   readonly last: string;
 }
 
@@ -125,7 +125,8 @@ export function pageOf(
     parameters,
     { from, limit },
   );
-  // A page that is not full is the last one. An empty page beyond the last row does not show how many rows there are.
+  // A page that is not full is the last one, so the total follows from its offset without a count. An empty page is the exception
+  // unless it is the first, because its offset may lie far beyond the last row.
   const isLast = items.length < limit && (items.length > 0 || from === 0);
   return {
     items: items.map(toRow),

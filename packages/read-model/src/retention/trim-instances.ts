@@ -20,7 +20,7 @@ import type { Pass } from './sweep.js';
 import { TRIMMED_ELEMENTS } from './table-rule.js';
 import { repeatedTrimmedValues } from './trimmed-values.js';
 
-/** The SQL parameters of the `trimmed` conditions in the table rules. */
+/** The parameters of the SQL conditions that select the old rows of a running instance (`trimmed` in the table rules). */
 type Trim = readonly [instance: number, beforeMs: number, auditBeforeMs: number];
 
 interface CalledInstance {
@@ -47,7 +47,10 @@ const ELEMENTS = `SELECT key, element, type, state, incidents, startedMs, endedM
   WHERE key IN (${TRIMMED_ELEMENTS} LIMIT ${ROWS_PER_CLEANUP})`;
 
 export class InstanceTrimming {
-  /** By process id and tenant, the time before which the last pass has removed everything. */
+  /**
+   * For each process id and tenant, the cut-off time of the last pass. The history of its running instances from before that time
+   * has been removed.
+   */
   #trimmedMs = new Map<string, number>();
 
   constructor(
@@ -60,8 +63,8 @@ export class InstanceTrimming {
     if (whileRunningMs === null) return;
     const { tables, partitionId } = this.projection;
     const { fromMs: heldFromMs } = retentionHold(tables.database, partitionId);
-    // The cut-off time is rounded down to a multiple of a fixed interval, so that an instance is trimmed rarely: each trim reads
-    // all of its remaining rows. The rounding gives the same time on every replica.
+    // The cut-off time is rounded down to a multiple of a fixed interval, which gives the same time on every replica. It also
+    // makes trims rare, which matters because each trim reads all of an instance's remaining rows.
     const limitOf = (retentionMs: number | null) => {
       if (retentionMs === null) return 0;
       const beforeMs = Math.min(nowMs - retentionMs, heldFromMs);
@@ -112,8 +115,8 @@ export class InstanceTrimming {
 }
 
 /**
- * Trims one instance. Element instances are removed last, because the other rows are found through them. An interrupted trim
- * therefore leaves no orphans.
+ * Removes the old history of one running instance. Its element instances are removed last, because the other rows are found
+ * through them. An interruption therefore leaves no rows that cannot be found again.
  */
 function* trimInstance(tables: Tables, trim: Trim): Pass {
   const { statements } = tables;

@@ -42,7 +42,10 @@ const LITERALS = ['true', 'false', 'null'];
 const SEARCHED_VALUE = `CASE WHEN length(${INDEXED_VALUE}) < ${INDEXED_VALUE_LENGTH} THEN ${INDEXED_VALUE}
   WHEN ${IS_READ} THEN ${WHOLE_VALUE} END`;
 
-/** Gives alternative conditions on `variables`. Each alternative is a range of an index, so each is looked up on its own. */
+/**
+ * Returns conditions on the table `variables`, of which a matching variable meets at least one. They are returned separately, so
+ * that each can be looked up as one range of an index.
+ */
 export function variablesWithValue(database: Database, filter: ValueFilter): readonly Condition[] {
   const { path, isDeep = false, comparison } = filter;
   if (comparison.operator === '$exists' && !comparison.value) {
@@ -54,7 +57,8 @@ export function variablesWithValue(database: Database, filter: ValueFilter): rea
     return values.map((value) => join([name, blocks, value, isShown], 'AND'));
   };
   if (path === undefined) {
-    // The index begins with the name, so it is searched once for each name.
+    // The first column of the index of values is the variable's name. Listing all names here lets SQLite use that index, with one
+    // lookup per name.
     const anyName = { sql: 'name IN (SELECT id FROM names)', parameters: [] };
     const within = isDeep ? ['[', '{'].map((bracket) => inStructure(bracket, null, comparison)) : [];
     return named(anyName, null, [...scalars(comparison), ...within]);
@@ -65,8 +69,8 @@ export function variablesWithValue(database: Database, filter: ValueFilter): rea
     const isNamed = { sql: `name = ${id}`, parameters: [] };
     const own = fields.length === 0 ? scalars(comparison) : [];
     const within = ['[', '{'].map((bracket) => inStructure(bracket, fields, comparison));
-    // A negated comparison of a whole variable is not restricted by masking. Nearly all rows match it, and it reveals no more
-    // than the filter `variables` does.
+    // For a negated comparison such as `$neq`, the conditions on the variable's whole value skip the check for masked values.
+    // That is safe, because nearly all rows match, and the filter `variables` reveals just as much.
     if (/^\$n/.test(comparison.operator) && comparison.timeZone === undefined)
       return [
         ...own.map((value) => join([isNamed, blocks, value], 'AND')),
@@ -89,8 +93,8 @@ export function variablesOfPath(path: string): readonly { name: string; fields: 
 }
 
 /**
- * Returns the conditions that a process instance has the value as its business id or as a tag. Each is `NEVER` if it cannot
- * match.
+ * Returns two SQL conditions: that an instance's business id matches the filter, and that one of its tags does. Each is `NEVER`
+ * (false) if it cannot match.
  */
 export function labelsWithValue(
   { path, comparison }: ValueFilter,
@@ -181,9 +185,9 @@ function ordered(operator: string, bound: string, isMet: Condition): readonly Co
 }
 
 /**
- * Returns the index ranges of the strings that may be times at, before or after these dates. There is one range for each date
- * separator (`-`, `.`, `/`), because the index sorts the dates of one year by separator first. For "before", the first range also
- * covers all earlier years, and for "after", the last range covers all later years.
+ * Returns the ranges of the value index in which strings for times at, before or after these dates may lie. There is one range
+ * per date separator (`-`, `.`, `/`), because `2024-12-31` sorts before `2024.01.01`.
+ * For "before", the first range also covers all earlier years. For "after", the last range covers all later years.
  */
 function dateRanges(dates: readonly WrittenTime[], operator: string): readonly Condition[] {
   const days = dates.flatMap(daysAround).sort();
@@ -212,8 +216,9 @@ function meets(match: ValueMatch): Condition {
 }
 
 /**
- * Returns a condition that calls the SQL function `hasValue`, and counts the call as a row read. The counting is in the same
- * expression, because SQLite would evaluate a separate condition first.
+ * Returns a condition that calls the SQL function `hasValue`, and counts each call towards the search's limit on row reads.
+ * Counting and calling are one expression, because SQLite would evaluate a separate counting condition first, even for rows that
+ * need no call.
  */
 function hasValue(json: string, match: ValueMatch): Condition {
   return readingValue({
@@ -231,8 +236,8 @@ function mentions(json: string, comparison: Comparison): Condition {
     comparison.operator === '$like'
       ? [longestLiteral(comparison.value)]
       : equalTexts(comparison)?.flatMap(withExactNumber);
-  // Skip the prefilter if the value may be stored in another spelling, such as a date or a number with an exponent, or if there
-  // are too many texts.
+  // The substring prefilter is skipped if a matching value may be spelled differently in the stored JSON, as a date or a number
+  // with an exponent may be. It is also skipped if there are too many values to look for.
   if (
     texts === undefined ||
     equalDates(comparison).length > 0 ||
@@ -252,7 +257,10 @@ function longestLiteral(pattern: string): string {
   return pattern.split(/[*?]|\\./su).reduce((one, other) => (other.length > one.length ? other : one));
 }
 
-/** Excludes masked variables, and variables that match only by a masked field or by the copy of a masked value. */
+/**
+ * Returns the condition that excludes masked variables from a search. It also excludes variables that match only through a masked
+ * field, or through a masked value that they repeat.
+ */
 function unmasked(
   database: Database,
   { maskedNames, comparison }: ValueFilter,

@@ -23,25 +23,34 @@ export interface Condition {
   readonly parameters: readonly SqlValue[];
   /** Set if only rows of this small subset can meet the condition. */
   readonly subset?: Subset | undefined;
-  /** Whether the condition checks each row against its related rows, instead of looking the related rows up first. */
+  /**
+   * Whether the condition is checked row by row, with a lookup of each row's related rows, such as an instance's variables. The
+   * alternative is to find the related rows first.
+   */
   readonly triesRows?: boolean;
   /** Whether the condition checks only few rows, because its other parts are selective. */
   readonly hasFewCandidates?: boolean;
   /** Whether a condition on `variables` needs more of a value than the beginning that `variablesByValue` has. */
   readonly readsValue?: boolean;
-  /** If `readsValue` is set, a weaker condition that the index alone can check. */
+  /**
+   * If the condition needs a variable's full value (`readsValue`), a weaker condition that can be checked with the index of
+   * values alone.
+   */
   readonly indexed?: Condition | undefined;
   /** Whether the index cannot narrow the variables to the matching ones, as for a field of an object or the pattern `*x*`. */
   readonly isBroad?: boolean;
-  /** Whether the condition names whole values. The index has the entries of such a value in the order of their instances. */
+  /**
+   * Whether the condition compares variables with complete values, and not with a prefix or a range. The index lists the
+   * variables with one such value in the order of their instances.
+   */
   readonly isWholeValue?: boolean;
   /** Whether a condition on `variables` is a range of the index `numericVariables`. */
   readonly isNumericRange?: boolean;
 }
 
 /**
- * A set of rows that stays small however long the history grows, and that has partial indexes. The indexes of `open` rows are not
- * ordered by key.
+ * A named set of rows that stays small however long the history grows, and that has its own partial indexes. The indexes of the
+ * set `open` do not return their rows in key order.
  */
 export type Subset = 'active' | 'with incident' | 'open';
 
@@ -53,7 +62,10 @@ export interface Field {
   readonly isBoolean?: true;
   /** Whether the field is never null, which simplifies sorting. */
   readonly isRequired?: true;
-  /** A further condition that holds wherever the field has this value. SQLite needs it to find a partial index. */
+  /**
+   * Returns a redundant SQL condition that is true for all rows with this value. Adding it to a query lets SQLite use a partial
+   * index.
+   */
   readonly implied?: (value: SqlValue) => string | undefined;
   /** The small subset that all rows with this value belong to, if there is one. */
   readonly subsetOf?: (value: SqlValue) => Subset | undefined;
@@ -61,11 +73,17 @@ export interface Field {
   readonly equals?: (value: SqlValue) => Condition;
   /** Builds all conditions on the field, if its column cannot be compared directly. */
   readonly compared?: (comparison: Comparison, database: Database, name: string) => Condition;
-  /** For an enumeration whose source is not a plain column, returns an indexed condition for the rows with one value. */
+  /**
+   * Returns a condition that uses an index to find the rows with one value of an enumeration. It is needed if the field's source
+   * is not a plain column.
+   */
   readonly groupCondition?: (value: number) => string;
-  /** Whether a partial index has the rows that have a value, sorted by that value. */
+  /** Whether the field has a partial index that covers only the rows in which it is not null. */
   readonly isIndexedWherePresent?: boolean;
-  /** The expression for an ascending order, if rows without a value must come last there too. */
+  /**
+   * A separate expression for sorting in ascending order. It is needed if rows without a value must come last, because SQLite
+   * puts them first.
+   */
   readonly ascending?: string;
   /** The expression for sorting, if the values of `source` have another order. */
   readonly sortedBy?: string;

@@ -93,7 +93,7 @@ function keysOfPage(database: Database, entity: Searchable, asked: Query, access
   const order = orderOf(entity, query, isBackwards);
   const start = page.kind === 'offset' ? undefined : cursorValues(page.cursor, order.length);
   const mayStopCounting = isScan(matching) && query.isTotalOptional === true && page.kind === 'offset';
-  // If counting may stop, one extra row is read to show whether there are more matches.
+  // If the exact total is not needed, one extra row is read to find out whether there are more matches beyond this page.
   const wanted = { start, ...page, limit: page.limit + Number(mayStopCounting) };
   const frequent = triesMany ? frequentVariable(database, entity, filter, access) : undefined;
   let total = cappedTotal(query, sole?.atLeast ?? 0);
@@ -123,7 +123,7 @@ function keysOfPage(database: Database, entity: Searchable, asked: Query, access
 interface Plans {
   /** Reads the rows in the order of the list until the page is full. */
   readonly inOrder: () => SortedKey[];
-  /** Finds all matches among the candidates, and sorts them. */
+  /** Finds all rows that meet the search's condition, and sorts them afterwards. */
   readonly sorted: () => SortedKey[];
   /**
    * For a searched variable value that many instances have, takes the first matches from the index of values, if the sort order
@@ -135,8 +135,9 @@ interface Plans {
 }
 
 /**
- * Returns the keys from the fastest plan. If a condition checks each row, it is unknown where in the order the matches are, so
- * several plans compete.
+ * Returns the keys of a page, using the fastest query plan. If the filter has to be checked row by row, that plan cannot be
+ * predicted, because the matches may come early or late in the sort order. Several plans are then tried with a limit on their
+ * work.
  */
 function soonestKeys(
   matching: Condition,
@@ -144,8 +145,8 @@ function soonestKeys(
   { inOrder, sorted, byFrequent, lookedUp }: Plans,
 ): SortedKey[] {
   if (matching.triesRows !== true) {
-    // In key order, the rows that are still open may come after all ended rows. Reading in that order is therefore given up after
-    // a few rows, and the open rows are sorted instead.
+    // If only open rows match and the order is by key, all ended rows may come before the first match. Reading in key order is
+    // therefore tried for a few rows only. After that, all open rows are read and sorted.
     const mayComeLast = matching.subset === 'open' && order.length === 1;
     return mayComeLast ? (withinRows(FEW_TRIED_ROWS, inOrder) ?? sorted()) : inOrder();
   }
@@ -157,7 +158,10 @@ function soonestKeys(
   );
 }
 
-/** Chooses how the keys are read. Sorting a few rows is faster than finding them in the order of an index. */
+/**
+ * Chooses the function that reads the keys of a page in the requested order. The readers that follow an index are chosen only if
+ * many rows match, because sorting a few rows is faster.
+ */
 function readerOf(entity: Searchable, order: readonly Criterion[], counted: () => Total): typeof keysOf {
   if (isGrouped(entity, order) && counted().totalItems >= MIN_GROUPED_ROWS) return keysByGroups;
   return order[0]?.isIndexedWherePresent === true && counted().totalItems >= MAX_QUICKLY_READ_ROWS
@@ -202,8 +206,8 @@ function orderOf(
 }
 
 /**
- * Returns how to find the rows that share a sort value, so that a list can be read group by group. It is empty if there is no
- * way.
+ * Returns what is needed to read a sorted list one sort value at a time: the table of the field's possible values, and a
+ * condition for the rows with one value. The result is empty if the field does not support that.
  */
 function groupsOf(
   { groupedBy }: Searchable,

@@ -52,7 +52,10 @@ export function totalOf(
   return cappedTotal({ maxTotal }, total) ?? exactTotal(total);
 }
 
-/** Counts a search that must read every variable of a name, or returns undefined if there are too many such variables. */
+/**
+ * Returns the total of a search that has to read all variables with a given name. Returns undefined if that would read too many
+ * rows.
+ */
 export function cheapTotal(
   database: Database,
   entity: Searchable,
@@ -75,8 +78,8 @@ export function optionalTotalCap({ isTotalOptional, maxTotal, page }: Query): nu
 }
 
 /**
- * Whether the filter selects root instances, and otherwise has only conditions that the counter table supports. No index finds
- * root instances, so counting them has to read every row.
+ * Whether the search counts all root instances, apart from conditions that the table of precomputed counts supports. Such a count
+ * is expensive, because no index selects root instances and every row has to be read.
  */
 export function countsAllRoots({ counters }: Searchable, filter: Filter, { subset }: Condition): boolean {
   if (counters === undefined || subset !== undefined) return false;
@@ -98,7 +101,10 @@ function lookedUpRows(database: Database, entity: Searchable, filter: Filter, ac
   return rowsOf(entity, matchingCondition(database, entity, filter, access, true));
 }
 
-/** Counts the `rows` of a search by a frequent variable, and stops one row after the limit. */
+/**
+ * Counts the matches of a search that filters by a variable value which many instances have. Counting stops one row after the
+ * limit.
+ */
 function countWithVariable(
   database: Database,
   rows: Condition,
@@ -110,8 +116,8 @@ function countWithVariable(
   if (most > limit) return most;
   const byVariable = () => countBeyond(database, rowsByVariable(frequent), limit);
   if (frequent.others.sql === IS_READ) return byVariable();
-  // Counting from the instances may be faster, because the other conditions may match far fewer of them than the variable does,
-  // as `state = ACTIVE` does in a long history.
+  // The matches can also be counted by going through the instances instead of the variables. That is faster if the other
+  // conditions are more selective than the variable, as `state = ACTIVE` is in a long history.
   const byInstance = () => countBeyond(database, rows, limit);
   return withinRows(MAX_ROWS_COUNTED_BY_VARIABLE, byVariable) ?? soonerOf(byInstance, byVariable);
 }
@@ -132,8 +138,9 @@ export function countAll(database: Database, entity: Searchable, filter: Filter,
 }
 
 /**
- * Selects the keys of the matching instances from the index of variables alone, if the filter has no other condition. The result
- * may briefly include instances whose rows are not written yet, so it is used only to count large totals.
+ * Selects the keys of the matching instances from the index of variables alone. Returns undefined if the filter has other
+ * conditions. The result may briefly include instances whose own rows are not written yet, so it is used only for large totals,
+ * where that error does not matter.
  */
 function ownersOf({ variable, others }: FrequentVariable): Condition | undefined {
   if (others.sql !== IS_READ || variable.readsValue === true) return undefined;
@@ -165,8 +172,8 @@ function countedTotal(
   access: Access,
 ): number | undefined {
   if (counters === undefined || !usesOnly(filter, counters.fields)) return undefined;
-  // The access check needs the columns of the counter table, whose tenant and process columns differ from those of the entity's
-  // own table.
+  // The table of precomputed counts is described as a searchable entity, so that the caller's access can be checked on it. It has
+  // other columns for the tenant and the process than the entity's own table.
   const tenantId = counters.fields.tenantId?.source;
   const counts: Searchable = {
     ...counters,

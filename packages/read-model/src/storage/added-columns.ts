@@ -1,6 +1,7 @@
 /**
- * The columns that released tables have gained (ADR 49). A rolled-back broker does not write them, so each has to be right with
- * its default. `rollback.test.ts` checks that the previous release tolerates them.
+ * The columns that were added to tables after their release (ADR 49). A broker that is rolled back to an older release does not
+ * write these columns, so each default must be a correct value. `rollback.test.ts` checks that the previous release tolerates
+ * them.
  */
 import type { Database } from './sqlite.js';
 import { columnsOf } from './table-columns.js';
@@ -28,7 +29,8 @@ export const ADDED_COLUMNS: readonly AddedColumn[] = [
 export function addColumns(database: Database, columns: readonly AddedColumn[]): void {
   const missing = () => columns.filter(({ table, name }) => !columnsOf(database, table).includes(name));
   if (missing().length === 0) return;
-  // Another partition may add them at the same time, so the columns are read again under the lock.
+  // Another partition may be adding the same columns at the same time, so the missing columns are determined again inside the
+  // transaction.
   inTransaction(database, () => {
     for (const { table, name, definition } of missing())
       database.exec(`ALTER TABLE ${table} ADD COLUMN ${name} ${definition}`);

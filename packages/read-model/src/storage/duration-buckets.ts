@@ -1,4 +1,7 @@
-/** Durations are counted in buckets on a logarithmic scale, so that percentiles need no rows. */
+/**
+ * Durations are counted in buckets on a logarithmic scale, so that percentiles can be computed from these counts without reading
+ * every instance.
+ */
 
 /** The duration doubles every four buckets. Bucket 0 is for durations below a millisecond. */
 const BUCKETS_PER_DOUBLING = 4;

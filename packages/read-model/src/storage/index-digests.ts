@@ -1,6 +1,7 @@
 /**
- * Compares each index with its table by a checksum that does not depend on the order of the entries. That takes one scan of each,
- * whereas looking each row up in each index reads a file that exceeds the memory many times over.
+ * Checks that each index matches its table, by comparing checksums that do not depend on the order of the entries. That needs
+ * only one scan of each. Looking up every row in every index instead would reread a large file many times, because it does not
+ * fit in memory.
  */
 import { primaryKeyOf } from './primary-key.js';
 import type { Database } from './sqlite.js';
@@ -42,7 +43,8 @@ export function digestQueries(database: Database): readonly DigestQueries[] {
     const digests = indexes.map(
       (index) => `${sumOf(index)} FILTER (WHERE ${index.condition}) % ${2 ** 32} AS ${index.name}`,
     );
-    // SQLite ignores NOT INDEXED for a table without rowids.
+    // The table itself must be scanned, and not one of its indexes. SQLite ignores NOT INDEXED for a table without rowids, so its
+    // primary key index is named instead.
     const rows = primaryIndex === null ? 'NOT INDEXED' : `INDEXED BY ${primaryIndex}`;
     const ofIndex = (index: IndexDefinition) =>
       `SELECT ${sumOf(index)} % ${2 ** 32} AS digest FROM ${table} INDEXED BY ${index.name} WHERE ${index.condition}`;
@@ -54,7 +56,10 @@ export function digestQueries(database: Database): readonly DigestQueries[] {
   });
 }
 
-/** The result is signed, which keeps the sum of any number of rows within SQLite's integers. */
+/**
+ * Returns the FNV-1a hash of a text as a signed 32-bit integer. Positive and negative hashes mostly cancel out, so that their sum
+ * over any number of rows fits into SQLite's integers.
+ */
 function fnv1a(text: string): number {
   let hash = 0x811c9dc5 | 0;
   for (let index = 0; index < text.length; index++)

@@ -1,6 +1,6 @@
 /**
- * Returns SQL that normalizes a correlation key for near misses: it ignores whitespace, quotes, the case of ASCII letters,
- * leading zeros and a trailing `.0`. Indexes contain this expression, so it must not change.
+ * Returns SQL that normalizes a correlation key, in order to find keys that almost match. It ignores whitespace, quotes, the case
+ * of ASCII letters, leading zeros and a trailing `.0`. Indexes contain this expression, so it must not change.
  */
 export function looseKey(column: string): string {
   const trimmed = `trim(${column}, char(9, 10, 13, 32, 34, 39, 160, 8203, 65279))`;

@@ -27,8 +27,8 @@ interface UnwrittenRow<Row> {
 
 export class RowTable<Row extends StoredRow<Row> & { readonly key: number }> {
   /**
-   * The cached rows, by the offset of their key from the partition's first key, because a `Map` finds small integers several
-   * times faster.
+   * The cached rows, by the offset of their key from the partition's first key. The offset is used because a `Map` looks up small
+   * integers several times faster than full keys.
    */
   readonly #cached = new Map<number, Row>();
   /**
@@ -115,7 +115,7 @@ export class RowTable<Row extends StoredRow<Row> & { readonly key: number }> {
     this.changed(Object.assign(row, changes));
   }
 
-  /** Does the same as `change` for a caller that has assigned the columns itself, which is several times faster. */
+  /** Marks a row as changed after the caller has assigned its columns directly. This is several times faster than `change`. */
   changed(row: Row): void {
     const place = row.key - this.#firstKey;
     if (this.#unwritten.has(place) || !this.#cached.has(place)) return;
@@ -136,8 +136,9 @@ export class RowTable<Row extends StoredRow<Row> & { readonly key: number }> {
       if (isWhole) wholeRows.push(row);
       else this.#update.run(...changing.map((column) => row[column]), row.key);
     }
-    // Nearly all rows are new, so an insertion that skips existing rows is tried first, and those rows are replaced afterwards.
-    // That insertion cannot fail, which makes it faster: SQLite need not copy the changed pages to be able to undo it.
+    // Nearly all rows are new, so they are first written with an INSERT that skips existing rows, and the existing ones are
+    // replaced afterwards. Such an INSERT is faster because it cannot fail, so SQLite need not save the changed pages for a
+    // rollback.
     this.#insert.run(wholeRows, (rows) => this.#replace.run(rows));
   }
 

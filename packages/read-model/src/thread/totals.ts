@@ -1,6 +1,7 @@
 /**
- * Counts the totals of searches that exceed the immediate counting limit, in the background. A count may read the whole history,
- * so it begins only when a search is repeated, as by a program that polls or reads the next page. No search waits for a count.
+ * Counts the matches of a search in the background, if there are too many to count during the request. Such a count may read the
+ * whole history, so it begins only when the same search is repeated, for example to read the next page. No search waits for a
+ * count.
  */
 import { type Access, ownerOf, type Runtime } from '@grevy/protocol';
 import { BoundedMap } from '@grevy/runtime';
@@ -27,7 +28,10 @@ interface Counted {
 }
 
 export class Totals {
-  /** The totals by their search. A search that was made only once has a stale total of 0. */
+  /**
+   * The cached totals, keyed by the search. The first run of a search only adds a stale entry with the total 0, so that its
+   * second run starts a count.
+   */
   readonly #known = new BoundedMap<string, Total>(MAX_KNOWN_TOTALS);
   readonly #waiting = new Set<string>();
   readonly #memory = new FairBudget(MAX_WAITING_COUNT_BYTES);
@@ -45,7 +49,8 @@ export class Totals {
     const known = this.#known.get(name);
     if (known === undefined) this.#known.set(name, { totalItems: 0, staleMs: -Infinity });
     else if (this.runtime.monotonicMs() >= known.staleMs) void this.#count(name, entity, counted);
-    // A cached total that is not above the page's capped total is out of date, so it is not used.
+    // The page's total is only a lower bound, and the real total is higher. A cached total that is not higher must therefore be
+    // out of date, and is not used.
     if (known === undefined || known.totalItems <= page.totalItems) return page;
     return { ...page, totalItems: known.totalItems, hasMoreTotalItems: false };
   }

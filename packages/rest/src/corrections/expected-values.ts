@@ -1,7 +1,8 @@
 /**
- * Translates the expected values of edits for the engine, which compares unmasked values. If an expected value matches the masked
- * form of the stored value, the stored value is sent instead. Otherwise the edit is rejected, even if it guessed the real value
- * (ADR 312).
+ * An edit may state the value that it expects to replace (ADR 312). The caller knows only the masked form of that value, but the
+ * engine compares the real one.
+ * If the expected value matches the masked form, the real value is therefore sent to the engine instead. Otherwise the edit is
+ * rejected, even if the caller has guessed the real value.
  */
 import { isDeepStrictEqual } from 'node:util';
 import type { Read, variableEdits } from '@grevy/api';
@@ -27,8 +28,8 @@ export async function editsForEngine(
     ({ path, unset, expected, value = unset === true ? undefined : expected, scopeKey }) => ({
       path,
       value,
-      // An edit that sets the value which it expects is only a comparison. Clients send comparisons in that form, because a 1.6
-      // server cannot check a value without setting one.
+      // An edit whose new value equals its expected value only checks that value. Clients send checks in this form, because a
+      // Grevy 1.6 server cannot check a value without setting one.
       comparesOnly: expected !== undefined && value === expected,
       expected,
       scopeKey: scopeKey === undefined ? undefined : givenKey(scopeKey),
@@ -52,16 +53,17 @@ export async function editsForEngine(
       return { value: variable.before, path: part.path };
     });
     const masked = stored.find((each) => each.value.isMaskedAt(each.path));
-    // This edit was skipped because of `ifMissing`, so its expected value is dropped. That value is unchecked and may be a guess
-    // at a masked value, which the engine must not compare if the edit applies after all.
+    // The dry run has skipped this edit because of `ifMissing`, so its expected value could not be checked here, and is dropped.
+    // If the edit applied after all, the engine would compare that value with the unmasked one, and so confirm a guess at a
+    // masked value.
     if (stored.length === 0) return { ...edit, expected: undefined };
     if (masked === undefined) return edit;
     if (!stored.every((each) => looksLike(each.value.textAt(each.path), expected)))
       throw new CorrectionError(intent, 'INVALID_STATE', {
         kind: 'UNEXPECTED_VALUE',
         path,
-        // The error says that the value is masked only if the caller has not expected the placeholder. If the caller has, the
-        // mismatch is in another part of the value.
+        // If the caller has not put the placeholder into the expected value, the error explains that the value is masked.
+        // Otherwise the caller already knows that, and the mismatch is in a visible part of the value.
         ...(!expected.includes(PLACEHOLDER) && { isMasked: true }),
       });
     return { ...edit, expected: masked.value.real?.at(masked.path)?.text };

@@ -87,7 +87,10 @@ export function instanceOf({ metadata }: DocumentEntry): Key | undefined {
   return keyFromText(metadata.processInstanceKey ?? '');
 }
 
-/** All objects of the document in the folder `expiries`. */
+/**
+ * Returns the names of the document's marker objects in the folder `expiries`: one for its expiry or quota, and one for its
+ * process instance.
+ */
 export function markerNames(entry: DocumentEntry): readonly string[] {
   const { key, timeMs } = partsOfName(entry.uploadName);
   const instance = instanceOf(entry) ?? 0;

@@ -50,7 +50,8 @@ export class DocumentUpload {
   async flush(): Promise<void> {
     if (this.#pending.length === 0) return;
     const name = chunkName(this.#uploadName, this.#chunkCount++);
-    // The result is ignored: the name is unique, so it can only be taken if the storage has retried this very write.
+    // The result, which says whether the name was still free, is ignored. The name is unique, so it can already exist only if the
+    // storage has retried this very write.
     await this.storage.create('chunks', name, this.#pending.take());
   }
 

@@ -1,4 +1,4 @@
-/** The variables that an export names, for a group of process instances. */
+/** Reads the variables that were chosen for a history export, for a group of process instances at a time. */
 import type { Variable } from '@grevy/api';
 import { documentEntries, type JsonDocument } from '@grevy/protocol';
 import { HIDDEN, variablesOfPath } from '@grevy/read-model';
@@ -19,7 +19,10 @@ export class ChosenVariables {
   readonly #reader: HistoryReader;
   /** The variables, keyed by the instance key and the variable name with a space between them. */
   readonly #variables = new Map<string, Variable>();
-  /** The last long value, because the next field or the next row often needs it again. */
+  /**
+   * The last long variable value that was loaded in full. It is cached because the next column or row of the export often needs
+   * it again.
+   */
   #whole: { readonly variableKey: string; readonly value: string | undefined } | undefined;
 
   private constructor(reader: HistoryReader) {
@@ -59,7 +62,7 @@ export class ChosenVariables {
 }
 
 function fieldOf(json: string | undefined, field: string): string | undefined {
-  // A masked value stays masked, so that the export does not reveal whether it has the field.
+  // A field of a masked value is exported as masked too, so that the export does not reveal whether the field exists.
   if (json === HIDDEN) return json;
   if (json?.startsWith('{') !== true) return undefined;
   return documentEntries(json as JsonDocument).findLast(([name]) => name === field)?.[1];

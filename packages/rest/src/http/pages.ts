@@ -82,8 +82,9 @@ export class Pages {
   ) {}
 
   /**
-   * @param checksAccess whether a person may be denied a page
-   * @param isCopy whether the server is a restored copy, which a page shows even before anybody has signed in
+   * Reads the files of the web pages from a directory.
+   * @param checksAccess whether a user may be denied access to a page
+   * @param isCopy returns whether the server is a restored copy, which the pages show even before sign-in
    * @throws Error when the directory cannot be read
    */
   static async read(

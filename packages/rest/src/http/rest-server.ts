@@ -90,7 +90,10 @@ export interface RestServerSettings
   readonly hasMcp?: boolean;
   /** The API version that the server reports. The default is the newest version that it implements. */
   readonly apiVersion?: string | undefined;
-  /** Whether a search of message subscriptions has each start event once, as in Camunda 8.10; false by default. */
+  /**
+   * Whether a search of message subscriptions lists each start event once, as Camunda 8.10 does, instead of once per partition;
+   * false by default.
+   */
   readonly listsStartEventsOnce?: boolean;
   /** The names of the variables whose values the API does not show. A `*` matches any characters. */
   readonly maskedVariables?: readonly string[];
@@ -275,8 +278,8 @@ export class RestServer {
         onAccessChange: identified.onAccessChange,
         signIn,
         asked: Positions.ofHeader(request.headers[POSITION_HEADER]),
-        // `heard` is the number of the last change notification that a page has received. A request with this number only
-        // refreshes the page, so it does not wait until the read model shows the client's earlier commands.
+        // A web page sends `heard`, the number of its last change notification, when it only refreshes its data. Such a request
+        // need not wait until the read model shows the client's earlier commands.
         followed: heard === undefined ? this.#recentCommands.of(peer.address) : new Positions(),
         heard,
         reached,
@@ -305,8 +308,8 @@ export class RestServer {
       if (answer instanceof EventsResponse) this.#events.send(response, answer, call);
       else {
         const headers = reached.isEmpty ? [] : [POSITION_HEADER, reached.toHeader()];
-        // Only the response to a read may be replaced by an error if memory is short. After a change, that error would make the
-        // client repeat the change. MCP calls do not count as reads, because a tool may have changed something.
+        // If memory is short, the response to a read may be replaced by an error. That must not happen after a change, because
+        // the client would then repeat the change. MCP calls never count as reads, because a tool may have changed something.
         const isRead = !operation.writes && !isMcpPath(operation.path);
         const unread = isRead ? this.#unreadResponses.reserve(ownerOf(access)) : undefined;
         if (unread !== undefined) incoming.onEnd = unread.release;

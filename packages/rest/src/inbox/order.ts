@@ -1,4 +1,4 @@
-/** The orders of an inbox, and one page of its tasks in such an order. */
+/** Defines the sort orders of a user's task inbox, and reads one page of tasks in such an order. */
 import type { Filter, InboxRequest, InboxSort, InboxView, UserTask } from '@grevy/api';
 import type { SortField } from '@grevy/read-model';
 import type { Search } from './cases.js';
@@ -26,7 +26,8 @@ const OWN_ORDERS: Readonly<Partial<Record<InboxView, readonly SortField[]>>> = {
 };
 
 /**
- * Returns a sort order that an index of the view's tasks supports. Without it, a search would begin with the oldest ended tasks.
+ * Returns a sort order for which the tasks of this inbox view have an index. Without such an order, a search would read through
+ * the oldest ended tasks first.
  */
 export function indexedOrderOf(view: InboxView): readonly SortField[] {
   return OWN_ORDERS[view] ?? BY_PRIORITY;

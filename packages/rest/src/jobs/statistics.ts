@@ -37,8 +37,8 @@ export async function jobStatistics(
 ): Promise<ReadonlyMap<string, JobCounts>> {
   const readModel = await call.readModel();
   const groups = new Map<string, JobCounts>();
-  // Errors reveal data of instances, so they need the caller's access. The other numbers are system-wide metrics with a
-  // permission of their own.
+  // Statistics by error reveal data of process instances, so they cover only what the caller may read. The other statistics cover
+  // the whole system, and are protected by a permission of their own.
   const { access } = grouping.by === 'error' ? call : call.withAllPermissions();
   for (const count of await readModel.ask('job-statistics', { from, to, jobType, grouping }, access)) {
     const name = nameOf(count);

@@ -29,7 +29,10 @@ const FOLLOWING_TOOLS = TOOLS.filter(({ listing }) =>
 
 const CREATION = operationAt('POST', '/process-instances');
 
-/** Only the latest version of a process has open subscriptions for its start events. */
+/**
+ * The filter for the open subscriptions of MCP start events. It selects only the latest version of each process, because older
+ * versions have no open start event subscriptions.
+ */
 const MCP_START_EVENTS = withStartEventsOnce(
   allOf(
     where('processInstanceKey', { operator: '$exists', value: false }),

@@ -1,6 +1,7 @@
 /**
- * Sign-in at an issuer of tokens. `/operate/sign-in` sends the browser there, and the issuer sends it back with a code. The
- * session holds the tokens, and each request is checked with them as if a client had sent them (ADR 73).
+ * Signs a browser in at an OAuth token issuer. `/operate/sign-in` redirects the browser to the issuer, which sends it back with
+ * an authorization code. The session stores the resulting tokens, and each request is authenticated as if it had carried them
+ * (ADR 73).
  */
 import {
   claimsOf,
@@ -92,7 +93,8 @@ export class IssuerSessions implements SignInMethod {
     const { pathname } = request.url;
     if (request.incoming.request.method !== 'GET') return undefined;
     if (pathname === SIGN_IN) return this.#begin(request);
-    // A configured redirect URI without `{baseUrl}` includes the base path, so both forms are tried.
+    // The request's path lacks the server's base path, but a configured redirect URI without `{baseUrl}` includes it. The path is
+    // therefore compared both with and without the base path.
     const isReturn = [pathname, request.address.basePath + pathname].some((path) =>
       this.#returnPaths.has(path),
     );
@@ -105,11 +107,12 @@ export class IssuerSessions implements SignInMethod {
     if (presented === undefined) return undefined;
     const { tokens } = this.#renewals.newest(id, presented);
     const nowMs = this.runtime.now();
-    // Some issuers cannot revoke a refresh token. Without this limit, a sign-out would have to be remembered for ever.
+    // A session ends when it has been idle for too long, even if its refresh token still works. Some issuers cannot revoke that
+    // token, so a signed-out cookie would otherwise stay usable, and its sign-out would have to be remembered for ever.
     if (nowMs >= tokens.expiresAtMs + TOKEN_SESSION_IDLE_MS) return undefined;
     return {
-      // A sign-out must be remembered as long as any copy of the cookie is valid. Another gateway may have renewed a copy with
-      // newer tokens, so the idle time is counted twice.
+      // A sign-out must be remembered for as long as any copy of the session cookie is valid. A copy that another gateway has
+      // renewed has newer tokens and lives longer, so the idle timeout is added twice.
       forgetAtMs: Math.ceil(Math.max(nowMs, tokens.expiresAtMs)) + 2 * TOKEN_SESSION_IDLE_MS,
       open: () => this.#open(sealed, presented),
       endAtIssuer: (request) => this.#end(id, tokens, request),
@@ -143,7 +146,8 @@ export class IssuerSessions implements SignInMethod {
     if (this.settings.signsOutAtIssuer === false) return undefined;
     const returnUri = this.settings.postLogoutUri?.replace(BASE_URL, () => address.baseUrl);
     const to = pageOf(url.searchParams.get('to'));
-    // Without the hint, the issuer asks the person to confirm the sign-out. A very long hint would make it reject the URL.
+    // The ID token is sent as `id_token_hint`, because otherwise the issuer asks the user to confirm the sign-out. A very long
+    // token is left out, because the issuer would reject the URL.
     const hint = (tokens.id?.length ?? 0) <= MAX_ID_TOKEN_HINT_LENGTH ? tokens.id : undefined;
     const location = await this.#issuer
       .signOutUrl(hint, returnUri ?? this.#redirectUri(address), to)
@@ -221,7 +225,8 @@ export class IssuerSessions implements SignInMethod {
     const { tokenSignIn, authenticate } = this.gateway;
     if (tokenSignIn !== undefined) return tokenSignIn.identifyUser(token, proof, addedClaimsOf(supplement));
     const identified = await authenticate(`Bearer ${token}`);
-    // A browser sign-in is always a person's, even if the token looks like that of the monitor's OAuth client.
+    // Whoever signs in through a browser is a user. If the token was taken for that of an OAuth client, its subject is therefore
+    // used as the username.
     const subject = identified.sender?.kind === 'client' ? textInClaim(claimsOf(token), 'sub') : undefined;
     return subject === undefined ? identified : { ...identified, sender: { kind: 'user', name: subject } };
   }

@@ -74,6 +74,7 @@ export function serveRequests(
 
 function heapBytesOf({ rawHeaders, url = '' }: IncomingMessage): number {
   const textBytes = rawHeaders.reduce((bytes, text) => bytes + text.length, url.length);
-  // The text counts twice, because header names are also stored in lower case, and the URL is also stored in parts.
+  // The text of the headers and the URL counts twice, because a second copy is kept: the header names in lower case, and the URL
+  // in parsed parts.
   return HTTP_REQUEST_OVERHEAD_BYTES + 2 * textBytes + (rawHeaders.length / 2) * HEADER_FIELD_OVERHEAD_BYTES;
 }

@@ -1,7 +1,8 @@
 /**
- * A memory budget that callers share fairly (ADR 273). An owner may hold only as much as remains free, so the first owner gets
- * about half of the budget, and the next one half of the rest. An owner's small and large reservations are counted separately,
- * because several programs may share one owner, and one's large requests should not block the others' small ones.
+ * A memory budget that its users, called owners, share fairly (ADR 273). No owner may hold more than remains free. The first
+ * owner can thus get half of the budget, and the next one half of the rest.
+ * An owner's small and large reservations count separately. Several programs may use the same owner, and the large requests of
+ * one program should not block the small requests of another.
  */
 import { MAX_SMALL_RESERVATION_BYTES } from '../limits.js';
 
@@ -30,8 +31,8 @@ export class FairBudget {
       release();
       held += bytes;
       share = `${held <= MAX_SMALL_RESERVATION_BYTES} ${owner.join(' ')}`;
-      // A reservation counts as at most half the budget, so that a request within its own limits succeeds however small the heap
-      // is.
+      // A reservation counts as at most half the budget. Otherwise, a request of a permitted size could never succeed on a server
+      // with a small heap, even if it were the only request.
       held = Math.min(held, Math.floor(this.maxBytes / 2));
       isReleased = (this.#heldByShare.get(share) ?? 0) + held > this.maxBytes - this.#held;
       if (!isReleased) this.#count(share, held);

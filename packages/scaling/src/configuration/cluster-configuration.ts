@@ -23,7 +23,9 @@ export interface ClusterConfiguration {
 }
 
 export interface Restore {
-  /** A random ID. Sessions are sealed with it, so no session from before the restore stays valid (ADR 73). */
+  /**
+   * A random ID of the restore. Session cookies are sealed with it, so no session from before the restore stays valid (ADR 73).
+   */
   readonly id: string;
   /**
    * Whether the installation is a restored copy, which changes nothing outside its data directories until it is released (ADR
@@ -31,8 +33,9 @@ export interface Restore {
    */
   readonly isCopy: boolean;
   /**
-   * Set if the passwords between the NATS servers are derived from the restore's ID. That remains so after a restored copy is
-   * released. Restores made by 1.5.0 lack this field (ADR 76).
+   * Set if the passwords between the NATS servers are derived from the restore's ID, which keeps the restored cluster from
+   * connecting to the original. It stays set when a restored copy is released for normal use. Restores made by 1.5.0 lack this
+   * field (ADR 76).
    */
   readonly isIsolated?: true;
   /** The time of the restore in epoch milliseconds. Restores made by 1.5.0 lack this field. */
@@ -54,8 +57,8 @@ export interface BrokerConfiguration {
 export interface PartitionConfiguration {
   readonly id: number;
   /**
-   * While a partition is BOOTSTRAPPING, its NATS servers are getting its placement tag. No broker opens it yet, because that
-   * would create its streams.
+   * A partition is BOOTSTRAPPING while the NATS servers that are to host it get its placement tag. No broker opens the partition
+   * yet, because that would create its streams before the tags are in place.
    */
   readonly state: 'BOOTSTRAPPING' | 'ACTIVE';
   readonly replicas: readonly ReplicaConfiguration[];
@@ -92,8 +95,8 @@ export interface PendingChange {
   /** The replication factor that applies once the change is complete. */
   readonly replicationFactor: number;
   /**
-   * The partition count announced by an earlier change that this change replaced. Those partitions must be created, regardless of
-   * what happens to this change.
+   * The partition count that an earlier cluster change had already announced before this change replaced it. These partitions
+   * must be created even if this change is cancelled.
    */
   readonly announcedPartitionCount?: number | undefined;
   readonly completed: readonly CompletedStep[];

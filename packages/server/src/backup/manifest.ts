@@ -38,7 +38,7 @@ export interface Manifest extends PartitionBackupInfo {
   readonly checksums?: Readonly<Record<string, string>>;
   /** The bytes that have been uploaded. Releases before 1.4 store none. */
   readonly progress?: BackupInfo['progress'];
-  /** Whether the schedule has taken the backup. Only the manifests of the broker that has started it have this flag. */
+  /** Whether this is a scheduled backup. Only the broker that started the backup sets the flag in its manifests. */
   readonly isScheduled?: true;
   /** Set if this object is only a placeholder for a manifest that cannot be read. */
   readonly isUnreadable?: true;
@@ -67,9 +67,8 @@ export async function writeManifest(store: BackupStore, manifest: Manifest): Pro
 }
 
 /**
- * Reads the manifests of all backups. An unreadable manifest is returned as a failed backup, so that it can be seen and deleted
- * without blocking other backups. It is ignored if the server has no such partition, because the file then only happens to have a
- * manifest's name.
+ * Reads the manifests of all backups. An unreadable manifest is returned as a failed backup, so that it can be listed and
+ * deleted. If its path refers to a partition that the server does not have, it is ignored as an unrelated file.
  */
 export async function readManifests(
   store: BackupStore,
@@ -122,7 +121,8 @@ export async function abortWrites(
 
 /** Returns the names of all objects that may belong to the manifest's backup. */
 function contentsOf(manifest: Manifest): readonly string[] {
-  // The data file is always included, because a manifest lists the files of its checkpoint only once they are all stored.
+  // The data file is included even if the manifest does not list it. An unfinished backup may already have that file, because the
+  // manifest lists the checkpoint's files only after all are stored.
   const snapshot = [...new Set([DATA_FILE, ...manifest.snapshotFiles])].map((file) => `snapshot/${file}`);
   return [...snapshot, 'log', READ_MODEL_FILE, DOCUMENTS_ARCHIVE].map((object) => nameOf(manifest, object));
 }
@@ -144,8 +144,8 @@ function placeholderFor(name: string, partitionsCount: number, error: unknown): 
     error instanceof Error && 'code' in error && ['ENOENT', 'NoSuchKey'].includes(String(error.code));
   if (isDeleted || partitionId > partitionsCount || nameOf(ids, MANIFEST) !== name) return undefined;
   const failureReason = `its manifest ${name}, which cannot be read: ${messageOf(error)}`;
-  // A placeholder replaces the unreadable manifest. It claims the smallest possible partition count, because the backup may have
-  // fewer partitions than the server has today.
+  // A placeholder stands in for the unreadable manifest. The backup's partition count is unknown, and may be lower than the
+  // server's current one. The placeholder therefore uses the lowest possible count, which is its own partition ID.
   return {
     ...ids,
     partitionsCount: partitionId,

@@ -9,12 +9,16 @@ export const PROGRESS_FILE = 'restore.json';
 export interface RestoreProgress {
   readonly backupId: number;
   readonly partitionCount: number;
-  /** Whether the command was given with `--copy`. The authoritative mark of a copy is in the cluster configuration. */
+  /**
+   * Whether the restore was started with `--copy`. Whether the restored cluster is a copy is decided by the cluster
+   * configuration, not by this flag.
+   */
   readonly isCopy?: true;
   /**
+   * The phase of the restore on this broker:
    * - `copying`: the data is incomplete, and no server starts on it.
    * - `copied`: all brokers have their data, but some may not know that yet.
-   * - `done`: nobody waits for this broker.
+   * - `done`: no other broker is waiting for this broker.
    */
   readonly phase: 'copying' | 'copied' | 'done';
 }

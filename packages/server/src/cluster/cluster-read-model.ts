@@ -77,8 +77,8 @@ class PartReadModel extends RequestingReadModel {
         return await this.#ask(nodeId, request, signal);
       } catch (error) {
         if (error instanceof ReadModelUnavailableError) reasons.push(error.message);
-        // The next replica is tried after this error too, because during a rolling upgrade it may know a query that this broker
-        // does not.
+        // The next replica is tried after this error too. During a rolling upgrade, it may run a newer version that supports a
+        // query which the failed replica does not know.
         else if (error instanceof ReadModelError) failure ??= error;
         else throw error;
       }

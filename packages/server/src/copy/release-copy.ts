@@ -1,4 +1,7 @@
-/** Removes the mark of a restored copy. Each broker acts as production from its next start on (ADR 76). */
+/**
+ * Releases an installation that was restored as a copy, and so has had no effects outside its data directories. Each broker works
+ * as in production from its next start on (ADR 76).
+ */
 import type { BrokerRequests } from '@grevy/cluster';
 import { ReadModelUnavailableError } from '@grevy/read-model';
 import type { ConfigurationStore } from '@grevy/scaling';

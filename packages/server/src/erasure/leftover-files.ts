@@ -1,6 +1,6 @@
 /**
- * Removes the copies of data that repairs, restores and interrupted transfers leave in the data directory, which no deletion
- * reaches.
+ * Removes the files that repairs, restores and interrupted transfers leave in the data directory. They may still contain data
+ * that has been deleted everywhere else.
  */
 import { existsSync } from 'node:fs';
 import { lstat, readdir, rm } from 'node:fs/promises';
@@ -30,12 +30,12 @@ const SUPERSEDED = [
 ];
 
 /**
- * The progress file of a scrub. If the scrub has stopped advancing, its stored position may contain the beginning of a deleted
- * value.
+ * The file in which the background integrity check of the history stores its position. That position may contain the beginning of
+ * a deleted value, which stays there if the check stops advancing.
  */
 const SCRUB_PROGRESS = [/^scrub-history\.json(\.tmp)?$/];
 
-/** The files that are never removed automatically, because they may be the only copy of data that nobody has deleted. */
+/** The files that are never removed automatically, because they may hold the only copy of data that is still needed. */
 const KEPT = [
   /^(before-loss|read-model-before-restore)-/,
   /\/read-model\.db\.replaced-/,
@@ -45,7 +45,7 @@ const KEPT = [
 
 export interface LeftoverOptions {
   readonly dataDirectory: string;
-  /** The system's time before the broker opened its files. */
+  /** The system time just before the broker opened its files at startup, in epoch milliseconds. */
   readonly startedMs: number;
   readonly hasReadModel: boolean;
   readonly isRepairing: () => boolean;
@@ -58,7 +58,10 @@ export function leftoverStores(options: LeftoverOptions): readonly ErasedStore[]
   ];
 }
 
-/** Removes leftover files. A superseded file is kept for one pass, so that an operator has time to examine it. */
+/**
+ * Removes leftover files. A file that a repair has replaced is kept until the next erasure pass, so that an operator has time to
+ * examine it.
+ */
 async function removeLeftovers(
   { dataDirectory, startedMs, isRepairing }: LeftoverOptions,
   previousMs: number,

@@ -12,7 +12,10 @@ export interface ServerLog {
   logger(name: string): Logger;
   /** The levels, which can be changed while the server runs. */
   readonly levels: LogLevels;
-  /** The logger of changes on the management port. No level applies to it, because such a change can set the levels. */
+  /**
+   * The logger for changes that are made through the management port. It ignores the log levels, because otherwise a change of
+   * the levels could suppress its own log line.
+   */
   readonly management: Logger;
 }
 

@@ -78,7 +78,8 @@ export class BrokerProblems {
     for (const stall of broker.stalls)
       yield { reason, subject, message: `Broker ${nodeId} is stalled. ${stall}.` };
     for (const { status } of this.#led) {
-      // Only a healthy partition counts here, because a full disk also pauses a partition but makes it unhealthy.
+      // An operator's pause is recognized by the partition still being healthy. A full disk pauses a partition too, but also
+      // makes it unhealthy.
       if (status.phase === 'PAUSED' && status.health === 'HEALTHY')
         yield { reason, subject, message: `Processing is paused on ${subject} until it is resumed.` };
       if (status.hold !== undefined)
@@ -139,8 +140,8 @@ export class BrokerProblems {
 }
 
 /**
- * Returns an overload problem if back-pressure has held back new instances for a long time. If the cause is a lagging read model,
- * only rejections count, because a bulk load whose starts are merely delayed is healthy.
+ * Returns an overload problem if back-pressure has delayed or rejected new instances for a long time. If the back-pressure comes
+ * from a lagging read model, delays alone are not reported, because they are normal while many instances are started in bulk.
  */
 function overloadOf({ reason, forMs, rejectedForMs }: ShedStartsStatus): ServerProblem | undefined {
   if ((reason === 'history' ? rejectedForMs : forMs) < SHED_MS) return undefined;

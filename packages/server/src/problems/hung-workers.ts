@@ -1,4 +1,7 @@
-/** Finds the workers that keep taking jobs with a long lease, and finish none. Their queue may be empty, and no job times out. */
+/**
+ * Finds workers that keep activating jobs with a long timeout, but finish none. Other checks can miss them, because no jobs may
+ * be waiting and none times out.
+ */
 import { groupBy } from '@grevy/protocol/group-by';
 import type { JobQueue } from '@grevy/read-model';
 import type { CheckContext } from './problem-check.js';

@@ -19,7 +19,10 @@ interface RetentionProblemsOptions {
 const SETTING = 'grevy.readModel.retentionOfProcess';
 
 export class RetentionProblems {
-  /** The messages about entries that match no process, or undefined until the processes have been read. */
+  /**
+   * The messages about entries of `retentionOfProcess` that match no deployed process, or undefined until the processes have been
+   * read.
+   */
   #mismatches: readonly string[] | undefined;
   #checking: Promise<void> | undefined;
 

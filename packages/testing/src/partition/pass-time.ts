@@ -12,7 +12,8 @@ export function* dueMoments(partition: DueDates, endMs: number): Generator<numbe
     yield next;
   }
   yield endMs;
-  // The engine expires a deadline one millisecond after its date. A test that advances exactly to it expects it to have expired.
+  // The engine expires a deadline one millisecond after its date. A test that advances the clock exactly to a deadline expects
+  // the expiry, so the clock is moved one millisecond further.
   if (partition.hasDeadlineAt(endMs)) yield endMs + 1;
 }
 

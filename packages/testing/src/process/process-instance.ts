@@ -145,7 +145,10 @@ export class ProcessInstance<P extends string = string> {
       );
   }
 
-  /** @internal The version of the process that the instance runs; the records have it even after its deletion. */
+  /**
+   * @internal The version of the process that the instance runs. It is read from the log records, so it is available even after
+   * that version has been deleted.
+   */
   get definition(): ExecutableProcess {
     const { processDefinitionKey = NO_KEY, bpmnProcessId = this.processId } =
       this.#elementRecords.findLast(({ key }) => key === this.instanceKey)?.value ?? {};
@@ -191,8 +194,8 @@ export class ProcessInstance<P extends string = string> {
   }
 
   /**
-   * The element records to count. A multi-instance body with completed items is omitted, because it has its activity's id and
-   * would count as one more item.
+   * The element records from which completions are listed and counted. A multi-instance body with completed items is left out,
+   * because it has the same id as its activity and would look like one more item.
    */
   get #countedRecords(): readonly RecordOf<'PROCESS_INSTANCE'>[] {
     const records = this.#elementRecords;

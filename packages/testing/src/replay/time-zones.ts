@@ -28,8 +28,8 @@ const COMMON_ZONES = [
 ];
 
 /**
- * Yields the time zones to try, most likely first. Among the rest, one zone represents all that have the same offsets during the
- * instance.
+ * Yields the time zones to try for the recorded instance, most likely first. Of the unlikely zones that have the same UTC offsets
+ * while the instance ran, only one is yielded.
  */
 export function candidateZones(records: readonly AnyRecord[]): Generator<string> {
   return zonesFor(
@@ -88,7 +88,10 @@ export function countMissingValues(recorded: readonly AnyRecord[], replayed: rea
   return recorded.filter((event) => !computed.has(zonedValueOf(event))).length;
 }
 
-/** Returns a record's zone-dependent value without seconds, because a test's clock follows the server's only to the second. */
+/**
+ * Returns, as text, the part of a record that may depend on the time zone. Seconds are dropped, because the replay's clock
+ * matches the original server's only to about a second.
+ */
 function zonedValueOf({ valueType, intent, value }: AnyRecord): string {
   const withoutSeconds = (text: string): string => text.replace(/(\d\d:\d\d):\d\d(\.\d+)?/g, '$1');
   if (intent !== 'CREATED' && intent !== 'UPDATED') return '';

@@ -1,4 +1,7 @@
-/** The variables that starters, workers and senders write in a simulation: those of the contract, or else the model's guesses. */
+/**
+ * Generates the variables that clients and workers send in a simulation. They follow the project's contract if it declares them,
+ * and are otherwise guessed from the model's expressions.
+ */
 import { USER_TASK_JOB_TYPE } from '@grevy/bpmn';
 import type { Payload } from '@grevy/bpmn/data-flow';
 import { EXACT_JSON, type JsonObject } from '@grevy/client';
@@ -13,7 +16,8 @@ import type { Random } from './values/domain.js';
 /** Generates the variables, as JSON text, that clients and workers send during one simulated path through a process. */
 export class SentVariables {
   /**
-   * The variables that the contract declares. Workers and senders that the contract omits must not overwrite them with guesses.
+   * The names of the variables that the contract declares. Where the contract says nothing about a job or a message, the
+   * variables that are guessed for it must not include these names.
    */
   readonly #declaredNames = new Set<string>();
 
@@ -47,8 +51,8 @@ export class SentVariables {
   ofJob({ type, elementId }: JobValue): string {
     if (type === USER_TASK_JOB_TYPE) return this.#result(this.contract?.userTasks.get(elementId), elementId);
     const payload = this.contract?.jobs.get(type)?.returns;
-    // Pass no element id if the contract declares the job's result. The job may be a listener of a user task, and the id would
-    // add the values of that task's form.
+    // If the contract declares the job's result, the element id is left out. Otherwise a job that is a listener of a user task
+    // would also get the values of that task's form.
     return this.#result(payload, payload === undefined ? elementId : '');
   }
 

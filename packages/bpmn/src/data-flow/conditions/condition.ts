@@ -1,4 +1,4 @@
-/** The condition of a sequence flow, prepared for a search for values. */
+/** Wraps the condition of a sequence flow, so that the analysis can evaluate it with trial values for its variables. */
 import type { FeelRuntime, Lookup } from '@grevy/feel';
 import { readExpression, readsOf, type Node } from '@grevy/feel/syntax';
 import { DATA_FLOW_LIMITS } from '../../limits.js';
@@ -45,8 +45,8 @@ export class Condition {
 
   #evaluate(lookup: Lookup, { nowMs, zone, random }: FeelRuntime, budget: Budget): boolean | null {
     if (budget.isExhausted) return null;
-    // An evaluation that runs out of steps also exhausts the budget of the analysis, so its failure is never mistaken for a
-    // result.
+    // The expression may use as many steps as the whole analysis. If it runs out of them, the analysis therefore stops too, and
+    // does not mistake the failed evaluation for a real result.
     const left = { steps: DATA_FLOW_LIMITS.maxSteps };
     const evaluation = this.expression.compiled.evaluate(lookup, { nowMs, zone, random, budget: left });
     budget.spend(DATA_FLOW_LIMITS.maxSteps - left.steps + this.text.length / CHARACTERS_PER_STEP);

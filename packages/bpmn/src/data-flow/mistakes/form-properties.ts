@@ -33,8 +33,8 @@ const OF_PARTS = Object.entries({
   columns: names('label key'),
 });
 /**
- * Property names that differ from ordinary words by one letter. A name that resembles one of these is not reported as a typo,
- * because it may be a deliberate property for a custom task list.
+ * Properties of form-js that are so short or common that a similar name need not be a typo. Such a name is not reported, because
+ * it may be a deliberate property for a custom task list.
  */
 const AMBIGUOUS = names('id content text path source action alt url');
 /** Maps the property names of other form libraries to those of form-js. */
@@ -146,7 +146,8 @@ function* unusableValues(field: FormField): Generator<Problem> {
     };
   for (const name of NEVER_EVALUATED) {
     const value = propertyOf(field, name);
-    // A text that is just one or more equals signs is not meant as an expression.
+    // A value counts as an expression only if a name, a number or a string follows its `=`. A text such as `===` is not meant as
+    // one.
     if (typeof value !== 'string' || !/^=\s*[\p{L}\d"]/u.test(value)) continue;
     yield {
       ...found,

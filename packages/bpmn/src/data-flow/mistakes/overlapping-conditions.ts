@@ -14,8 +14,8 @@ import { orElse, type Shape } from '../shape.js';
 import type { Mistake } from './mistake.js';
 
 export function* overlappingConditions(flow: DataFlow): Generator<Mistake> {
-  // The comparison of conditions has its own budget and begins with the small gateways, so that a huge gateway cannot hide other
-  // mistakes.
+  // This check has a work budget of its own, and begins with the smallest gateways. A huge gateway therefore cannot use up the
+  // budget that other gateways or other checks need.
   const budget = new Budget();
   const gateways = flow.models.elements
     .flatMap((by) => (by.element.elementType === 'EXCLUSIVE_GATEWAY' ? { by, gateway: by.element } : []))

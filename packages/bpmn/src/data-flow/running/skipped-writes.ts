@@ -59,8 +59,8 @@ export class SkippedWrites {
   }
 
   /**
-   * Returns the reasons why a form or a called instance, which a migrated instance keeps from its old version, does not fit the
-   * target process.
+   * A migrated instance may keep an open form or a called instance from its old version. Returns the reasons why that form or
+   * called instance does not fit the target process.
    */
   misfitsOf(link: KeptLink, state: InstanceState): readonly string[] {
     const needs = [...this.#version.needs, ...(state.isCalled ? this.#results : [])];
@@ -78,8 +78,8 @@ export class SkippedWrites {
     for (const need of [...this.#version.needs, ...results]) {
       if (need.hasFallback === true) continue;
       const writer = need.writes.find((write) => !write.isDeclaredOptional && outlook.hasPassed(write));
-      // An output mapping with the same source and target, such as `total` to `total`, reads the worker's result and not an
-      // earlier variable.
+      // An output mapping from `total` to `total` is taken to read the worker's result. It therefore does not need an earlier
+      // step to have written `total`.
       const readsResult =
         need.place.xml?.attribute('target') === need.name &&
         need.point.stage === 'result' &&
@@ -105,7 +105,10 @@ export class SkippedWrites {
     return [...skipped.values()];
   }
 
-  /** Whether the conditions of a gateway, such as `tip != null`, keep an instance without the variable off a flow. */
+  /**
+   * Whether a token can reach the point only if the variable has a value, because a gateway on the way tests it, as in `tip !=
+   * null`.
+   */
   #needsValue(point: Point, name: string): boolean {
     const guards = this.#version.flow.reaching.guards.at(point);
     return guards.some(({ nonNull }) => nonNull.some(([first]) => first === name));
@@ -113,8 +116,8 @@ export class SkippedWrites {
 }
 
 /**
- * Whether a replaced form lacks a variable. The form opens with the variables that its task already has, because input mappings
- * are not evaluated again.
+ * Whether a task's new form, which the migration puts in place of the old one, needs a variable that the open task lacks. Input
+ * mappings are not evaluated again, so the form gets only the variables that the task already has.
  */
 function lacksInReplacedForm({ name, by, place }: Need, { state, version }: Outlook): boolean {
   if (!place.field || by.process !== version.process || !state.replacedFormIds?.includes(by.element.id))

@@ -1,4 +1,7 @@
-/** A mistake that the contract reveals, with a path on which an instance meets it. */
+/**
+ * A violation of the project's contract, which declares the variables of processes, jobs and messages, and helpers for its
+ * message.
+ */
 import { DATA_FLOW_LIMITS } from '../../limits.js';
 import type { Section } from '../exchanges.js';
 import type { Mistake } from '../mistakes/mistake.js';
@@ -16,9 +19,11 @@ export const NOUNS: ReadonlyMap<Section, string> = new Map([
 
 export interface Violation extends Pick<Mistake, 'kind' | 'place' | 'message' | 'isUnproven'> {
   readonly position?: Position | undefined;
-  /** The variable whose writes the reported path must avoid. */
+  /**
+   * A variable that is missing. The example path that is reported with the violation must not pass any element that writes it.
+   */
   readonly without?: string | undefined;
-  /** The variable whose value is wrong, if it is a single one. */
+  /** The name of the variable that has the wrong value, if the violation concerns a single variable. */
   readonly variable?: string | undefined;
   readonly read?: Read;
 }

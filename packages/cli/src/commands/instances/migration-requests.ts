@@ -95,7 +95,8 @@ async function dryRun(
       checked += part.checked;
       migratable += part.migratable;
       rejections.push(...part.rejections);
-      // These defaults apply to older servers: version 1.4 compares only events and job types, and version 1.5 checks no tokens.
+      // Older servers omit these fields, and then all instances count as incompletely checked. Grevy 1.4 compares only events and
+      // job types, and 1.5 does not check tokens.
       results.push({
         partlyComparedInstances: part.migratable,
         instancesWithUncheckedTokens: part.migratable,

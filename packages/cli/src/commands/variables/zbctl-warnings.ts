@@ -1,4 +1,7 @@
-/** Lets `grevy set variables` warn about copies that keep an old value, which its gRPC call cannot report. */
+/**
+ * Adds warnings to `grevy set variables` if mapped inputs or loop items keep a variable's old value. The gRPC call cannot report
+ * that, so the warnings come from the REST API.
+ */
 import type { VariableEditsResult } from '@grevy/api';
 import { formatKeptValue } from '@grevy/protocol/correction-words';
 import { REST_PROBE_TIMEOUT_MS } from '../../limits.js';

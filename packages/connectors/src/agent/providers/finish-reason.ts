@@ -8,8 +8,10 @@ import type { AssistantMessage } from '../messages.js';
 export type FinishReason = 'STOP' | 'LENGTH' | 'TOOL_EXECUTION';
 
 /**
- * The providers' own finish reasons for a complete answer, in lower case. One list serves all APIs, because compatible servers
- * pass on other providers' values. The library's categories are not enough: it reports Anthropic's `pause_turn` as a normal end.
+ * The finish reasons, in lower case, with which providers mark a complete answer. One list serves all APIs, because a server that
+ * imitates one API may pass on the values of another provider.
+ * The raw values are used because the library's own categories are too coarse: it reports Anthropic's `pause_turn` as a normal
+ * end.
  */
 const WHOLE = new Set([
   'stop',

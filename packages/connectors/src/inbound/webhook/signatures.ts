@@ -11,7 +11,10 @@ import { WebhookRejection } from './webhook-response.js';
 
 type SignedData = (request: WebhookRequest) => Promise<string | Buffer> | string | Buffer;
 
-/** The data that a signature covers, keyed by the sorted scopes other than `TIMESTAMP`. */
+/**
+ * The functions that extract the signed data from a request. Each key lists the configured signature scopes in alphabetical
+ * order, without `TIMESTAMP`.
+ */
 const SIGNED_DATA = new Map<string, SignedData>([
   ['', ({ bytes }) => bytes],
   ['BODY', ({ bytes }) => bytes],

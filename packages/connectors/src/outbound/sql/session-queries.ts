@@ -1,4 +1,7 @@
-/** The queries that precede a statement, so that its values mean the same on every database. */
+/**
+ * The helper queries that the SQL connector runs before a user's statement, so that values are converted in the same way on every
+ * PostgreSQL server.
+ */
 import pg from 'pg';
 import { input } from '../../input.js';
 import type { BoundStatement } from './statement.js';
@@ -26,7 +29,10 @@ export const SELECT_IS_SECONDARY: BoundStatement = {
 
 export const readParameterTypes = input.list(input.object({ name: input.text, isArray: input.boolean }));
 
-/** Gives one row for each OID, after it has followed domains to their base types and arrays to their elements. */
+/**
+ * Returns a query for the names of the PostgreSQL types with these OIDs, one row each. A domain is resolved to its base type, and
+ * an array to its element type.
+ */
 export function selectTypes(oids: readonly number[]): BoundStatement {
   return {
     text: `WITH RECURSIVE step(place, type, is_array) AS (

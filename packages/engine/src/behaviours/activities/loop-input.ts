@@ -17,7 +17,10 @@ const MAX_BYTES_PER_CHARACTER = 3;
 /** The collection with which a body is activated. */
 export interface InputCollection {
   readonly length: number;
-  /** The event that stores the collection, if the model reads it only once (spec 30 §14). */
+  /**
+   * The value of the log event that stores the collection. It is set only if the model evaluates the collection just once (spec
+   * 30 §14).
+   */
   readonly event: ValueOf<'MULTI_INSTANCE'> | undefined;
 }
 
@@ -30,7 +33,8 @@ export function evaluateInputCollection(
   if (isFailure(list)) return list;
   const { length } = list.items;
   if (!stores) return { length, event: undefined };
-  // Serializing the items is metered as one evaluation, so that all of them share one memory limit.
+  // All items are serialized under one call of `metered`, so that the memory limit of a single expression evaluation applies to
+  // them together.
   return metered(processing.expressionBudget, () => storedCollection(body, list));
 }
 
@@ -62,8 +66,8 @@ interface Items {
 }
 
 /**
- * Returns the stored items of the loop, or evaluates the input collection if no items are stored. The state decides this rather
- * than the model, because the body may have been migrated.
+ * Returns the stored items of a multi-instance body, or evaluates its input collection if none are stored. It does not consult
+ * the model on whether items are stored, because a migration may have changed the model since the body was activated.
  */
 export function itemsOf(body: ElementContext<MultiInstanceBody>, scopeKey: Key): Items | Failure {
   const { processing, element, key } = body;

@@ -132,8 +132,8 @@ export function isConditionMet(condition: FeelExpression, { lookup, runtime }: E
 }
 
 /**
- * Writes the commands that trigger the subscriptions. If there are many, the commands list only their keys, because one TRIGGER
- * for each would not fit into the batch.
+ * Writes the commands that trigger the conditional subscriptions. A few subscriptions get one TRIGGER command each. Many would
+ * not fit into the batch that way, so they are grouped into commands that list only their keys.
  */
 function requestTriggers(
   processing: Processing,
@@ -172,7 +172,8 @@ export function areConditionsSuspended(state: EngineState, processInstanceKey: K
 
 /**
  * Re-evaluates an instance's conditional events after an incident had stopped them. Only interrupting events are evaluated,
- * because they cannot trigger twice. Non-interrupting events wait for the next variable change.
+ * because a non-interrupting one might already have triggered and would trigger again. It waits for the next variable change
+ * instead.
  */
 export function resumeConditions(processing: Processing, processInstanceKey: Key): void {
   const subscriptions = processing.state.conditionalSubscriptions.ofProcessInstance(processInstanceKey);

@@ -1,7 +1,8 @@
 /**
- * Repeats a timer that has fired (spec 12 §12.10). If its cycle cannot be evaluated, the next occurrence is parked (left
- * unscheduled) until the incident on the triggered event is resolved. A parked start timer is also scheduled when its cluster
- * variable is corrected or its schedule is resumed (ADR 129).
+ * Schedules the next occurrence of a cyclic timer that has fired (spec 12 §12.10). If the cycle cannot be evaluated, the timer is
+ * parked: it stays unscheduled until the resulting incident is resolved.
+ * A parked start timer is also scheduled again when the cluster variable that its cycle reads is corrected, or when its schedule
+ * is resumed (ADR 129).
  */
 import {
   dueDateAfterPause,
@@ -47,7 +48,7 @@ export function repeatTimer(
   firedAtMs: number,
 ): void {
   if (fired.repetitions !== -1 && fired.repetitions <= 1) return;
-  // A migration may have kept a repeating timer for an event that has no cycle.
+  // After a migration, a repeating timer may belong to an event that has no cycle in the new version. It is then not repeated.
   if (definition.kind !== 'cycle') return;
   const timer = evaluateTimer(processing, definition, scopeKey);
   if (isFailure(timer)) {
@@ -65,8 +66,8 @@ export function repeatTimer(
 }
 
 /**
- * Returns the next due date of a paused or parked start timer, skipping missed runs. Returns undefined if its only run was
- * missed.
+ * Returns the next due date of a start timer that was paused, or left unscheduled because its cycle could not be evaluated.
+ * Missed runs are skipped. Returns undefined if its only run was missed.
  */
 export function dueDateWithoutMissedRuns(
   processing: Processing,
@@ -84,7 +85,10 @@ export function dueDateWithoutMissedRuns(
   return isFailure(timer) ? timer : dueDateAfterPause(timer, paused.dueDate, now, feelRuntime.zone);
 }
 
-/** Schedules the parked timers of a timer event one interval from now. It is called before the event completes. */
+/**
+ * Reschedules the event's timers that were left unscheduled because their cycle could not be evaluated. They become due one
+ * interval from now. It is called before the event completes.
+ */
 export function scheduleParkedTimers(
   context: ElementContext<BoundaryEvent | StartEvent>,
 ): Failure | undefined {
@@ -113,8 +117,8 @@ export function scheduleParkedTimers(
 }
 
 /**
- * Returns the keys that may own the event's timer: the siblings of a boundary event, the scope around an event sub-process, or
- * the process definition.
+ * Returns the keys of the entities that may own this event's timer. For a boundary event, these are the element instances in its
+ * flow scope. For a start event, it is the scope around its event sub-process, or else the process definition.
  */
 function possibleOwnersOf(context: ElementContext<BoundaryEvent | StartEvent>): readonly Key[] {
   const { processing, element, value } = context;

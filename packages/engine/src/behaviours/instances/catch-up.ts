@@ -12,7 +12,10 @@ import type { ProcessMessageSubscription } from '../../state/process-message-sub
 import { dueTimerKeysOf, elementsWithin } from '../../state/suspended-elements.js';
 import { instanceOfTimer, type Timer } from '../../state/timers.js';
 
-/** Begins the catch-up of a resumed instance. Deferred steps alone need no catch-up, because RELEASE keeps their order. */
+/**
+ * Starts the catch-up of a resumed instance, which handles the timers and messages that it missed while suspended. If it has
+ * missed none, no catch-up starts, because the command RELEASE already runs its deferred steps in order.
+ */
 export function beginCatchUp(processing: Processing, processInstanceKey: Key): void {
   const { state, now } = processing;
   if (!state.featureLevel.has('GREVY_1_1')) return;
@@ -23,7 +26,8 @@ export function beginCatchUp(processing: Processing, processInstanceKey: Key): v
   const value = valueOf(running ?? { rootKey: state.rootOf(processInstanceKey), step: 0 });
   processing.event('CATCH_UP', 'JOINED', processInstanceKey, value);
   if (running === undefined) processing.followUp('CATCH_UP', 'CONTINUE', NO_KEY, value);
-  // A message that was published in time may still be on its way to an open subscription.
+  // A message that was published before a missed timer was due may still be on its way from another partition. The catch-up
+  // therefore waits for the partitions of the open subscriptions.
   for (const element of elementsWithin(state, processInstanceKey)) {
     for (const subscription of state.processMessageSubscriptions.ofElement(element.key)) {
       const partitionId = subscription.value.subscriptionPartitionId;
@@ -33,7 +37,10 @@ export function beginCatchUp(processing: Processing, processInstanceKey: Key): v
   }
 }
 
-/** The subscriptions that have declined a message. */
+/**
+ * Returns the keys of the message subscriptions that were closed because a message arrived while the instance was suspended, and
+ * that have to be reopened.
+ */
 function closedSubscriptionKeysOf(state: EngineState, processInstanceKey: Key): ReadonlySet<Key> {
   const commands = [...state.suspensions.commandsOf(processInstanceKey)];
   return new Set(
@@ -49,8 +56,9 @@ export function planFlush(processing: Processing, processInstanceKey: Key, parti
   const catchUp = catchUpOf(processing.state, processInstanceKey);
   if (catchUp === undefined) return;
   const { rootKey, partitionIds, flushCount } = catchUp;
-  // The number of flushes before one event is limited, so that new messages cannot postpone that event for ever. One flush to
-  // fetch the event's message and one for each partition are enough.
+  // A flush waits until another partition has replied to all earlier commands. The flushes before a missed event are limited, so
+  // that new messages cannot postpone that event for ever. One flush per partition is enough, plus one to fetch the event's
+  // message.
   if (
     partitionIds.includes(partitionId, flushCount) ||
     partitionIds.length > processing.environment.partitionCount
@@ -84,8 +92,8 @@ export function isMessageOutOfTurn(
 ): boolean {
   const catchUp = catchUpOf(state, processInstanceKey);
   if (catchUp === undefined || publishedMs === 0) return false;
-  // A message from before the resumption must wait unless the catch-up itself has asked for it. An earlier message may still be
-  // on its way to another subscription.
+  // A message that was published before the resumption must wait, because an even earlier message may still be on its way to
+  // another subscription. The exception is the message that the catch-up has just asked for.
   const isFetched = subscription.key === catchUp.releasedKey && subscription.state === 'OPENING';
   if (!isFetched && publishedMs <= catchUp.resumedMs) return true;
   const next = state.catchUps.earliestOf(catchUp.rootKey);

@@ -39,8 +39,8 @@ function readMasks(
     const variables = state.localVariables(key).map(({ name, value }) => [name, value] as const);
     for (const { text, isMasked } of scalarsOf(variables, names)) if (isMasked) values.add(text);
   }
-  // Whether the mask placeholder may be stored as ordinary text. Corrections and edits may not do that, because a person sends
-  // them and may have copied the placeholder from another instance by mistake.
+  // Whether the placeholder `(hidden)` may be stored as ordinary text. That is forbidden in corrections and edits, because a
+  // person sends them and may have copied the placeholder from another instance by mistake.
   const allowsOwnText = reportsOutcome !== true;
   return { names, values: [...values].sort((one, other) => other.length - one.length), allowsOwnText };
 }
@@ -54,7 +54,7 @@ export function keepMaskedValues(
   const kept = mayHaveHiddenPart(given)
     ? withStoredValues(given, stored, masks && { ...masks, name })
     : given;
-  // The text is rebuilt from canonical values, so it is canonical too.
+  // The cast is safe, because the JSON text was assembled from canonical JSON and so is canonical too.
   if (typeof kept === 'string') return kept as JsonText;
   return new CorrectionRejection({ kind: 'UNRESOLVED_PLACEHOLDER', name, problem: kept.problem });
 }

@@ -3,8 +3,9 @@ import type { EngineState } from '../../state/engine-state.js';
 import type { BpmnResource, DmnResource } from './deployed-resource.js';
 
 /**
- * Whether the file's new definitions keep zero seconds in stored times. This is false for a model that computes no times, so that
- * redeploying it after an upgrade creates no new version.
+ * Whether the file's new definitions store a time with zero seconds as `08:15:00` instead of `08:15`. It is false for a model
+ * that computes no times, because switching it on would only create a needless new version when the model is redeployed after an
+ * upgrade.
  */
 export function keepsZeroSeconds(state: EngineState, file: BpmnResource | DmnResource): boolean {
   return state.featureLevel.has('GREVY_1_2') && file.computesTimes;

@@ -6,7 +6,8 @@ import { writeChange } from './change.js';
 export const changePassword: CommandHandler<'PASSWORD'> = {
   process(processing, { value: { username, checkedHash, newHash } }) {
     const user = processing.state.identities.get(qualifiedId('USER', username));
-    // Somebody who knows the old password must not undo an administrator's reset that has overtaken this command.
+    // The gateway has checked the old password against `checkedHash`. If an administrator has reset the password since then, the
+    // command is rejected, so that somebody who knows only the old password cannot undo the reset.
     if (user?.type !== 'USER' || user.value.passwordHash !== checkedHash) {
       const reason = `Expected to change the password of the user '${username}', but it has been changed meanwhile`;
       return processing.rejectAndRespond('INVALID_STATE', reason);

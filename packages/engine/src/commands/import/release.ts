@@ -116,7 +116,10 @@ function openNextPage(processing: Processing, { lastKey: afterKey, prepareKey }:
   );
 }
 
-/** Returns the next page of subscriptions and claims after `afterKey`, and writes this partition's side of those claims. */
+/**
+ * Returns the next page of message subscriptions and business id claims after `afterKey`, for the partitions that own them. It
+ * also records the claims in this partition's own state.
+ */
 function pageAfter(
   processing: Processing,
   afterKey: Key,
@@ -164,8 +167,9 @@ function firstKeys(sequences: readonly Iterable<number>[]): readonly Key[] {
 }
 
 /**
- * Builds the copy of a subscription that is sent to the message's partition. If it would exceed `pageBytes`, the variables of its
- * last correlated message are left out. They are not needed for correlation, and only appear in later records.
+ * Builds the message subscription that is opened on the partition of its correlation key. If it would exceed `pageBytes`, the
+ * variables of its last correlated message are left out. They are not needed for correlation, and would only be repeated in later
+ * records.
  */
 function messageSideOf(value: ValueOf<'PROCESS_MESSAGE_SUBSCRIPTION'>, pageBytes: number): Subscription {
   const subscription = subscriptionValue.create(value);

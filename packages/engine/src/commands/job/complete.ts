@@ -38,13 +38,14 @@ export const completeJob = guarded<'JOB', Completed>({
       const task = findUserTask(processing, key, 'complete');
       return task instanceof Rejection ? noSuchJob(key, 'complete') : task;
     }
-    // A command that names a job type may complete only a job of that type. Job-based user tasks are completed this way.
+    // A command that has a job type may complete only a job of that type. The completion of a job-based user task sets the type,
+    // so that it cannot complete any other job.
     if (value.type !== '' && jobs.get(key)?.value.type !== value.type) return noSuchJob(key, 'complete');
     return findJob(processing, key, 'complete', 'update retries for');
   },
   needs: (subject, _command, granted) =>
     isUserTask(subject) ? toChangeUserTask('COMPLETE', subject, granted) : toUpdateInstance(subject),
-  // Only user tasks need the task list's check, because task list roles may not complete ordinary jobs at all.
+  // The task list roles need an extra check only for user tasks, because these roles may not complete ordinary jobs at all.
   checkForTaskList: (processing, subject, { value }, granted) =>
     isUserTask(subject) ? completionRejection(processing, subject, value, granted) : undefined,
   process(processing, subject, { value }) {

@@ -12,8 +12,8 @@ class DryRunSucceeded extends Error {
 type Handler = CommandHandler<'PROCESS_INSTANCE_CREATION'>;
 
 /**
- * Creates the handler of the command CHECK, the dry run of a restart. It runs the creation of the instance, and then rolls it
- * back.
+ * Creates the handler of the command CHECK, which is the dry run of a process instance's restart. The handler creates the new
+ * instance, and then rolls that back.
  * @param creationHandler builds a CREATE handler that calls `onCreated` when the instance has been created
  */
 export function checkingHandler(creationHandler: (onCreated: () => void) => Handler): Handler {

@@ -52,8 +52,8 @@ export function applyRemedies({ context, inputs, newJob, userTask }: ElementPlan
 }
 
 /**
- * Records the source's process id if the instance migrates to another process. A buffered message is correlated once per process
- * id, so the instance's later subscriptions must list its former ids too, or it could get a message twice.
+ * Records the old process id when an instance migrates to another process. A buffered message remembers only the ids of the
+ * processes that have received it. Without its old id, the instance could therefore receive the same message again.
  */
 function noteFormerProcess(
   { processing, source, target }: Migration,

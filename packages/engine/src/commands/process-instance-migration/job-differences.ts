@@ -66,7 +66,8 @@ export function targetDefinitionOf(
   const { sources, targets, position } = running;
   const target = targets[position];
   if (sources[position] === undefined || givesType(context, target, job)) return sources[position] && target;
-  // A listener that has only moved in the list is still the same listener. A listener that has already run must not run again.
+  // The target has another listener at this index. If the running listener appears elsewhere in the target's list, that
+  // definition is used. Otherwise the one at this index is used, unless it has already run, because it must not run twice.
   const moved = targets.find((each) => givesType(context, each, job));
   const hasRun = sources
     .slice(0, position)

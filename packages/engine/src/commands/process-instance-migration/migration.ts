@@ -15,18 +15,29 @@ export interface Migration {
   readonly targetIds: ReadonlyMap<string, string>;
   /** Whether an element without an instruction is mapped to the element with the same id. */
   readonly mapsEqualIds: boolean;
-  /** The ids of the target's catch events whose subscriptions are reopened if they differ from the target (spec 30 §8.6). */
+  /**
+   * The ids of catch events in the target process. The existing subscription of such an event is reopened if it differs from what
+   * the target process defines (spec 30 §8.6).
+   */
   readonly resubscribedIds: ReadonlySet<string>;
-  /** The ids of the target's elements whose jobs are recreated if they differ from the target (spec 30 §8.7). */
+  /**
+   * The ids of elements in the target process. The existing job of such an element is recreated if it differs from what the
+   * target process defines (spec 30 §8.7).
+   */
   readonly recreatedJobIds: ReadonlySet<string>;
-  /** User tasks of the target whose open tasks get the target's form (spec 30 §8.8). */
+  /**
+   * The ids of user tasks in the target process. Their open tasks get the form that the target process defines (spec 30 §8.8).
+   */
   readonly replacedFormIds: ReadonlySet<string>;
   /**
-   * The ids of the target's native user tasks whose open tasks are updated with the attributes that the target changes (spec 30
-   * §8.8).
+   * The ids of native user tasks in the target process. Their open tasks get the attributes that differ in the target process
+   * (spec 30 §8.8).
    */
   readonly updatedTaskIds: ReadonlySet<string>;
-  /** False while some broker can only replay the migrations of spec 11 §11.21 (upgrade-rules.ts). */
+  /**
+   * Whether all brokers support the newer kinds of migration. While it is false, only the migrations of spec 11 §11.21 are
+   * allowed, because an older broker could not replay the others (upgrade-rules.ts).
+   */
   readonly isUpgraded: boolean;
 }
 
@@ -98,7 +109,10 @@ export function isOpenScope({ state, interruptingElementId }: ElementInstance): 
   return state === 'ELEMENT_ACTIVATED' && interruptingElementId === '';
 }
 
-/** Returns the remedy RESTART if a token can be moved to the element, and NONE otherwise. */
+/**
+ * Returns the remedy RESTART if a modification could activate the element again, and NONE otherwise, as for a compensation
+ * handler.
+ */
 export function restartOf({ processing, element, key }: ElementContext): MigrationRemedy {
   const isHandler = processing.state.compensationSubscriptions.ofHandler(key) !== undefined;
   const isBehindGateway = 'isBehindEventBasedGateway' in element && element.isBehindEventBasedGateway;

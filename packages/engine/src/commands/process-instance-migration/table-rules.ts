@@ -25,8 +25,8 @@ export const MIGRATION_RULES = {
   'input-collections': 'inputCollection',
   'process-message-subscriptions': 'subscriptions',
   'message-subscriptions': 'subscriptions',
-  // A buffered message lists the processes that have received it. That list is updated when the subscriptions and the start lock
-  // are migrated, and by later subscriptions.
+  // A buffered message lists the ids of the processes that have received it. A migration updates that list when it moves the
+  // instance's subscriptions and its correlation key lock. Subscriptions that are opened later update it too.
   messages: 'subscriptions',
   timers: 'subscriptions',
   'signal-subscriptions': 'subscriptions',
@@ -47,7 +47,8 @@ export const MIGRATION_RULES = {
 
   'batch-operation-chunks': 'keys only',
   'history-deletions': 'keys only',
-  // A repeated start gets the original response, which names the version that was started, so the row is not migrated.
+  // The stored response is not migrated, because a repeated request with the same idempotency key must get the original response,
+  // with the version that was started.
   'idempotency-keys': 'keys only',
   'catch-ups': 'keys only',
   'missed-events': 'keys only',

@@ -114,8 +114,8 @@ export const modifyProcessInstance: CommandHandler<'PROCESS_INSTANCE_MODIFICATIO
       return true;
     }
     const valueType = 'PROCESS_INSTANCE_MODIFICATION';
-    // The modification is applied in parts later, but one MODIFIED event is written now, because the audit log looks for a
-    // command's outcome in the command's own batch. Each part writes a further MODIFIED event with its instructions.
+    // The modification is applied later, in several batches, and each of them writes a MODIFIED event with its instructions. One
+    // more MODIFIED event is written now, because the audit log expects a command's outcome in the same batch as its processing.
     processing.event(valueType, 'MODIFIED', key, {
       ...value,
       activateInstructions: [],
@@ -131,7 +131,10 @@ export const modifyProcessInstance: CommandHandler<'PROCESS_INSTANCE_MODIFICATIO
   },
 });
 
-/** Validates a large modification by a dry run before its first part, because some violations show only while it is applied. */
+/**
+ * Returns the reason for rejecting a modification that is too large for one batch and would be applied in parts. It does a dry
+ * run of the whole modification first, because some violations show only while it is applied.
+ */
 function largeModificationViolation(
   processing: Processing,
   command: RecordOf<'PROCESS_INSTANCE_MODIFICATION'>,
@@ -155,7 +158,10 @@ function largeModificationViolation(
   );
 }
 
-/** Whether the variables of one instruction fit into a batch, because they must be written in one part. */
+/**
+ * Whether the variables of one activate instruction fit into one batch of records. A large modification is split into several
+ * batches, but a single instruction cannot be split.
+ */
 function fitsIntoPart(
   { batch }: Processing,
   { variableInstructions }: Pick<ActivateInstruction, 'variableInstructions'>,
@@ -168,7 +174,8 @@ function fitsIntoPart(
 
 /**
  * Applies the activations, moves and terminations, and returns the activate instructions for the MODIFIED event.
- * @param keptScopeKeys scopes that stay although they are left empty, because another part activates an element in them
+ * @param keptScopeKeys scopes that must not end even if they are left empty, because another batch of the same modification
+ * activates an element in them
  */
 export function applyModification(
   root: ElementContext<ExecutableProcess>,
@@ -212,9 +219,9 @@ export function applyModification(
 }
 
 /**
- * Finds an activation whose scope the same modification has terminated, and which must therefore fail the command. Zeebe silently
- * drops such activations. Grevy drops one only if it comes from an activate instruction and every remaining scope still has a
- * token, because a scope without a token would never end.
+ * Finds an activation that must fail the modification, because the same modification has terminated its scope. Zeebe silently
+ * drops every such activation. Grevy fails if the activation comes from a move instruction, or if dropping it leaves a scope
+ * without any token, because that scope would never end.
  */
 function findLostActivation(
   { state }: Processing,

@@ -120,8 +120,8 @@ export function changedInstances(
 }
 
 /**
- * Suspends or resumes instances until half of the batch is full, which leaves space for the effects. A follow-up command does the
- * rest.
+ * Suspends or resumes instances until the batch of records is half full. The other half is left for the records that these
+ * changes cause. A follow-up command handles the remaining instances.
  */
 function writeChanges(
   processing: Processing,

@@ -1,7 +1,8 @@
 /**
- * Updates the value of a follow-up command whose process instance was migrated while the command waited in the log. If the state
- * reveals such a waiting command, the migration is rejected instead (process-instance-migration/concurrent-commands.ts).
- * Otherwise the command continues in the new process definition.
+ * Updates a follow-up command whose process instance was migrated while the command waited in the log, so that it continues in
+ * the new process definition.
+ * A migration is rejected if it can tell from the state that such a command is waiting
+ * (process-instance-migration/concurrent-commands.ts). This file handles the cases that it cannot detect.
  */
 import type { Key } from '@grevy/protocol';
 import type { ProcessInstanceValue } from '../../elements/element.js';

@@ -1,4 +1,7 @@
-/** Reads the global state of the first partition for those that are added (ADR 165). */
+/**
+ * Reads the state that all partitions share, such as definitions, from partition 1, in order to copy it to newly added partitions
+ * (ADR 165).
+ */
 import {
   estimateRecordSize,
   isKey,
@@ -18,14 +21,17 @@ export type CopyPass = 'COPY_DEFINITIONS' | 'COPY_START_EVENTS';
 
 type Page = Pick<ScaleValue, 'entities' | 'lastKey'>;
 
-/** A table whose keys come from the first partition. */
+/** A table of partition 1 whose entities are copied to a newly added partition. */
 interface CopiedTable {
   keys(): Iterable<number>;
   /** Returns the entities to copy for a key, or an empty list if the table does not have the key. */
   entitiesOf(key: Key): readonly CopiedEntity[];
 }
 
-/** Returns the part of the global state that is small enough to be sent with ANNOUNCE. */
+/**
+ * Returns the small part of the shared state, such as the clock and the global listeners, that a new partition gets with the
+ * command ANNOUNCE. The rest is copied in pages.
+ */
 export function announcedState(state: EngineState, key: Key): Partial<ScaleValue> {
   const { purgedId: purgeId, purgedKey: purgeKey } = state.purges.status;
   const { key: clockKey, isPinned: isClockPinned, valueMs: clockMs } = state.clock.setting;
@@ -123,8 +129,8 @@ function startEvents(state: EngineState): CopiedTable {
 }
 
 /**
- * Caches the sorted keys of the entities that are being copied to a new partition. The cache cannot miss an entity, because no
- * key below `endKey` is ever added. It may still list keys that have been deleted since.
+ * Caches the sorted keys of the entities that are being copied to a new partition. The cache stays complete, because it covers
+ * the keys below `endKey`, and new entities get higher keys. It may still list keys that have been deleted since.
  */
 const KEYS_OF_PASS = new WeakMap<EngineState, { readonly endKey: Key; readonly keys: readonly Key[] }>();
 

@@ -1,4 +1,7 @@
-/** TIMER CANCEL: a command of old logs; elements cancel their timers themselves (spec 12 §12.11.5). */
+/**
+ * Handles TIMER CANCEL, a command that occurs only in old logs. Elements cancel their timers directly, without this command (spec
+ * 12 §12.11.5).
+ */
 import { keyToText } from '@grevy/protocol';
 import { cancelTimer as writeCanceled } from '../../behaviours/events/timers.js';
 import type { CommandHandler } from '../handler.js';

@@ -36,8 +36,8 @@ export const correctVariables = guarded<'VARIABLE_DOCUMENT', ReadonlyMap<Key, In
     if (plan instanceof Rejection) return reject(processing, value, plan);
     const redirection = redirectionIn(processing, allWritesOf(plan));
     if (redirection !== undefined) return reject(processing, value, redirection);
-    // Renew the budget, so that planning does not use up the budget of the report, or of conditions and loops that read the new
-    // values.
+    // Planning has spent part of the expression budget. The budget is renewed before the report and again before the writes, so
+    // that the report, and the conditions and loops that read the new values, each get a full budget.
     processing.expressionBudget.renew();
     const report = value.reportsResult ? reportOn(processing, plan, edits.compared) : '';
     processing.expressionBudget.renew();

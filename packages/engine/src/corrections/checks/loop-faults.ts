@@ -24,8 +24,8 @@ export function findLoopFault({ loops }: ChangePlan): CorrectionReason | undefin
 }
 
 /**
- * Finds an edit that overwrites a masked value in an item that a loop has already processed, while the failed item stays
- * unchanged. Such an edit is rejected, because the sender cannot see the old value and so could not restore it.
+ * Finds a correction that overwrites a masked value in a finished item of a multi-instance activity, but does not change the item
+ * that has failed. Such a correction is rejected, because its sender cannot see the old value and so could not restore it.
  */
 export function findOverwrittenMask(plan: ChangePlan): CorrectionReason | undefined {
   for (const loop of plan.loops.values()) {
@@ -36,7 +36,10 @@ export function findOverwrittenMask(plan: ChangePlan): CorrectionReason | undefi
   return undefined;
 }
 
-/** Whether a correction changes only finished rows of the loop, so that its failed items get the same inputs again. */
+/**
+ * Whether a correction changes only those items of a multi-instance activity that have already finished. The failed items would
+ * then be retried with the same inputs as before.
+ */
 export function missesFailedItems(plan: ChangePlan, { body, editedRows, finished }: ChangedLoop): boolean {
   const { list, position = 0 } = editedRows[0]?.before ?? {};
   if (editedRows.length === 0 || !editedRows.every((row) => finished.has(row) && row.after !== undefined))
@@ -55,8 +58,8 @@ export function missesFailedItems(plan: ChangePlan, { body, editedRows, finished
     ({ previous, value, parts }) => value !== previous || parts.some(({ overwritesMask }) => overwritesMask),
   );
   if (inside.length === 0 || changesInput) return false;
-  // If the collection is computed, its items cannot be traced to a variable path. The edit is then known to affect only the items
-  // if the request changes a single variable.
+  // A collection that an expression computes cannot be traced back to a path in a variable. If the request changes just one
+  // variable, that change is taken to be the edit of the items. With several variables, this is unknown.
   if (list === undefined) return plan.request.given.length === 1;
   const [origin] = originsOf(scopesAround(body.processing, body.key), [...list, position]);
   const ofList = typeof origin?.path.at(-1) === 'number' ? origin.path.slice(0, -1) : (origin?.path ?? list);

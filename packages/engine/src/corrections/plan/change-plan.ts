@@ -36,11 +36,12 @@ export interface ChangeRequest {
    */
   readonly steps: readonly FailedStep[];
   /**
-   * Selects the further scopes in which copies of the changed variables, such as mapped inputs and loop items, are recomputed.
+   * Selects in which other scopes, besides those around `steps`, the input mappings and loop items that depend on the changed
+   * variables are recomputed.
    */
   readonly refreshes: 'NONE' | 'FAILED_STEPS' | 'ALL';
   readonly maskedVariables: readonly string[];
-  /** Whether the sender has asked to recompute this copy (a mapped input or loop item), regardless of its current value. */
+  /** Whether the sender has explicitly asked to recompute this mapped input or loop item, regardless of its current value. */
   readonly isNamed?: (scopeKey: Key, name: string, isReached: boolean) => boolean;
 }
 
@@ -63,7 +64,10 @@ export interface PlannedScope extends ChangedScope {
    */
   readonly around: ChangedView;
   readonly isRefreshed: boolean;
-  /** Returns the changed loop. It is set only for the body of a loop. */
+  /**
+   * Returns how the correction changes the items of a multi-instance activity. It is set only if the scope is a multi-instance
+   * body.
+   */
   readonly loop: (() => ChangedLoop) | undefined;
 }
 
@@ -77,8 +81,8 @@ export class ChangePlan {
   readonly scopes = new Map<Key, PlannedScope>();
   readonly writes = new Map<Key, ReadonlyMap<string, Write>>();
   /**
-   * The variables that the request sets and their recomputed copies (mapped inputs and loop items), including those whose values
-   * do not change.
+   * The variables that the request sets, and the input mappings and loop items that are recomputed from them. Variables whose
+   * values stay the same are included.
    */
   readonly applied: ReachedVariable[] = [];
   /** The running loops whose collections read a variable that the plan writes, by the keys of their bodies. */
@@ -93,7 +97,10 @@ export class ChangePlan {
   readonly #steps: ReadonlyMap<Key, FailedStep>;
   #estimatedBytes = 0;
 
-  /** Plans only the scopes that enclose the selected failed steps and the variables that the request sets. */
+  /**
+   * Plans only the scopes around the selected incidents and the scopes of the variables that the request sets. `ChangePlan.of`
+   * also plans the other affected scopes.
+   */
   constructor(
     private readonly processing: Processing,
     readonly request: ChangeRequest,
@@ -141,8 +148,8 @@ export class ChangePlan {
   }
 
   /**
-   * Plans the remaining scopes that the change affects, because they hold copies of the changed variables. They must be handled
-   * by this correction: a later one could not tell an outdated copy from a value that a worker has changed.
+   * Plans the remaining scopes that have mapped inputs or loop items computed from the changed variables. This cannot be left to
+   * a later correction, which could not tell whether such a value is outdated or was changed by a worker.
    */
   #visitOthers(): void {
     const { state, environment } = this.processing;
@@ -196,8 +203,8 @@ export class ChangePlan {
       const isRefreshed = refreshes && followsParent && bytes <= maxBytes;
       const loop = this.#loopOf(changed, isRefreshed);
       const changedLoop = this.#changesCollection(changed) ? loop?.() : undefined;
-      // Stop once the expression budget is spent. Every further evaluation would fail, and the failure would be mistaken for an
-      // outdated value or an empty list.
+      // Planning stops once the expression budget is spent. Every further evaluation would fail, and such a failure would be
+      // misread, for example as an empty input collection.
       if (processing.expressionBudget.isSpent) return void (this.hasUnvisitedScopes = true);
       if (isRefreshed) this.#estimatedBytes = bytes;
       if (changedLoop !== undefined) this.loops.set(scope.key, changedLoop);
@@ -218,8 +225,8 @@ export class ChangePlan {
   }
 
   /**
-   * Whether the plan writes a variable that the loop's input collection reads. A mapped copy of a changed variable counts only if
-   * the plan recomputes it.
+   * Whether the plan writes a variable that the input collection of this multi-instance body reads. A variable that an input
+   * mapping derives from a changed one counts only if the plan recomputes that mapping.
    */
   #changesCollection({ scope: { element }, reached }: ChangedScope): boolean {
     if (element.elementType !== 'MULTI_INSTANCE_BODY') return false;

@@ -11,8 +11,8 @@ import { Findings } from '../findings.js';
 import { areDates, isTenantId, keyViolation } from './source-values.js';
 
 /**
- * Returns the findings for a buffered message or a start lock.
- * @param knowsInstances false in a dry run, which keeps no hierarchy
+ * Validates an imported buffered message, or a message start event's lock on a correlation key, and returns the findings.
+ * @param knowsInstances whether the imported process instances are in the state; false in a dry run, which stores none
  */
 export function checkMessage(
   { state, environment }: Processing,

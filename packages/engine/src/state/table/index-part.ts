@@ -19,11 +19,14 @@ export interface IndexPart {
    */
   attach(read: PartReader): void;
   /**
-   * Restores the part from the newest checkpoint, which must have entries of it. It reads only the entries needed to find the
-   * others.
+   * Restores the index part from the newest checkpoint, which must contain it. Only the entries that are needed to locate the
+   * remaining entries are read at this point.
    */
   restore(): void;
-  /** Freezes the changes since the last checkpoint. The caller consumes them after the changes of the entities. */
+  /**
+   * Freezes and returns the index part's changes since the last checkpoint. The caller reads them after it has read the changes
+   * of the table's entities.
+   */
   beginCheckpoint(): PartChanges;
   /** Ends the checkpoint. If it has failed, all frozen changes count as dirty again. */
   endCheckpoint(succeeded: boolean): void;

@@ -14,7 +14,10 @@ import type { TableChange, TableChanges } from './table-change.js';
  */
 const INDEX_VERSION = 2;
 
-/** The name of the layout table. The store recognizes all index tables by this first character. */
+/**
+ * The name of the table that lists the stored index parts. The names of all index tables begin with this character, by which the
+ * store recognizes them.
+ */
 const LAYOUT_TABLE = '#';
 const LAYOUT_KEY = 0;
 
@@ -31,7 +34,10 @@ export class StoredIndexes {
   readonly #parts = new Map<string, IndexPart>();
   readonly #partCounts: Record<string, number> = {};
   readonly #usedParts = new Set<string>();
-  /** The frozen changes that have not been fully returned by `nextChanges` yet. The layout comes last. */
+  /**
+   * The index changes of the running checkpoint that `nextChanges` has not fully returned yet. The layout entry, which lists the
+   * index parts, comes last.
+   */
   #unwritten: { readonly table: string; readonly changes: PartChanges }[] = [];
 
   constructor(read: ColdReader) {

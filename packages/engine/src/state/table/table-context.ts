@@ -8,8 +8,8 @@ export interface TableContext {
   readonly journal: UndoJournal;
   readonly progress: Progress;
   /**
-   * The key just below the partition's first key. Pages are numbered from it, so that this partition's keys get dense page
-   * numbers.
+   * The key just below the partition's first key. A table subtracts it from a key to find the key's page, so that the page
+   * numbers start at 0 on every partition.
    */
   readonly partitionBase: number;
   /** Whether changes are collected for checkpoints. Off for a state that is never stored. */

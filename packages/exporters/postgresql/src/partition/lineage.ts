@@ -1,6 +1,7 @@
 /**
- * Decides whether the PostgreSQL tables contain this partition's own history (ADR 239). It compares timestamps, because keys and
- * positions are not unique: every installation uses the same ones, and a restore by version 1.0.0 reuses them.
+ * Decides whether the PostgreSQL tables contain this partition's own history (ADR 239). Keys and positions cannot show that,
+ * because every installation uses the same ones, and so does a server that Grevy 1.0.0 has restored. Timestamps are compared
+ * instead.
  */
 import { randomUUID } from 'node:crypto';
 import { type Key, keyFromText, keyToText, makeKey, MAX_KEY_COUNTER } from '@grevy/protocol';
@@ -12,13 +13,18 @@ import { COMPARED_INSTANCES, LEASE_MS } from '../limits.js';
 import type { PartitionStatus, StatusStore, StoredStatus, Target } from './status-store.js';
 
 /**
- * How the tables compare with the local log. `same`: their last record is in this log. `unknown`: that record predates the change
- * feed, or the tables are empty. `behind`: the read model has not reached it yet. `diverged`: this log has a different record at
- * that position, has skipped it, or ends before it.
+ * How the last record that was exported to the PostgreSQL tables compares with the local log:
+ * - `same`: this log has that record.
+ * - `unknown`: that record is older than the change feed, or the tables are empty.
+ * - `behind`: the local read model has not reached that record yet.
+ * - `diverged`: this log has another record at that position, has skipped the position, or ends before it.
  */
 type Comparison = 'same' | 'unknown' | 'behind' | 'diverged';
 
-/** What a leader does next. `undo` means that the tables contain changes which a restore has rolled back. */
+/**
+ * What the partition's leader does next with the PostgreSQL tables. `undo` means that it must first remove changes from them that
+ * a restore has rolled back.
+ */
 export type Verdict = 'export' | 'wait' | 'undo';
 
 export interface LineageContext {
@@ -30,8 +36,8 @@ export interface LineageContext {
 
 export class Lineage {
   /**
-   * Whether the tables have matched this partition's history at some point since the server started. A later divergence cannot be
-   * caused by a restore.
+   * Whether the PostgreSQL tables have matched this partition's history at least once since the server started. If they diverge
+   * after that, a restore of this server's data cannot be the cause.
    */
   #isConfirmed = false;
   /** When the tables were first found to have diverged, and their `checked_at` at that time. */
@@ -43,8 +49,8 @@ export class Lineage {
   ) {}
 
   /**
-   * Compares the tables' status with the local change feed.
-   * @param logEnd the last position of the log, or Infinity on a follower, which does not know it
+   * Checks whether the position that the PostgreSQL tables have reached belongs to the history of the local change feed.
+   * @param logEnd the last position of the log, or Infinity on a follower, which does not know that position
    */
   compare(status: PartitionStatus | undefined, local: FeedState, logEnd: number): Comparison {
     if (status === undefined) return 'unknown';
@@ -97,8 +103,8 @@ export class Lineage {
   }
 
   /**
-   * Claims the schema for this installation. Only partition 1 does so, and only once it has a record, because empty installations
-   * are indistinguishable.
+   * Claims the PostgreSQL schema for this installation, and returns whether it has done so. Only partition 1 claims it, and only
+   * after its first record, because an installation without any data could not be told apart from another empty one.
    */
   async #claim(store: StatusStore, local: FeedState): Promise<boolean> {
     if (this.feed.partitionId !== 1 || local.untilPosition === 0) return false;
@@ -109,9 +115,9 @@ export class Lineage {
   }
 
   /**
-   * Returns whether the PostgreSQL schema belongs to this installation, for a read model that has no installation id to compare.
-   * A read model lacks the id if it is new, was restored from a backup that predates the export, or has always been on a
-   * follower.
+   * Returns whether the PostgreSQL schema belongs to this installation, in the case that the local read model has no installation
+   * id to compare. That case arises if the read model is new, comes from a backup older than the export, or has only ever been on
+   * a follower.
    */
   async #recognizes(connection: Connection, installation: string): Promise<boolean> {
     if (await this.#sharesInstance(connection)) return true;
@@ -126,13 +132,15 @@ export class Lineage {
   }
 
   /**
-   * Decides whether to undo diverged rows or to wait. A copy of the installation, such as a backup restored for testing, must not
-   * take the schema from the running original.
+   * Decides whether to undo the diverged rows in PostgreSQL or to wait. They are undone only if nobody has written to the schema
+   * for a while. Otherwise a copy of the installation, such as a backup restored for testing, could take the schema from the
+   * running original.
    */
   #verdictOnDivergence({ checkedAt, silenceMs }: StoredStatus): Verdict {
     if (!this.#isConfirmed && silenceMs >= LEASE_MS) return 'undo';
     this.#divergence ??= { sinceMs: SYSTEM_RUNTIME.monotonicMs(), checkedAt };
-    // A deposed leader also sees a divergence until it learns of its successor, so it waits before it reports a problem.
+    // A leader that has been replaced without knowing it yet also sees diverged tables, because its successor writes to them. A
+    // leader therefore waits for a while before it reports a problem.
     const mayBeDeposed =
       this.#isConfirmed && SYSTEM_RUNTIME.monotonicMs() - this.#divergence.sinceMs < LEASE_MS;
     if (mayBeDeposed || (!this.#isConfirmed && checkedAt === this.#divergence.checkedAt)) return 'wait';
@@ -154,8 +162,8 @@ export class Lineage {
   }
 
   /**
-   * Returns, for each of the newest selected instances that the read model also has, whether its start time is the same in both
-   * places.
+   * Compares the start times of process instances in PostgreSQL with those in the local read model. It takes the newest instances
+   * that meet `condition`, and returns for each one that exists in both databases whether the times are equal.
    */
   async #agreements(
     connection: Connection,

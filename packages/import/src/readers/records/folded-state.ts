@@ -28,20 +28,23 @@ export type GapCause = 'beginning' | 'loss' | ValueType;
 
 export interface PartitionEvidence {
   /**
-   * For each cause of gaps, the first key that was issued after the latest such gap. It is NO_KEY until such a key has been seen.
+   * For each cause of gaps in the records, the first key that the partition issued after the latest gap with that cause. It is
+   * NO_KEY until a new key has been seen after the gap.
    */
   readonly gaps: Map<GapCause, Key>;
   /** The last batch that had a record of each value type. */
   readonly lastBatches: Map<ValueType, number>;
   /**
-   * The position of the command whose events are being read. `expected` has the value types that must occur among these events.
+   * The position of the command whose events are being read. The next field, `expected`, has the value types that must occur
+   * among these events.
    */
   batch: number;
   readonly expected: Set<ValueType>;
   /** The key of the newest instance that has a creation record. */
   lastCreatedKey: Key;
   /**
-   * Whether there is a sign that the records reach back to the partition's beginning. `hasLateStart` is proof that they do not.
+   * Whether something indicates that the records reach back to the partition's beginning. The next field, `hasLateStart`, is true
+   * if they provably do not.
    */
   hasBeginning: boolean;
   hasLateStart: boolean;
@@ -76,8 +79,8 @@ export interface GlobalData {
   readonly identities: Map<string, IdentityEntity>;
   readonly clusterVariables: Map<string, ValueOf<'CLUSTER_VARIABLE'>>;
   /**
-   * The global listeners of each partition, in execution order. A change of a user task keeps the listeners that its partition
-   * had when the change began.
+   * The global task listeners of each partition, in execution order. When a change of a user task begins, it takes a copy of its
+   * partition's current listeners.
    */
   readonly globalListeners: Map<number, readonly ValueOf<'GLOBAL_LISTENER'>[]>;
   readonly runningBatchOperations: Set<Key>;

@@ -51,7 +51,8 @@ export function foldVariable(
 
 export function foldJob({ instances }: FoldedState, { key, intent, value, timestamp }: EventOf<'JOB'>): void {
   const isCaught = intent === 'ERROR_THROWN' && value.elementId !== NO_CATCH_EVENT_FOUND;
-  // A migration may cancel and recreate a listener's job, which must not be counted twice.
+  // A canceled listener job is subtracted from the count of started listeners. A migration may cancel and recreate that job,
+  // which would otherwise be counted twice.
   if (intent === 'CANCELED') countListener(instances.element(value.elementInstanceKey), value, -1);
   if (intent === 'COMPLETED' || intent === 'CANCELED' || isCaught)
     return deleteEntry(instances.element(value.elementInstanceKey), 'JOB', key);
@@ -129,7 +130,8 @@ function incidentResolved(element: RunningElement | undefined, key: Key, jobKey:
   if (element === undefined) return;
   deleteEntry(element, 'INCIDENT', key);
   if (jobKey === NO_KEY) {
-    // The activation, completion or change is repeated with all its listeners (spec 30 §5.2).
+    // Resolving an incident without a job repeats the element's activation or completion, or the user task's change. All its
+    // listeners then run again, so their count is reset (spec 30 §5.2).
     changeElement(element, { startedListeners: 0 });
     delete element.possibleListenerCounts;
     return changeTask(element, () => ({ startedListeners: 0 }));
@@ -147,7 +149,8 @@ export function foldUserTask(
   if (intent === 'COMPLETED' || intent === 'CANCELED')
     return deleteEntry(instances.element(value.elementInstanceKey), 'USER_TASK', key);
   const element = instances.ensureElement(value.elementInstanceKey, value.processInstanceKey);
-  // Grevy also writes these records when a job-based task is assigned or updated (ADR 137).
+  // A job-based user task has no user task entry, so its job is updated instead. Grevy writes USER_TASK records for such a task
+  // when it is assigned or updated (ADR 137).
   if (getEntry(element, 'JOB', key) !== undefined)
     return changeJob(element, key, {
       hasTaskAttributes: true,
@@ -167,8 +170,9 @@ export function foldUserTask(
 }
 
 /**
- * Returns how many listeners of a migrated task count as started in the target model. Some global listeners run before the
- * model's own listeners, and some after them. The count shifts if the target model has a different number of listeners.
+ * Returns the number of a task's started listeners after its migration. The count runs over the global listeners that come first,
+ * then the model's listeners, then the remaining global listeners. It is adjusted if the target model has a different number of
+ * listeners.
  */
 function startedListenersIn(migrated: UserTaskValue, task: UserTask, resources: DeployedResources): number {
   const countBeforeLastGlobals = ({ processDefinitionKey, elementId }: UserTaskValue): number => {
@@ -221,7 +225,8 @@ function taskAfter(
       const globalListeners = listeners.filter(
         ({ eventTypes }) => eventTypes.includes(state.toLowerCase()) || eventTypes.includes('all'),
       );
-      // For an update, an earlier VARIABLE_DOCUMENT UPDATING event may have set fields of the change, so they are kept.
+      // An update of the task may have begun with an earlier VARIABLE_DOCUMENT UPDATING event, so the fields that this event has
+      // set are kept. Any other change starts from a task without a pending change.
       const begun = intent === 'UPDATING' ? task : { ...atRest(task.value), value: task.value };
       return { ...begun, state, changedValue: value, globalListeners };
     }

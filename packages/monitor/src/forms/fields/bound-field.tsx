@@ -1,4 +1,7 @@
-/** Draws a field of form-js with the value, options and errors that `@grevy/forms` has for it, and passes entries back. */
+/**
+ * Renders a form-js field with the value, options and errors that `@grevy/forms` has computed for it, and passes the user's input
+ * back.
+ */
 import { Label } from '@bpmn-io/form-js-viewer';
 import { type FilledField, isEmpty, isExpression, Masked } from '@grevy/forms';
 import type { ComponentChild } from 'preact';
@@ -92,8 +95,8 @@ function boundProps(props: Props, filled: FilledField, host: FieldHost): Props {
     disabled,
     readonly: isLocked && !disabled,
     onChange(update) {
-      // Ignores updates that have a `field` property, which form-js sends when it clears a choice by itself. Lists are ignored
-      // too, because separate events add and remove their rows.
+      // An update with a `field` property is ignored, because it is not user input: form-js sends it when it clears a selection
+      // by itself. Updates of dynamic lists are ignored too, because their rows are added and removed through separate events.
       if (isLocked || filled.isList || 'field' in update) return;
       if (isPicker(filled)) entries.chooseFiles(filled, files.getFiles(update.value));
       else entries.enter(filled, update.value);

@@ -13,8 +13,8 @@ import { rememberRequest } from './remembered-requests.js';
 const NO_BREAK_SPACE = '\u00a0';
 
 /**
- * Shows the notice and navigates. It never rejects, because the instance has started even if a query fails, as happens during a
- * rolling upgrade.
+ * Tells the user that the instance has started, and opens its first task or its request page. It never rejects: a query may fail,
+ * for example during a rolling upgrade, but the instance has started anyway.
  */
 export async function showStarted(
   processInstanceKey: string,
@@ -22,7 +22,8 @@ export async function showStarted(
   person: Person,
 ): Promise<void> {
   rememberRequest(person, processInstanceKey);
-  // These queries need not wait, because a query sees the effects of all earlier commands.
+  // The new instance can be queried at once, without a delay or a retry, because a query sees the effects of the client's earlier
+  // commands.
   const [task, request] = await Promise.all([
     nextTaskOf(processInstanceKey, person.username, 0),
     get<OwnRequest>(`/grevy/requests/${processInstanceKey}`).catch(() => undefined),

@@ -37,7 +37,10 @@ const ITEMS: Readonly<Record<BatchOperationType, readonly [AuditedEntity, Audite
 };
 
 export class AuditedBatchItems {
-  /** Caches the latest operations, because the row of a new operation is not in the file before the next write. */
+  /**
+   * The latest batch operations, by key. They are cached because a new operation cannot be looked up in the database until the
+   * next write.
+   */
   readonly #operations = new Map<Key, Operation>();
 
   constructor(private readonly tables: Tables) {}
@@ -50,8 +53,8 @@ export class AuditedBatchItems {
   }
 
   /**
-   * Returns the subject of an item's entry. It is undefined if the item was skipped, or if the operation began before the kept
-   * history.
+   * Returns the fields of the audit entry for one item of a batch operation, such as the affected entity and the actor. Returns
+   * undefined if the item was skipped, or if the operation began before the kept history.
    */
   subjectOf({ key, intent, value }: RecordOf<'BATCH_OPERATION_EXECUTION'>): Subject | undefined {
     const { tables } = this;

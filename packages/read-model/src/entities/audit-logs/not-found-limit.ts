@@ -1,7 +1,7 @@
 /**
- * Limits the entries of commands that have found nothing. Such a command needs no permission, and a command that names an entity
- * of another tenant looks the same, so any caller could otherwise fill the disk with entries. Periods are measured by the
- * timestamps of the records.
+ * Limits how many audit entries an actor can cause per period with commands that are rejected as NOT_FOUND. Any caller can send
+ * such commands without a permission, and could otherwise fill the disk. The periods are measured by the timestamps of the
+ * records.
  */
 import { omittedEntriesDescription } from '@grevy/protocol';
 import { NOT_FOUND_ENTRIES_PER_ACTOR, NOT_FOUND_PERIOD_MS } from '../../limits.js';
@@ -20,7 +20,10 @@ export class NotFoundLimit {
 
   constructor(private readonly tables: Tables) {}
 
-  /** Keeps the entry while its actor is within the limit, and otherwise only counts it in the summary entry. */
+  /**
+   * Counts a new audit entry against its actor's limit. The actor's entries beyond the limit are replaced by one summary entry
+   * that says how many were omitted.
+   */
   apply(row: AuditRow): void {
     const tally = this.#tallyOf(row);
     tally.count += 1;

@@ -1,8 +1,9 @@
 /** Each partition has its own state for a batch operation. One of those states is shown for the whole operation (ADR 124). */
 
 /**
- * The first of these states that any partition has is shown. An operation is therefore SUSPENDED, CANCELED or COMPLETED only when
- * no partition works on it any more, and all of its effects can be searched.
+ * The states of a batch operation, in order of precedence. The whole operation shows the first state that any of its partitions
+ * has. It is therefore SUSPENDED, CANCELED or COMPLETED only when no partition works on it any more, and all its effects are
+ * searchable.
  */
 export const STATES_BY_PRECEDENCE = [
   'ACTIVE',

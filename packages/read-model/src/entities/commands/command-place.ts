@@ -5,7 +5,7 @@ import type { Tables } from '../../projection/tables.js';
 export interface CommandPlace {
   readonly instance: number | null;
   readonly tenantId: string | null;
-  /** Whether the target of the command exists, and the sender may know that. */
+  /** Whether the command's target exists in one of the sender's tenants, so that its existence may be revealed to the sender. */
   readonly isKnown: boolean;
 }
 
@@ -17,8 +17,9 @@ const TENANT_OF_RESOURCE = `
     UNION ALL SELECT key, tenantId FROM linkedResources) WHERE key = ?`;
 
 /**
- * A command whose target belongs to a foreign tenant, or does not exist, is listed under the tenant of its sender. The foreign
- * tenant must not learn the sender's name, and the sender must not learn which instance a key belongs to.
+ * Returns the process instance and the tenant under which a command is listed. If its target belongs to another tenant or does
+ * not exist, that is the sender's tenant and no instance.
+ * The other tenant thus does not learn the sender's name, and the sender does not learn which instance a key belongs to.
  */
 export function placeOf(tables: Tables, command: AnyRecord): CommandPlace {
   const { authorizedTenants } = command;
@@ -29,8 +30,8 @@ export function placeOf(tables: Tables, command: AnyRecord): CommandPlace {
   if (command.valueType === 'RESOURCE_DELETION') {
     const { resourceKey } = command.value;
     const owner = tenantBy(tables, TENANT_OF_RESOURCE, resourceKey);
-    // A command that another partition has distributed is recognized by its key, which is that of the distribution. It does not
-    // carry the sender's tenants, so they cannot be checked.
+    // A copy of the command that another partition has distributed has the key of its distribution, and not that of the resource.
+    // Such a copy does not carry the sender's tenants, so the tenant check is skipped for it.
     const isCopy = command.key > 0 && command.key !== resourceKey;
     const isOwn = isCopy || (owner !== null && authorizedTenants.includes(owner));
     return isOwn ? { instance: null, tenantId: owner, isKnown: owner !== null } : unknown;
@@ -63,7 +64,8 @@ export function tenantOfInstance(tables: Tables, instance: number | null): strin
 /** Returns the process instance that a record names, directly or through an element instance, job or other part. */
 export function instanceOf(tables: Tables, { key, value, valueType }: AnyRecord): number | null {
   if ('processInstanceKey' in value && value.processInstanceKey > 0) return value.processInstanceKey;
-  // Jobs are looked up first, because workers send many commands and each lookup in a table without the key costs a query.
+  // For a job command, the table of jobs is tried first. Workers send many such commands, and `instanceOfKey` would spend a query
+  // on each other table before it finds the job.
   const job = valueType === 'JOB' ? tables.jobs.find(key) : undefined;
   return (
     job?.instance ?? instanceOfKey(tables, 'scopeKey' in value && value.scopeKey > 0 ? value.scopeKey : key)

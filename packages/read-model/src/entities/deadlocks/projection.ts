@@ -22,8 +22,9 @@ interface ScopeTables {
 
 export class DeadlockProjection {
   /**
-   * The scopes of the element commands that have not been processed yet, by log position. A token between two elements has no
-   * row, so its scope could look deadlocked. Such a scope is checked only after its command has been processed.
+   * The scopes that have an unprocessed element command, by the command's log position. Such a command is a token between two
+   * elements, which has no row, so the scope could wrongly look deadlocked. It is therefore checked only after the command has
+   * been processed.
    */
   readonly #pending = new Map<number, { readonly scopes: readonly number[]; readonly instance: number }>();
   /** The keys of the scopes to check for a deadlock at the next write, because one of their commands has been processed. */
@@ -53,8 +54,8 @@ export class DeadlockProjection {
       return;
     const { flowScopeKey, processInstanceKey: instance } = record.value;
     const scopes = [flowScopeKey, record.key].filter((key) => key > 0);
-    // Check the scope after every rejection. A token that arrives at a join and has to wait shows only as a rejection, and
-    // changes no row. Its command may also be missing from `#pending` after a restart.
+    // The scope is checked after every rejected element command. When a token arrives at a join and has to wait, no row changes,
+    // and the only sign is the rejection. `#pending` cannot be relied on for this, because a restart empties it.
     if (record.recordType === 'COMMAND_REJECTION') this.#settled.push(flowScopeKey);
     else if (instance > 0) this.#pending.set(record.position, { scopes, instance });
   }
@@ -74,7 +75,10 @@ export class DeadlockProjection {
     this.#settled = [];
   }
 
-  /** Returns the keys of the changed scopes, each with the elements of its children that have changed and are active. */
+  /**
+   * Returns the scopes that have changed, by key. Each is mapped to the element IDs of its active child instances that have
+   * changed.
+   */
   #changedScopes(): Map<number, number[]> {
     const { processInstances, elementInstances } = this.tables;
     const keys = [...this.#settled, ...processInstances.unwrittenKeys()];

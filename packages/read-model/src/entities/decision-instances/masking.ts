@@ -67,7 +67,7 @@ export function exposureOfDecision(xml: string, decisionId: string, masked: Mask
 interface MaskedFile {
   readonly decisions: readonly DecisionExpressions[];
   readonly hiddenResults: ReadonlySet<DecisionExpressions>;
-  /** The names by which expressions refer to the hidden results. */
+  /** The names under which other decisions read the results in `hiddenResults`. */
   readonly hiddenNames: ReadonlySet<string>;
 }
 
@@ -122,8 +122,8 @@ export function maskedDecision<Row extends DecisionParts>(
   const hasMaskedProperty = (json: string | null): boolean =>
     typeof json === 'string' && propertyNamesIn(json).some((name) => masked.has(name));
   const isResultHidden = exposure.hasResult || hasMaskedProperty(row.result);
-  // Only a standalone evaluation hides its whole failure message. In a process instance, the masked values are known and hidden
-  // one by one.
+  // The whole failure message is hidden only for a decision that was evaluated outside a process instance. Within an instance,
+  // the masked values are known, so just these values are hidden in the message.
   const isFailureHidden =
     exposure.hasFailure && row.evaluationFailure !== null && row.processInstanceKey === null;
   const evaluatedInputs = row.evaluatedInputs?.map((input, index) =>

@@ -23,12 +23,15 @@ export const DOCUMENT_REFERENCE_RETENTION: TableRules<DocumentReferenceTables> =
 };
 
 /**
- * SQL that sets the release time of a reference, to no earlier than the machine's current time. That time is compared with upload
- * times, which follow the machine's clock even if the engine's clock is set back.
+ * SQL that marks a document reference as released at the engine's time `?1`, or at the machine's time if that is later. The
+ * release time is compared with upload times, which come from the machine's clock even if the engine's clock is set back.
  */
 const RELEASE = "SET releasedMs = max(?1, CAST(1000 * unixepoch('subsec') AS INTEGER))";
 
-/** Sets the release time of the references whose holders have been removed since the last call. */
+/**
+ * Marks document references as released, with the current time, if the instance or message that held them has been removed since
+ * the last call.
+ */
 export function dateReleasedReferences(database: Database, nowMs: number): void {
   database.prepare(`UPDATE documentReferences ${RELEASE} WHERE releasedMs = 0`).run(nowMs);
   database

@@ -41,7 +41,10 @@ export function elementOf(tables: Tables, event: Event): ElementInstanceRow {
   return tables.elementInstances.find(event.key) ?? startElement(tables, event, 0);
 }
 
-/** Adds an element instance from its last event. Unlike an activation, this takes no token from a join. */
+/**
+ * Adds the row of an ended element instance from its last event. Unlike an activation, this does not consume the tokens that wait
+ * at a joining gateway.
+ */
 export function addEndedElement(tables: Tables, event: Event): ElementInstanceRow {
   const row = putElement(tables, event, 0);
   endElement(tables, row, endOf(event));

@@ -24,7 +24,8 @@ export function applyTimer(tables: Tables, { key, value, intent }: ProjectedEven
   if (intent !== 'CREATED' && intent !== 'MIGRATED') return;
   tables.timers.put({
     key,
-    // A repeated start timer names the instance that it has started last, but belongs to its definition.
+    // A timer start event belongs to no instance. The record of a repeating one has the key of the instance that it started last,
+    // so that key is ignored.
     instance: value.elementInstanceKey === NO_KEY ? null : keyOrNull(value.processInstanceKey),
     elementInstance: keyOrNull(value.elementInstanceKey),
     definition: value.processDefinitionKey,
@@ -48,7 +49,10 @@ export function applySignalSubscription(tables: Tables, event: ProjectedEvent<'S
   }
 }
 
-/** The subscriptions of start events are left out, because no element waits for them. */
+/**
+ * Projects an event of a conditional subscription. The subscriptions of process start events are left out, because no element
+ * instance waits for them.
+ */
 export function applyConditionalSubscription(
   tables: Tables,
   event: ProjectedEvent<'CONDITIONAL_SUBSCRIPTION'>,

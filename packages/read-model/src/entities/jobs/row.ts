@@ -33,16 +33,19 @@ export const JobPhase = { WAITING: 0, ACTIVATED: 1, BACKING_OFF: 2, BLOCKED: 3, 
 /** The condition of the partial indexes of open jobs. */
 export const IS_OPEN_JOB = `phase < ${JobPhase.ENDED}`;
 
-/** The condition of the index `runnableJobs`. It differs from `IS_OPEN_JOB`, so that SQLite does not choose that index for searches. */
+/**
+ * The condition of the partial index `runnableJobs`. Searches use `IS_OPEN_JOB`, which does not imply this condition, so SQLite
+ * does not choose this index for them.
+ */
 export const IS_RUNNABLE_JOB = `phase <= ${JobPhase.ACTIVATED}`;
 
 const stateIn = (...states: readonly JobState[]) =>
   `state IN (${states.map((state) => JOB_STATES.indexOf(state)).join(', ')})`;
 
 /**
- * The condition of the index `retriedJobs`: the job has failed or timed out, and will be retried. After its backoff, such a job
- * is recognized by its error message. A job whose incident was resolved does not count. If this condition changes, a new index is
- * needed.
+ * The condition of the partial index `retriedJobs`: the job has failed or timed out, and is being retried. Once its backoff is
+ * over, only its error message still shows that. A job whose incident was resolved does not count.
+ * Changing this condition requires a new index.
  */
 export const IS_RETRIED_JOB = `(phase = ${JobPhase.BACKING_OFF} OR phase < ${JobPhase.BACKING_OFF} AND (
   ${stateIn('FAILED', 'TIMED_OUT')} OR errorMessage IS NOT NULL AND NOT ${stateIn('RETRIES_UPDATED', 'ERROR_THROWN')}))`;
@@ -143,7 +146,10 @@ export interface LeasedJobRow {
   readonly job: number;
 }
 
-/** The condition of the index `completedJobs`. The redundant phase keeps searches by state from choosing that index. */
+/**
+ * The condition of the partial index `completedJobs`. The test of `phase` is redundant on purpose: a search that filters only by
+ * state does not imply it, so SQLite does not choose this index for such a search.
+ */
 export const IS_COMPLETED_JOB = `state = ${JOB_STATES.indexOf('COMPLETED')} AND phase = ${JobPhase.ENDED}`;
 
 /** The condition of the index `abortedJobs`: the job has left its queue by a BPMN error, a cancellation or an incident. */

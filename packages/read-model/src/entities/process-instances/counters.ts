@@ -1,4 +1,4 @@
-/** Changes process instances and keeps their counters in step. */
+/** Changes the rows of process instances, and updates the precomputed instance counts to match. */
 import type { Tables } from '../../projection/tables.js';
 import { countedState } from '../../storage/states.js';
 import { countByHour } from './hourly-counts.js';

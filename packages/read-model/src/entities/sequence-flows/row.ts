@@ -3,8 +3,8 @@
 export interface SequenceFlowTables {
   readonly takenFlows: TakenFlowRow;
   /**
-   * The flows that were taken after a gap in the history. There is one row for each record, so that a merge with an older file
-   * can tell which records both files have counted.
+   * The sequence flows that were taken after a gap in the history, with one row per log record. When an older read model file is
+   * merged in, these rows prevent counting a record twice that both files have.
    */
   readonly flowsAfterGaps: TakenFlowRow;
   readonly flowCounts: FlowCountRow;

@@ -27,11 +27,14 @@ export const USER_TASK_RESTORING: Restoring<UserTaskTables> = {
   },
 };
 
-/** The jobs must have been restored before, because a job-based task stays open as long as its job. */
+/**
+ * Restores the rows of user tasks. The jobs must be restored first, because a job-based user task counts as open only if its job
+ * is open.
+ */
 async function restoreUserTasks(restoration: Restoration): Promise<void> {
   const { tables, running, nowMs } = restoration;
   await restoration.each(running.userTasks, (task) => {
-    // MIGRATED is the only event that sets every column.
+    // A synthetic MIGRATED event is applied first to fill the task's row, because it is the only event that sets every column.
     if (task.state !== 'CREATING') applyUserTask(tables, restoration.eventOf(task, 'MIGRATED'));
     applyUserTask(tables, restoration.eventOf(task, task.state));
   });

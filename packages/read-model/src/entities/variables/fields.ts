@@ -16,8 +16,8 @@ import { ofInstance, PROCESS_ID, ROOT_OF_INSTANCE, TENANT_ID } from '../shared-f
 import { isNotDropped } from './row.js';
 
 /**
- * Returns a value condition for variables of any name. It lists all names for `$eq`, because the index of values begins with the
- * name.
+ * Returns a condition on the value of a variable with any name. For `$eq` it also lists all names, so that SQLite can use the
+ * index of values, whose first column is the name.
  */
 function ofAnyName(comparison: Comparison, database: Database): Condition {
   const { sql, parameters } = valueCondition(comparison);
@@ -27,8 +27,8 @@ function ofAnyName(comparison: Comparison, database: Database): Condition {
 }
 
 /**
- * A name field that uses no index. With the field `name`, SQLite prefers to read all variables of that name, in the order of
- * their values.
+ * A variant of the field `name` that keeps SQLite from using the index of names. With that index, SQLite would read all variables
+ * of that name, in the order of their values.
  */
 const UNINDEXED_NAME = text({ column: '+name', table: 'names', key: 'id', of: 'name' });
 
@@ -55,7 +55,10 @@ const nameCondition: LookUp = (database, comparison, filters) =>
     ? compare(database, UNINDEXED_NAME, 'name', comparison)
     : undefined;
 
-/** Plans a search by value: it reads the variables of the named instances, or else scans the candidate rows in file order. */
+/**
+ * Plans a search of variables by value. If the filter names process instances, only their variables are read. If the index cannot
+ * narrow the value down, the variables with the given name are scanned in the order of the file. Otherwise it returns undefined.
+ */
 const valueInFileOrder: LookUp = (database, comparison, filters) => {
   if (isWithinInstances(filters)) return valueCondition(comparison);
   if (!isBroad(comparison)) return undefined;
@@ -67,9 +70,9 @@ const valueInFileOrder: LookUp = (database, comparison, filters) => {
 };
 
 /**
- * The search field for the key of a variable's scope. The search first finds the scope's process instance. A scope that a
- * modification gave variables but never activated has no row, so its instance is taken from its first variable, whose key is the
- * scope's key plus 1.
+ * The search field for the key of a variable's scope. To use an index, the condition first finds the scope's process instance.
+ * A scope has no row if a modification gave it variables but never activated it. Its instance is then taken from its first
+ * variable, whose key is the scope's key plus 1.
  */
 const SCOPE_KEY: Field = {
   ...key('coalesce(scope, instance)'),
@@ -94,8 +97,8 @@ function visibleFrom(elementInstanceKey: Json): Condition {
 }
 
 /**
- * Returns the condition for the variables that are visible from an element instance and not shadowed by an inner scope. Of two
- * nested scopes, the inner one has the higher key.
+ * Returns the condition for the variables that are visible from an element instance and not shadowed by an inner scope. The SQL
+ * recognizes the inner of two nested scopes by its higher key.
  */
 export function effectiveIn(elementInstanceKey: Json, nearerExists = 'true'): Condition {
   const hiding = `SELECT 1 FROM variables nearer INDEXED BY variablesByInstance
@@ -148,7 +151,7 @@ export const VARIABLE_FIELDS: Searchable = searchableOf('variables', {
     tenantId: text(ofInstance(TENANT_ID)),
   },
   hidden: {
-    // A field for searches within a few instances.
+    // The variable's name, compared without the index of names. That suits searches within a few process instances.
     unindexedName: UNINDEXED_NAME,
   },
   lookUps: { name: nameCondition, value: valueInFileOrder },

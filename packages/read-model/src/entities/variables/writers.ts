@@ -33,9 +33,9 @@ export class Writers {
   }
 
   /**
-   * Returns the element instance that wrote the variable. Returns null outside an element, and for the ordinary result of a job,
-   * whose row already names the element instance.
-   * @param job the job or the user task that delivered the value
+   * Returns the key of the element instance that wrote the variable, or null if no element wrote it. It also returns null if the
+   * variable is the result of a job, because the job's row already refers to that element instance.
+   * @param job the key of the job or the user task that delivered the value
    */
   of({ sourceRecordPosition, value }: RecordOf<'VARIABLE'>, job: number | null): number | null {
     const last = this.#last;

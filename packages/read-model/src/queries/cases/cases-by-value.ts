@@ -1,6 +1,6 @@
 /**
- * The search `contains:`, for parts of values (ADR 189). No index finds them, so the query reads the running instances and then
- * those that have ended, the newest first, and stops at a limit.
+ * Implements the search `contains:`, which finds instances by a substring of their variable values (ADR 189). No index supports
+ * that, so the query scans the running instances and then the ended ones, newest first, up to a limit.
  */
 import type { ValueMatch } from '@grevy/api';
 import { wordsIn } from '@grevy/api/search';
@@ -80,8 +80,8 @@ function* batchesOfKeys(
     if (isLong) announceLongSearch();
     for (let from = 0; from < keys.length; from += CASES_PER_READ) {
       yield keys.slice(from, from + CASES_PER_READ);
-      // The keys of the remaining cases are fetched only now, because for a frequent word the first cases already fill the
-      // result.
+      // The keys of the older cases are fetched only after the first ones have been searched. For a frequent word this point is
+      // never reached, because the first cases already fill the result.
       if (!isLong || from + CASES_PER_READ !== MAX_QUICKLY_SEARCHED_CASES) continue;
       keys = newest(room);
       if (keys.length > MAX_FEW_CANDIDATES) expectScan();

@@ -1,4 +1,7 @@
-/** The facts that an event's source provides. The event's place and variables are read afterwards, for the whole page at once. */
+/**
+ * The fields of an instance's timeline event that come directly from its source row. The event's place in the process and its
+ * variables are read afterwards, for the whole page at once.
+ */
 import type { Actor, InstanceEvent } from '@grevy/api';
 
 export interface EventFacts {

@@ -1,6 +1,7 @@
 /**
- * Finds the event that has removed a variable. Before the engine removes a variable, it overwrites it with the value that the
- * scope will see afterwards, unless the values are equal (spec 13 §9.7). That write is reported as the removal.
+ * Finds the timeline event in which a variable was removed. Before the engine removes a variable, it overwrites it with the value
+ * that will be visible from an outer scope afterwards, unless both are equal (spec 13 §9.7). That overwrite is shown as the
+ * removal.
  */
 import type { Database } from '../../storage/sqlite.js';
 import { IS_VARIABLE_ENTRY, isOperation } from './event-rows.js';
@@ -19,16 +20,16 @@ export interface Removal extends VariableChange {
 }
 
 /**
- * The SQL condition that a variable's last write and its removal came from the same command. Their audit entries then have the
- * same time, and no other variable command lies between them.
+ * The SQL condition that a variable's last write and its removal came from the same command. That is assumed if their audit
+ * entries have the same time, and the instance has no other variable command between them.
  */
 const IS_OVERWRITTEN = `a.timestampMs = (SELECT timestampMs FROM auditLog WHERE key = a.key - d.since + v.since)
   AND NOT EXISTS (SELECT 1 FROM commands INDEXED BY commandsByInstance
   WHERE instance = ?1 AND valueType = 'VARIABLE_DOCUMENT' AND position > v.since AND position < d.since)`;
 
 /**
- * Selects the first audit entry of a command, which represents the event. The entries of one command's variables have consecutive
- * keys.
+ * Selects the first of the audit entries that one command has written for its variables, which have consecutive keys. That first
+ * entry represents the whole command in the instance's timeline.
  */
 const FIRST_ENTRY = `SELECT key FROM auditLog l WHERE instance = ?1 AND key <= a.key AND NOT EXISTS (
   SELECT 1 FROM auditLog WHERE key = l.key - 1 AND instance = ?1 AND ${IS_VARIABLE_ENTRY}) ORDER BY key DESC LIMIT 1`;
@@ -45,8 +46,9 @@ export function removalsIn(database: Database, instance: number): ReadonlyMap<nu
 }
 
 /**
- * Marks the writes that are removals, and adds the removals that wrote no value.
- * @param entry the key of the audit entry, if the event is one
+ * Returns the variable changes of a timeline event, including removals. A write that was part of a removal is marked as removed,
+ * and removals without a write are appended.
+ * @param entry the key of the audit entry from which the event was made, if any
  */
 export function withRemovals(
   writes: readonly VariableChange[],

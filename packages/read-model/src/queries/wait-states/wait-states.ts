@@ -72,7 +72,8 @@ const FIELDS: Searchable = {
     processInstanceKey: key('instance'),
     elementInstanceKey: {
       ...key('elementInstance'),
-      // The condition also names the process instance, because most of the tables have no index of element instances.
+      // The condition also filters by the process instance, so that it can use an index. Most of the searched tables have no
+      // index by element instance.
       equals: (value) => ({
         sql: 'elementInstance = ? AND instance = coalesce((SELECT instance FROM elementInstances WHERE key = ?), ?)',
         parameters: [value, value, value],
@@ -136,7 +137,10 @@ function firstWaitStates(database: Database, query: WaitStatesQuery, access: Acc
   };
 }
 
-/** Returns SQL for a JSON list that stays a string when it is embedded in other JSON. */
+/**
+ * Returns SQL that builds a JSON array as plain text. Appending `''` keeps SQLite from nesting it as an array when it becomes
+ * part of other JSON.
+ */
 function jsonText(expressions: readonly string[]): string {
   return `json_array(${expressions.join(', ')}) || ''`;
 }

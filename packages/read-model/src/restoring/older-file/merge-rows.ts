@@ -1,7 +1,7 @@
 /**
- * Merges the rows of an older read model file, which is attached as `older`, into the current file. If both have a row, the
- * current row stays, and gets its start from the older row if it has missed that. The older row replaces it only if the current
- * file has guessed the entity's end, and the older file has the real end.
+ * Merges the rows of an older read model file, which is attached as `older`, into the current file. If both files have a row for
+ * an entity, the current row stays, and takes the entity's start from the older row if it lacks that.
+ * The older row wins only if the current file has merely guessed how the entity ended, and the older file has its real end.
  */
 import { ALL_ENTITIES } from '../../entities/entities.js';
 import { MERGE_RULES } from '../../entities/table-rules.js';
@@ -14,7 +14,7 @@ import { HISTORY_TABLES, isOwnNumber, NUMBERED_TABLES, referencedTable } from '.
 export interface MergeResult {
   /** The process instances that the current file did not have. */
   readonly addedInstances: number;
-  /** The added instances whose end the older file does not have either. */
+  /** The number of added instances whose outcome is unknown, because the older file does not record their end either. */
   readonly unknownOutcomes: number;
 }
 

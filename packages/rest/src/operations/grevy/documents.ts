@@ -10,8 +10,8 @@ import { invalidArgument } from '../../problem.js';
 import { ok } from '../../response.js';
 
 /**
- * The permission to list all documents. Connectors may delete documents whose IDs they know, but only a reader of the whole audit
- * log may learn the other IDs.
+ * The additional permission that is needed to list all documents. The permission to delete documents is not enough, because
+ * connectors have it and should reach only the documents whose IDs they already know.
  */
 const KNOWS_ALL_DOCUMENTS = 'AUDIT_LOG.READ';
 

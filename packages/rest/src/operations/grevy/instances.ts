@@ -96,11 +96,14 @@ export const INSTANCE_OPERATIONS = [
           filter: optional(processInstanceResource.filter, EVERYTHING),
           /** Words that the name of the case contains. */
           caseName: optional(searchText, ''),
-          /** Words that the values of the instance contain. */
+          /** The words to search for within the instance's variable values. */
           contains: optional(searchText, ''),
           /** Lowers the number of instances that `contains` searches in each read model, to get a first result sooner. */
           maxSearchedInstances: optional(integer),
-          /** Lists one instance of each case: the root if it matches. */
+          /**
+           * Whether to list only one instance of each case (a root instance and those that it has called). The root instance is
+           * preferred if it matches.
+           */
           isOnePerCase: optional(flag, false),
           /** Variables of the process instance itself, or fields of them such as `customer.city`. */
           variableNames: optional(listOf(variablePath, MAX_VARIABLE_COLUMNS), []),

@@ -152,7 +152,8 @@ export const PEOPLE_OPERATIONS = [
  */
 async function checkGroupExists(groupId: string, call: Call): Promise<void> {
   const { people, settings } = call.services.gateway;
-  // Only stored groups can be checked, because an identity provider may have groups of which no member has signed in yet.
+  // The check is done only if Grevy stores the groups itself. An identity provider may have groups that Grevy does not know,
+  // because none of their members has signed in yet.
   if (settings.authentication.mode !== 'basic') return;
   const directory = await people.current();
   const isVisible = directory.visibilityFor(call.withAllPermissions().access, []);
@@ -195,7 +196,10 @@ async function findUpdatable(
   return (await readModel.search('user-tasks', query, readingWhatItUpdates(access))).items;
 }
 
-/** Returns an access with which a search finds exactly the tasks that the caller may update. */
+/**
+ * Returns the caller's access with the permissions to update tasks in place of those to read them. A search with it finds exactly
+ * the tasks that the caller may update.
+ */
 function readingWhatItUpdates(access: Access): Access {
   const { permissions } = access;
   if (permissions.kind === 'all') return access;

@@ -77,7 +77,7 @@ async function startTimersOf(
   const entries = await listSchedules(call, call.services.gateway, keyFromText(processDefinitionKey));
   return items.map((timer) => {
     const entry = entries.find(({ elementId }) => elementId === timer.elementId);
-    // The read model may still list a timer that the partition has just removed.
+    // The defaults are for a timer that the partition has just removed, but that the read model still lists.
     const { paused = false, timeZone = 'UTC', nextRuns = [timer.dueDate] } = entry ?? {};
     return { ...timer, paused, timeZone, nextRuns };
   });

@@ -24,7 +24,8 @@ export function deadEndsOracle(product: Product, random: () => number): Oracle {
     inspect,
     async conclude() {
       const operator = new Operator(product, random);
-      // The end of an instance may let a buffered message start another one.
+      // The running instances are listed again after each one has ended, because its end may let a buffered message start a new
+      // instance.
       for (let [key] = rootKeys(product); key !== undefined; [key] = rootKeys(product)) {
         await operator.end(key);
         inspect();

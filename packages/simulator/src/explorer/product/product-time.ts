@@ -1,12 +1,17 @@
 /**
- * The virtual time of an explored product. The monotonic clock runs while the explorer waits, but the wall clock moves only when
- * it is set forward. An hour can therefore pass without simulating its heartbeats, and no BPMN timer fires while an oracle reads.
+ * The virtual time of the server that the explorer tests. The monotonic clock runs while the explorer waits, but the wall clock
+ * moves only when it is set forward.
+ * The wall clock can therefore skip an hour without the heartbeats of that hour being simulated, and no BPMN timer fires while an
+ * oracle waits for a response.
  */
 import type { Runtime, Timer } from '@grevy/protocol';
 import { SYSTEM_RUNTIME, VirtualRuntime } from '@grevy/runtime';
 
 const START_MS = Date.UTC(2026, 0, 5, 9);
-/** Before a pause longer than this is skipped, the real event loop gets a turn, so that the streams of `node:http` can finish. */
+/**
+ * The simulation skips pauses. Before it skips one that is longer than this, it lets the real event loop run once, so that the
+ * streams of `node:http` can finish.
+ */
 const SHORT_PAUSE_MS = 5;
 const FILE_REQUESTS = new Set(['FSReqPromise', 'CloseReq']);
 

@@ -9,8 +9,8 @@ import { Violation } from '../oracle.js';
 import { compareStates } from './compared-tables.js';
 
 /**
- * The value types whose commands are not replayed on both sides: IMPORT, for a later export, and SCALE, whose copy for an added
- * partition contains the keys of cluster variables.
+ * The value types whose commands are left out when the source partition and its imported copy are run side by side. IMPORT
+ * commands belong to a later export. SCALE commands copy cluster variables with their keys, which may differ between the two.
  */
 const UNFOLLOWED: readonly string[] = ['IMPORT', 'SCALE'];
 

@@ -75,8 +75,8 @@ class Shrinking {
   }
 
   /**
-   * Tries each variant in turn. After a success it continues at the same index of the new variants, because the earlier ones
-   * would mostly fail again.
+   * Tries each simpler variant of the scenario in turn. When a variant is kept, the list of variants is recomputed, and the
+   * search goes on at the same index. The earlier variants were not kept before, and would mostly not be kept now either.
    */
   async #attemptEach<Variant>(
     variantsOf: () => Iterable<Variant>,

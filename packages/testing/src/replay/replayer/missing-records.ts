@@ -1,6 +1,6 @@
 /**
- * Distinguishes a record that was not exported from an event that never happened, so that incomplete records count as neither
- * "alike" nor "different".
+ * Distinguishes a record that was not exported from an event that never happened. An instance with incomplete records is reported
+ * as not repeatable, and not as matching or differing from its replay.
  */
 import type { AnyRecord, ValueType } from '@grevy/protocol';
 import { NotRepeatable, type NotCompared, type Place } from './outcome.js';
@@ -55,8 +55,8 @@ export function checkMigration({ events }: RecordedBatch): void {
 }
 
 /**
- * For a batch that begins with this event, returns the value types of the client requests that could have caused it. If the
- * source does not export those types, no other record reveals such a request.
+ * Returns the value types of the client requests that could have caused a batch which begins with this event. If the source does
+ * not export these value types, such a request is invisible in its records.
  */
 export function hiddenCausesOf({ valueType }: AnyRecord): readonly ValueType[] {
   return valueType === 'VARIABLE'

@@ -57,8 +57,8 @@ export class Domain {
   }
 
   /**
-   * Returns the domain of a known field, or of a list item if the key is an index. A list that was only read through a path such
-   * as `items.amount` has no separate item domain, so its own domain is returned.
+   * Returns the candidate values (the domain) of a known field, or of a list item if the key is an index. If a list was only read
+   * as in `items.amount`, the fields of its items are stored on the list's own domain, so that domain is returned.
    */
   partAt(key: string): Domain | undefined {
     return this.#fields.get(key) ?? (/^\d+$/.test(key) ? (this.#item ?? this) : undefined);
@@ -166,8 +166,9 @@ export class Domain {
   }
 
   /**
-   * Whether this value is a list, whose items have the fields that expressions read from it. If nothing else shows that, plural
-   * names decide: in `sum(items.amount)`, `items` is a list, whereas in `sum(order.amounts)`, `order` is not.
+   * Whether a path such as `items.amount` reads the field from each item of this value, so that the value is a list. If no other
+   * expression shows that, plural names decide: `items` in `sum(items.amount)` is a list, but `order` in `sum(order.amounts)` is
+   * not.
    */
   #isProjected(ownName: string): boolean {
     if (this.#declared !== undefined) return false;
@@ -224,7 +225,8 @@ export class Domain {
       return pick(this.#choicesOf(this.#declared), random) ?? null;
     }
     const choices = this.values;
-    // A null among the choices means that the variable is not set.
+    // A value with fields or items is usually generated as an object or a list. Sometimes one of its plain candidate values is
+    // used instead, such as null, which stands for a variable that is not set.
     if (this.#fields.size > 0 && (choices.length === 0 || random() < 0.7))
       return this.objectFor(random, depth);
     if (this.#item !== undefined && (choices.length === 0 || random() < 0.7)) {

@@ -1,6 +1,6 @@
 /**
- * The paths that tokens can take through a process, their order, and which tokens can exist together. No condition is evaluated.
- * No path leaves its flow scope, so one graph serves all scopes.
+ * Builds a graph of the paths that tokens can take through a process, ignoring conditions. It shows the order of the elements,
+ * and which of them can have tokens at the same time. One graph covers all flow scopes, with no path from one scope to another.
  */
 import type { ExecutableProcess, FlowNode, SequenceFlow } from '@grevy/bpmn';
 import { flowScopesOf } from '../../../behaviours/tokens/activatable-elements.js';

@@ -15,7 +15,9 @@ const EXCUSED_COMMANDS: Readonly<Partial<Record<ValueType, string>>> = {
     'A claim changes nothing but its own entry, and the rule of its operation judges the permission.',
 };
 
-/** The steps with which the gateway completes the creation of a batch operation. */
+/**
+ * The commands that the gateway sends by itself to finish creating a batch operation. They need no permission check of their own.
+ */
 const CONTINUING_COMMANDS = [
   'BATCH_OPERATION_LIFECYCLE_MANAGEMENT START',
   'BATCH_OPERATION_LIFECYCLE_MANAGEMENT FAIL',
@@ -55,8 +57,8 @@ export function checkEffects(exchange: Exchange, rights: Rights, entities: Entit
 }
 
 /**
- * Returns the commands that the caller sent, as opposed to the engine's follow-up commands. A job activation may not name its
- * sender, but always counts as the caller's, because no other worker polls during a call.
+ * Returns the commands that the caller sent, as opposed to the engine's follow-up commands. A job activation counts as the
+ * caller's even if it has no sender, because no other worker polls during the simulated call.
  */
 export function commandsOfCaller({ caller, records }: Exchange): readonly AnyRecord[] {
   return records.filter(
@@ -68,12 +70,13 @@ export function commandsOfCaller({ caller, records }: Exchange): readonly AnyRec
 }
 
 /**
- * Returns the event that represents a command's change: one of the command's value type, or else the first with a rule. Other
- * events are consequences, such as the next task being created, and need no permission.
+ * Returns the event whose permission rule applies to a command. It is the first event that has a rule, preferably of the
+ * command's value type. The other events are consequences, such as the creation of the next task, and need no permission.
  */
 function eventThatStandsFor(command: AnyRecord, caused: readonly AnyRecord[]): AnyRecord | undefined {
   const ruled = caused.filter((each) => ruleOf(each) !== undefined);
-  // A command for a job-based user task writes job events first. Any user task events after them belong to the next task.
+  // For a job-based user task, the command's own change is a job event, which comes first. Any user task event after it belongs
+  // to the next task, so the search by value type below would find the wrong event.
   if (command.valueType === 'USER_TASK') return ruled[0];
   return ruled.find(({ valueType }) => valueType === command.valueType) ?? ruled[0];
 }
@@ -93,8 +96,8 @@ function checkTenants(caused: readonly AnyRecord[], rights: Rights, operation: s
 }
 
 /**
- * Whether the record is about a step that a suspension has deferred, or that was released after the instance resumed. Such
- * records name only their instance, and always have the default tenant.
+ * Whether the record is about deferring a step of a suspended instance, or about running that step after the resumption. Such
+ * records identify only their instance, and always have the default tenant.
  */
 function isSuspendedStep({ valueType, intent }: AnyRecord): boolean {
   return valueType === 'PROCESS_INSTANCE_SUSPENSION' && intent !== 'SUSPENDED' && intent !== 'RESUMED';

@@ -105,7 +105,8 @@ export const READ_RULES: Rules = {
     anywhere('PROCESS_DEFINITION', READ),
     any(anywhere('PROCESS_DEFINITION', 'READ_USER_TASK'), anywhere('USER_TASK', 'READ')),
   ),
-  // The user who started the instance, and users who may read its tasks, may also wait for the next step.
+  // The permission to read the instance is sufficient but not necessary. The user who started the instance, and users who may
+  // read its tasks, may wait for its next step too.
   'POST /grevy/process-instances/{processInstanceKey}/next-step': sufficient(onInstance(READ)),
   'POST /grevy/requests/search': narrowed,
   'POST /grevy/people/search': narrowed,
@@ -160,7 +161,8 @@ export const READ_RULES: Rules = {
     ),
     `POST ${INSTANCE}/incidents/search`,
   ),
-  // The permission alone does not guarantee success, because the caller also needs the tenant.
+  // The permission is necessary but not sufficient, because the caller also needs the tenant. The second rule therefore leaves
+  // the expected outcome open.
   'GET /grevy/running-versions': all(needs('PROCESS_DEFINITION', READ), () => undefined),
   'GET /grevy/schedules/state': all(
     needs('PROCESS_DEFINITION', READ_DEFINITION, 'processDefinitionId'),
@@ -277,8 +279,8 @@ function readsPart(field: string): Rule {
 }
 
 /**
- * The rule for reading an instance's records. They include called instances and their definitions, so only permissions on all of
- * them guarantee success.
+ * Returns the permission rule for reading an instance's records. The records also cover called instances and the files that they
+ * use, so the request is only sure to succeed if the caller may read all processes, decisions and resources.
  */
 function readsRecords(): Rule {
   const readsEverything = all(

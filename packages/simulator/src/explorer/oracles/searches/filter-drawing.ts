@@ -15,7 +15,7 @@ export const EXCUSED_FILTERS: Readonly<Record<string, string>> = {
 };
 
 const VARIABLE_FILTERS = ['variables', 'processInstanceVariables', 'localVariables'];
-/** An operand that matches nothing in particular, and is valid as a string, as a key and as JSON. */
+/** A fallback operand for filters, used when no real value is at hand. It is valid as a string, as a key and as JSON. */
 const UNKNOWN = '7';
 const ANY_DATE = '2026-01-01T00:00:00.000Z';
 
@@ -24,7 +24,8 @@ export class FilterDrawing {
   readonly #random: () => number;
 
   /**
-   * @param items the items to take operands from. Their field `knownVariables`, if present, has both current and outdated values.
+   * @param items the entities from which the random filters take their operands. An entity's `knownVariables`, if present, has
+   * both current and outdated variable values.
    */
   constructor(items: readonly Item[], random: () => number) {
     this.#items = items;
@@ -79,8 +80,8 @@ export class FilterDrawing {
   #businessValue(schema: JsonSchema, sample: Item): Item {
     const [path, text] = this.#pick(itemsIn(sample['knownVariables']).flatMap(pathsOf)) ?? ['unknown', '1'];
     const value = propertyOf(schema, 'value');
-    // These operators are avoided because the API rejects them: `$exists: false`, a range with a bound such as `true`, and all
-    // but three operators if there is no path.
+    // The API rejects some operators, so they are not generated: `$exists: false`, ranges whose bound is a value such as `true`,
+    // and, in a filter without a path, everything except `$eq`, `$in` and `$like`.
     const operators = adviceOnBound(text) === undefined ? /^(?!\$exists)/ : /^(?!\$exists|\$[gl]t)/;
     if (this.#chance(0.7)) return { path, value: this.#condition(value, () => text, operators) };
     const label = this.#pick([...valuesOf(sample, 'tags'), ...valuesOf(sample, 'businessId'), text, text]);

@@ -10,7 +10,8 @@ import { dateOf, type Item, itemIn, itemsIn, listIn, textIn, textOrNull } from '
 const WHOLE_LIST = { limit: '10000' };
 
 /**
- * Returns the check of a history list. `owner` is the field of an element instance that must equal the key in the request's path.
+ * Returns a check of an endpoint that lists the element instances of a process instance or a scope.
+ * @param owner the field of an element instance that must equal the key in the request's path
  */
 function historyBy(owner: 'processInstanceKey' | 'elementInstanceScopeKey', parameter: string): Check {
   return async (operation, inspection) => {

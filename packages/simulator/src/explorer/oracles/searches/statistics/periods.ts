@@ -5,7 +5,7 @@ export const MINUTE_MS = 60_000;
 export const HOUR_MS = 3_600_000;
 
 export interface Period {
-  /** The parameters of a request. */
+  /** The period as the query parameters of a statistics request. */
   readonly query: { readonly from: string; readonly to: string };
   readonly includes: (epochMs: number) => boolean;
 }
