@@ -19,8 +19,8 @@ export interface ConfigurationSources {
   /** Path of a YAML file, if there is one. */
   readonly file?: string | undefined;
   /**
-   * The directories in which Spring would look for further files. Their settings are not applied, but an unsupported one may stop
-   * the start.
+   * The directories in which Spring would look for further configuration files. The settings in those files are not applied, but
+   * an unsupported one may prevent the server from starting.
    */
   readonly directories?: readonly string[];
   readonly environment?: Environment;

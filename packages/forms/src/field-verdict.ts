@@ -30,8 +30,8 @@ export function verdictOn(
 }
 
 /**
- * Returns the value that a field would have without its mask. In the page, a masked value gives undefined, and the server
- * validates that field.
+ * Returns the real value of a field that may be masked. The browser does not have the real value, so it gets undefined and leaves
+ * the validation of that field to the server.
  */
 export function revealed(value: FeelValue, instance: FieldInstance): Value {
   if (!(value instanceof Masked)) return value;

@@ -17,7 +17,7 @@ export interface ReadOptions {
   readonly onDuplicate?: (name: string) => void;
   /** Whether a property of this name is masked. */
   readonly isMasked?: (name: string) => boolean;
-  /** The value that the placeholder at a JSON Pointer stands for. */
+  /** Returns the value that the placeholder of a masked value at this JSON Pointer stands for. */
   readonly onPlaceholder?: (pointer: string) => FeelValue;
   /**
    * Returns the value to use for a string that contains the placeholder of a masked value among other text. By default, the

@@ -19,8 +19,8 @@ export interface AppendRequest {
   /** Position of the first record; must be one above the last record appended. */
   readonly firstPosition: number;
   /**
-   * The number of positions that the batch takes, at least one. Each has a record in the payload, except in a batch that skips
-   * positions (ADR 76).
+   * The number of positions that the batch takes, at least one. Normally each position has one record in the payload. The
+   * exception is a batch that skips the positions of lost records (ADR 76).
    */
   readonly recordCount: number;
   /** Encoded records. The bytes belong to the log until the append settles. */

@@ -5,7 +5,10 @@
 import type { Key } from '@grevy/protocol';
 
 export type RefusedRecordsOperation =
-  /** Exports lines of a file of refused records; those that are refused again go into this broker's file. */
+  /**
+   * Retries exporting these lines from a file of refused records. Records that are refused again are written to this broker's own
+   * file.
+   */
   | { readonly kind: 'retry-refused-records'; readonly exporterId: string; readonly lines: readonly string[] }
   /** Resets the count of unresolved records, after the operator has discarded them. */
   | { readonly kind: 'forget-refused-records'; readonly exporterId: string };
@@ -27,7 +30,10 @@ export type PartitionOperation =
       /** Whether a gap in the read model is only reported, which leaves the exporters closed. By default, the gap is filled. */
       readonly defersGap?: boolean;
     }
-  /** Passes the committed records to the replica's exporters at once. A follower otherwise does so only in large batches. */
+  /**
+   * Passes the committed records to the replica's exporters immediately. A follower otherwise waits until a large batch has
+   * accumulated.
+   */
   | { readonly kind: 'update-replica-exporters' }
   /**
    * Tells the partition whether the disk has enough free space. While it does not, only cancellations and suspensions are

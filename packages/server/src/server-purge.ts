@@ -1,6 +1,6 @@
 /**
- * Runs a purge for a server or a standalone gateway. The coordinator purges the partitions, and then this process deletes the
- * data outside the logs (ADR 154).
+ * Runs a purge, which deletes all data, from a server or a standalone gateway. The cluster's coordinator purges the partitions,
+ * and then this process deletes the data outside the logs, such as documents (ADR 154).
  */
 import type { GatewayServices } from '@grevy/gateway';
 import type { ManagedPurge, PurgeOutcome } from '@grevy/management';

@@ -310,7 +310,8 @@ export class TestEngine {
   }
 
   /**
-   * The dry run of `migrate`: the tokens that would not fit the target, and the properties that would be kept.
+   * Runs `migrate` as a dry run. Returns the conflicts: tokens that would not fit the target process, and properties that would
+   * keep their old values.
    * @throws CommandRefused with the reason when the engine would reject the migration
    */
   async checkMigration(

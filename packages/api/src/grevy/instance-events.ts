@@ -95,7 +95,10 @@ const instanceEvent = object({
   messageName: nullable(text),
   signalName: nullable(text),
   errorCode: nullable(text),
-  /** The first line of an error message, the description in the audit log, or why a message was missed or an outcome is unknown. */
+  /**
+   * A text that depends on the kind of event: the first line of an error message, the description from the audit log, or the
+   * reason for a missed message or an unknown outcome.
+   */
   text: nullable(text),
   /** The number of the job's failures up to this event. */
   failures: nullable(integer),

@@ -28,7 +28,8 @@ export interface MessageOverview {
   readonly hasMoreMessages: boolean;
   readonly hasMoreSubscriptions: boolean;
   /**
-   * The permission that the caller lacks to read messages. If it is present, `messages` is empty and no near misses are reported.
+   * The permission that the caller lacks to read messages. If it is present, `messages` is empty, and no subscription lists
+   * messages that almost matched it.
    */
   readonly missingPermission?: string;
 }

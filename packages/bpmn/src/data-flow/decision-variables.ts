@@ -104,7 +104,7 @@ export class DecisionVariables implements Field {
     return new Map([...inputs].map(([name, shape]) => [name, { shape, isOptional: true }]));
   }
 
-  /** Reports the reads of the decision and of all that it requires. */
+  /** Reports to `onRead` the variables that the decision, and every decision that it requires, reads. */
   read(scope: Scope, onRead: OnRead): void {
     const all = new Set<DecisionVariables>([this]);
     for (const decision of all) {

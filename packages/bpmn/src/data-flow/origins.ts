@@ -54,8 +54,8 @@ export function either(alternatives: readonly Origins[]): Origins {
 }
 
 /**
- * Returns the facts that both lists contain. It uses a set, because the lists can be long: each gateway on a path adds a fact,
- * and `costOf` assumes linear time.
+ * Returns the facts that both lists contain. The lists can be long, because each gateway on a path adds a fact. A set keeps the
+ * time linear, which is what `costOf` charges to the budget.
  */
 export function commonFacts(one: readonly Fact[], other: readonly Fact[]): readonly Fact[] {
   if (one === other) return one;

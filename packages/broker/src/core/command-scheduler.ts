@@ -89,14 +89,14 @@ export class CommandScheduler {
   }
 
   /**
-   * Returns the milliseconds until the pause of the postponed commands ends. Without a pause it returns Infinity, because there
-   * is then no end to wake up for.
+   * Returns the milliseconds until the postponed commands may continue after a pause. It returns Infinity if they are not paused,
+   * meaning that the caller needs no timer for them.
    */
   restMs(monotonicMs: number): number {
     return Math.max((this.#restsUntilMs ?? Infinity) - monotonicMs, 0);
   }
 
-  /** Pauses the postponed commands for the time of a turn, unless a cancellation or a suspension is waiting. */
+  /** Pauses the postponed commands for `TURN_MS`, unless a command that cancels or suspends an instance is waiting. */
   rest(monotonicMs: number): void {
     if (this.postponedChains > 0 && !this.hasRemedy)
       this.#restsUntilMs = Math.max(this.#restsUntilMs ?? 0, monotonicMs + TURN_MS);

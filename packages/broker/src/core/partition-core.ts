@@ -408,7 +408,7 @@ export class PartitionCore {
     return (requestId) => (requestId > lastSent ? this.#notSent() : this.#outcomeUnknown());
   }
 
-  /** The number of commands that are processed before a new command. */
+  /** The number of commands that would be processed before a command that arrives now. */
   get #queuedCommands(): number {
     return this.#incoming.length + this.#logged.queued.length;
   }

@@ -383,8 +383,8 @@ export class ExporterLoop {
   }
 
   /**
-   * Passes a whole batch to an exporter that writes the read model. Returns false if the records must be offered one by one
-   * instead.
+   * Passes a whole batch at once to the exporter that writes the read model. Returns false if that is not possible, so that the
+   * records must be passed one by one.
    */
   #project(batch: FeedBatch): boolean {
     const { context, delivery, stop } = this.#options;

@@ -38,7 +38,10 @@ export class WholeLists {
    */
   readonly #open = new Map<Key, OpenList>();
   #spans: BaseSpan[] = [];
-  /** The position of the newest whole-list record that was needed to rebuild a list, but had been compacted away. */
+  /**
+   * The position of the newest record with a whole list that was needed to rebuild that list, but was no longer in the log. Lists
+   * that build on this or an earlier record are skipped.
+   */
   #lostPosition = 0;
 
   constructor(options: RebuildOptions) {
@@ -64,8 +67,8 @@ export class WholeLists {
   }
 
   /**
-   * Returns the position of the oldest whole-list record that item updates after `position` may refer to. `position` must not
-   * decrease from call to call.
+   * Returns the position from which the log must be kept for an exporter at `position`. That is the oldest record with a whole
+   * list that later updates of single items may refer to. `position` must not decrease from call to call.
    */
   baseNeededAfter(position: number): number | undefined {
     for (const [scopeKey, { span }] of this.#open) {

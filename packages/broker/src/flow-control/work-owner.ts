@@ -10,7 +10,7 @@ export interface WorkOwner {
   readonly bpmnProcessId: string;
 }
 
-/** For imports, and for other commands that start or advance no process. */
+/** The owner of imports, and of other commands that start or advance no process. */
 const NO_PROCESS: WorkOwner = { tenantId: '', bpmnProcessId: '' };
 
 /**

@@ -75,14 +75,14 @@ export function loadCheckpoint(state: EngineState, checkpoints: Checkpoints): Re
   return { position, lastProcessedPosition };
 }
 
-/** Position of the first record that a start with the newest checkpoint reads. */
+/** Returns the first log position that a recovery from the newest checkpoint needs to read. */
 export function neededPosition({ position, metadata }: Checkpoints): number {
   return position === 0 ? 1 : readCheckpointMetadata(metadata).lastProcessedPosition + 1;
 }
 
 /**
- * Returns the cursor before the first command that was unprocessed when the checkpoint was taken. The cursor may lie before the
- * checkpoint.
+ * Returns the log cursor from which recovery reads: just before the first command that was still unprocessed at the checkpoint.
+ * That may be earlier than the checkpoint's own position.
  */
 export async function firstCursor(
   { log, logEnd }: Pick<RecoveryOptions, 'log' | 'logEnd'>,

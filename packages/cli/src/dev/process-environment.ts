@@ -1,6 +1,6 @@
 /**
- * Updates `process.env` for the server of `grevy dev`, which runs in this process and reads secrets, proxies and credentials from
- * there.
+ * Updates `process.env` for `grevy dev`. Its server runs in this process, and reads secrets, proxies and credentials from the
+ * environment variables.
  */
 
 const added = new Set<string>();

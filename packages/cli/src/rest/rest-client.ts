@@ -93,7 +93,8 @@ export class RestClient {
         method: 'POST',
         path,
         timeoutMs: responseTimeoutMs,
-        // The body is a getter, because the transport reads it again after it has renewed a token.
+        // The body is a getter, so that a request that is resent after a token renewal gets the time that then remains as its
+        // `requestTimeout`.
         get body() {
           return JSON.stringify({ ...body, requestTimeout: holdMs() });
         },

@@ -119,8 +119,8 @@ export function isClosing(frame: Uint8Array): boolean {
 
 /**
  * Builds the frame that closes a channel.
- * @param arrived the number of content frames that this side has received, if known; it is encoded as `f64` little-endian. Later
- * frames had no effect, and can be sent again.
+ * @param arrived the number of content frames that this side has received, if known, encoded as `f64` little-endian. It tells the
+ * other side that its later frames had no effect and can be sent again.
  */
 export function closingFrame(arrived?: number): Uint8Array {
   return arrived === undefined ? frameOf(Signal.CLOSED) : countingFrame(Signal.CLOSED, arrived);

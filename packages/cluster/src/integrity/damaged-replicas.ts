@@ -93,15 +93,15 @@ export class DamagedReplicas {
     );
   }
 
-  /** Leaves a replica in use, and preserves its files as they are now. */
+  /** Leaves a damaged replica in use because it cannot be repaired, and saves its current files for an operator. */
   async keep(replica: ReplicaFiles, damagedFiles: readonly string[]): Promise<void> {
     const { name } = replica;
     const preserved = join(this.directory, FOLDER, `${name}.${this.waiting.runtime.now()}`);
     for (const file of await filesOf(this.directory, replica)) {
       const [from, to] = [join(this.directory, file), join(preserved, file)];
       await mkdir(dirname(to), { recursive: true });
-      // Intact files are hard-linked, which needs no space. Damaged files are copied, because the server's truncation of a
-      // damaged block would also affect a link.
+      // Intact files are hard-linked, which needs no space. Damaged files are copied, because `nats-server` will truncate them,
+      // which would change a hard link's content too.
       const [save, saveOtherwise] = damagedFiles.includes(file) ? [copyFile, link] : [link, copyFile];
       await save(from, to)
         .catch(() => saveOtherwise(from, to))

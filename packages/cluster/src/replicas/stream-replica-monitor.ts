@@ -41,7 +41,7 @@ export class StreamReplicaMonitor {
   #checkLater(): Timer {
     return this.options.runtime.after(REPLICA_CHECK_PERIOD_MS, () => {
       this.#timer = this.#checkLater();
-      // Errors are ignored, because the stall monitor reports a log that does not respond.
+      // Errors are ignored here, because a log that does not respond is already reported as stalled by another monitor.
       this.options.missingReplicas().then(
         (replicas) => this.#seen(replicas),
         () => undefined,

@@ -1,6 +1,6 @@
 /**
- * Whether a follower keeps up with the log. Under steady load it is never at the very end, so its lag is measured in time: it is
- * caught up while it has everything that the leader had a moment ago.
+ * Tracks whether a follower keeps up with the log. Under steady load a follower is never at the very end, so its lag is measured
+ * in time. It counts as caught up if it has everything that the leader had a moment ago.
  */
 import { CAUGHT_UP_WITHIN_MS } from '../limits.js';
 

@@ -76,7 +76,7 @@ export interface NodeHeartbeat extends AnnouncedCluster {
   readonly featureLevel?: number;
   /** See `ObservedBroker.configurationVersion`. */
   readonly configurationVersion?: number | undefined;
-  /** Whether heartbeats at the reduced rate are enough for this broker (heartbeat-rate.ts). */
+  /** Whether this broker is idle, so that it needs heartbeats only at the reduced rate (heartbeat-rate.ts). */
   readonly isIdle?: true;
   readonly fitness?: Fitness | undefined;
   /** The space on the broker's disk; undefined if the disk is not monitored. */

@@ -19,7 +19,10 @@ export interface TreeSetting {
   /** The section of the reference page that lists the setting. It is undefined for a setting without effect. */
   readonly topic: Topic | undefined;
   readonly effect: Effect;
-  /** The most segments in a leaf's name. Further underscores in an environment variable belong to the last segment. */
+  /**
+   * The maximum number of segments in a name below the prefix. If an environment variable has more underscores than that, they
+   * stay part of the last segment.
+   */
   readonly depth: number;
   /** Whether the tree's top-level names are the indexes of a list. If so, an empty list inside an entry counts as given. */
   readonly isList: boolean;

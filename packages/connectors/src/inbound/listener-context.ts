@@ -45,7 +45,7 @@ export interface ListenerContext extends InboundContext {
   correlateWith(event: JsonValue, options: EventOptions): Promise<Correlation>;
   /** Logs that a credential was masked in an event. */
   readonly onMasked: () => void;
-  /** Aborted when the listener ends permanently. Unlike `signal`, which ends with each attempt, it spans all attempts. */
+  /** Aborted when the listener ends for good. In contrast, `signal` is aborted at the end of each attempt to listen. */
   readonly retired: AbortSignal;
 }
 

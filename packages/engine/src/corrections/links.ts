@@ -1,6 +1,6 @@
 /**
- * Describes how the parts of a mapped variable depend on parts of other variables (spec 13 §9.7). A "copy" is such a mapped
- * variable, and a "link" is one dependency.
+ * Describes how the parts of a variable that a mapping computes depend on parts of other variables (spec 13 §9.7). The code of
+ * corrections calls such a variable a "copy", and each of its dependencies a "link".
  */
 import { type Expression, leavesOf, type MappedTarget, mappedTargetsOf } from '@grevy/bpmn';
 import { memoize } from '@grevy/protocol';

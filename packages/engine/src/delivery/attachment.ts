@@ -1,7 +1,8 @@
 /**
- * The bookkeeping that a partition attaches to a record: its feature level, and the commands that it exchanges with other
- * partitions (ADR 106). An attachment changes the state as an event does, right after its record. It has no position of
- * its own, so exporters see neither a new record nor a gap.
+ * The bookkeeping that a partition attaches to a record: the partition's feature level, and the commands that it exchanges with
+ * other partitions (ADR 106).
+ * An attachment changes the state like an event, right after its record is applied. It has no log position of its own, so
+ * exporters see neither an extra record nor a gap.
  */
 import { object, STORED_ONLY_SINCE_1_1, type Infer } from '@grevy/protocol/schema';
 import type { EngineState } from '../state/engine-state.js';

@@ -121,8 +121,8 @@ export function variablesOfCompletion(
 }
 
 /**
- * Rejects references to external documents that the process does not already have, because a connector would fetch their
- * addresses.
+ * Rejects submitted references to external documents, unless the task's variables already contain them. Otherwise a user could
+ * make a connector fetch any address.
  */
 function documentViolations(
   state: EngineState,

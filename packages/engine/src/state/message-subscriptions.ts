@@ -35,7 +35,7 @@ export type MessageSubscription = Infer<typeof messageSubscription>;
  */
 type Accepts = (fingerprint: string) => boolean;
 
-/** The only group in the index of subscriptions that wait for an acknowledgement. */
+/** The index of subscriptions that wait for an acknowledgement has a single group, and this is its ID. */
 const CORRELATING = 1;
 
 export class MessageSubscriptions {
@@ -89,7 +89,8 @@ export class MessageSubscriptions {
   }
 
   /**
-   * Returns each process's oldest subscription that waits for such a message, ordered by element instance key.
+   * Returns, for each process, its oldest subscription that waits for a message with this address. The list is ordered by element
+   * instance key.
    * @param businessId the message's business id; if it is empty, the business ids of the subscriptions are ignored
    */
   firstWaitingOfEachProcess(

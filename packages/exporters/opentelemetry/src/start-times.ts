@@ -7,7 +7,7 @@
 import { counterOfKey, type Key } from '@grevy/protocol';
 import { MAX_START_TIMES, START_TIME_TOLERANCE } from './limits.js';
 
-/** The keys from this counter up to the next range. */
+/** A range of keys with the same start time. It reaches from `firstCounter` up to the first key of the next range. */
 interface KeyRange {
   readonly firstCounter: number;
   readonly timeMs: number;

@@ -20,7 +20,10 @@ export interface PostgresqlOptions {
   readonly auditRetentionMs?: number | null | undefined;
   /** How long the read model keeps what is not exported yet; null for no limit. Default: 7 days. */
   readonly maxOutageMs?: number | null | undefined;
-  /** The names of the variables whose values are hidden. In all three lists, `*` stands for any characters. */
+  /**
+   * The names of the variables whose values are hidden. Here and in `includeVariables` and `excludeVariables`, `*` stands for any
+   * characters.
+   */
   readonly maskedVariables?: readonly string[] | undefined;
   /** If this list is not empty, only the variables in it are exported. */
   readonly includeVariables?: readonly string[] | undefined;

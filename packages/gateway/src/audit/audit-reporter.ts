@@ -151,8 +151,8 @@ export class AuditReporter {
   }
 
   /**
-   * Returns the partition that writes an entry. For a key, that is the key's own partition, because only that partition knows the
-   * process instance that the entry belongs to.
+   * Returns the partition that writes an audit entry. An entry about an entity with a key goes to that key's partition, because
+   * only that partition knows the entity's process instance.
    */
   #partitionOf({ entityKey }: AuditEntryValue): number {
     const key = keyFromText(entityKey);

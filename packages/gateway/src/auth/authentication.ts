@@ -47,8 +47,8 @@ export function authenticationOf(
 }
 
 /**
- * Makes authentication optional, for an unprotected API: every call is admitted, and valid credentials only name the caller (spec
- * 32 §2).
+ * Makes authentication optional, for an unprotected API. Every call is admitted, and valid credentials only tell who the caller
+ * is (spec 32 §2).
  */
 function optional(authenticate: Authenticate, runtime: Runtime): Authenticate {
   const named = ({ sender, profile }: Identified): Identified => ({ sender, profile });

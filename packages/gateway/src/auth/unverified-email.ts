@@ -23,8 +23,8 @@ export function isSameAddress(one: unknown, other: unknown): boolean {
 }
 
 /**
- * Whether a claim's value equals the e-mail address. `sub` is exempt, because the provider guarantees it even if it looks like an
- * address.
+ * Whether a claim's value equals the e-mail address. It is always false for the claim `sub`, which the provider vouches for even
+ * if it looks like an address.
  */
 export function repeatsAddress(path: string, value: unknown, address: unknown): boolean {
   return isSameAddress(value, address) && lastNameOf(path) !== 'sub';

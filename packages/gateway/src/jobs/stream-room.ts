@@ -47,8 +47,8 @@ export class StreamRoom {
   }
 
   /**
-   * Records the end of a job from the stream or from the worker's own polls, and adjusts the stream's capacity to the time that
-   * it took.
+   * Records the end of a job that the worker got from the stream or from its own polls. The stream's capacity is adjusted
+   * according to how long the job took.
    */
   ended(job: HeldJob, isReported: boolean, nowMs: number): void {
     const heldMs = Math.max(nowMs - job.sinceMs, 1);

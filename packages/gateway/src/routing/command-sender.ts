@@ -189,7 +189,10 @@ export class CommandSender {
     }
   }
 
-  /** Returns the error that `create` would throw at once under overload. Checking it first saves parsing the variables. */
+  /**
+   * Returns the error with which `create` would fail immediately because of overload, if any. A caller can check this first, to
+   * avoid parsing the variables in vain.
+   */
   rejectionOfCreation(value: CreationTarget): GrpcError | undefined {
     const routingKey = routingKeyOfStart(value);
     const owner = routingKey === undefined ? undefined : this.partitions.current()?.ownerOf(routingKey);

@@ -41,7 +41,8 @@ export interface RunningElement {
   /** The runtime instructions of a process instance that has not been activated yet. */
   terminateAfterElementIds?: readonly string[];
   /**
-   * The batch in which a process instance was created. It is set while a restart may still be activating elements in that batch.
+   * The position of the command that created the process instance. It is set while a restart may still be activating elements in
+   * that command's batch of records.
    */
   restoringBatch?: number;
   /**

@@ -74,7 +74,10 @@ class ApplyRun {
     this.#selection = new Selection(options.skip);
   }
 
-  /** Runs all steps. The key counters are raised first, so that new identity data cannot take a key of the source. */
+  /**
+   * Runs all steps of the import. The server's key counters are raised first, so that newly created identity data cannot get a
+   * key that the source has used.
+   */
   async all(): Promise<boolean> {
     const highestKeys = this.bundle.source.partitions.map(({ highestKey }) => keyToText(highestKey));
     await this.server.json('POST', IMPORT_PATHS.begin, { bundleId: this.#importId, highestKeys });

@@ -120,7 +120,8 @@ export function useQuery<Value>(
         else isStale = true;
         minPauseMs = RETRY_MS;
       }
-      // The first response time is ignored, because it includes waiting for the rest of the page to load.
+      // The pause grows with the response time. The first response time is not used for that, because it includes waiting for the
+      // rest of the page to load.
       const responseMs = isOpening ? 0 : performance.now() - begin;
       const pauseMs = Math.max(minPauseMs, responseMs * PAUSE_PER_RESPONSE);
       timer = setTimeout(() => {

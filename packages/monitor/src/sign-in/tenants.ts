@@ -4,8 +4,8 @@ import { DEFAULT_TENANT } from '../address.js';
 import { CurrentUser } from './permissions.js';
 
 /**
- * Returns the tenant that a filter or a copied command must name. Returns undefined for the default tenant, unless the user has
- * several tenants.
+ * Returns the tenant id to put into a search filter, or into a CLI command that the user can copy. Returns undefined for the
+ * default tenant, which can be left out unless the user has several tenants.
  */
 export function useNamedTenant(tenantId: string | undefined): string | undefined {
   const tenantIds = useContext(CurrentUser)?.tenantIds ?? [];

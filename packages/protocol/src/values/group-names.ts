@@ -27,7 +27,10 @@ export const groupNames = object((field) => ({
   origin: field.enumeration(ORIGINS, 'CHANGE'),
   /** The key at which the previous page has ended. The paged commands PUBLISH and RESOLVE continue after it. */
   lastKey: field.key(NO_KEY),
-  /** In RESOLVE, the key at which to stop, because tasks from this key on had their groups resolved when they were created. */
+  /**
+   * In RESOLVE, the user task key at which to stop. Tasks from this key on had their group names replaced with IDs when they were
+   * created.
+   */
   endKey: field.key(NO_KEY),
 }));
 export type GroupNamesValue = Infer<typeof groupNames>;
@@ -45,8 +48,8 @@ export const groupNamesIntents = {
   RESOLVE: command(5),
   RESOLVED: event(6),
   /**
-   * Group names are replaced with IDs in the task with the event's key, and in a pending change of that task that waits for
-   * listeners.
+   * Replaces group names with IDs in the candidate groups of the user task with the event's key. If a change of that task is
+   * waiting for listeners, its groups are replaced too.
    */
   TASK_RESOLVED: event(7),
 } as const;

@@ -13,6 +13,9 @@ export const lowestKey = object((field) => ({
 export const lowestKeyIntents = {
   RAISE: command(0),
   RAISED: event(1),
-  /** Records were lost, so new keys and positions continue above `counter`, and do not repeat the lost ones (ADR 76). */
+  /**
+   * Records of the partition were lost. New keys and positions therefore continue above `counter`, so that they do not repeat
+   * those of the lost records (ADR 76).
+   */
   SKIPPED: event(2, STORED_ONLY_SINCE_1_1),
 } as const;

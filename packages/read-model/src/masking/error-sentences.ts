@@ -16,7 +16,9 @@ const CONNECTOR_ERROR = '"type":"io.camunda.connector.api.error.';
 const LIST_OF_ERRORS = /error|violation|modelstate/i;
 const WORD = /[\p{L}\p{N}]+/gu;
 
-/** An error sentence in its stored form and in its masked form. Both are JSON strings. */
+/**
+ * An error message from a connector's error, both as it is stored and with its masked values hidden. Both forms are JSON strings.
+ */
 export type ShownSentence = readonly [stored: string, shown: string];
 
 export function isConnectorError(json: string): boolean {
@@ -121,7 +123,10 @@ function withoutSpacing(text: string): string {
   return (text.match(WORD) ?? []).join('').toLowerCase();
 }
 
-/** Returns the spans of the text that repeat a value, in ascending order. A short value matches only whole words. */
+/**
+ * Returns the start and end offsets of each place where the text quotes one of the values, in ascending order. A short value
+ * matches only whole words.
+ */
 function spansIn(text: string, values: readonly string[]): readonly (readonly [number, number])[] {
   // Maps each code unit of `compared` to the start and the end of its character in the original text.
   const places: (readonly [number, number])[] = [];

@@ -48,7 +48,7 @@ export interface AuditGroups {
   readonly unreadMs: number | null;
 }
 
-/** The rows of a source. All members but `table` and `condition` are SQL expressions. */
+/** Describes where one kind of change is stored. All members but `table` and `condition` are SQL expressions. */
 interface ChangeRows {
   readonly table: string;
   readonly condition: Condition;
@@ -85,8 +85,8 @@ const IS_START = `entityType = ${AUDITED_ENTITIES.indexOf('PROCESS_INSTANCE')} A
 const IS_OF_REMOVED_INSTANCE = `userTask IS NULL AND operationType <> ${AUDITED_OPERATIONS.indexOf('COMPLETE')}
   AND instance IN (SELECT instance FROM auditedInstances)`;
 /**
- * The condition for audit entries of administrative changes. The start of an instance counts only if it has start instructions,
- * which its description shows.
+ * The condition for audit entries of administrative changes. The creation of an instance counts as one only if it had start
+ * instructions, which is the case if the entry has a description.
  */
 const IS_ADMINISTRATION = `result = ${AuditResult.SUCCESS}
   AND iif(${IS_START}, description IS NOT NULL, ${IS_OF_SETTINGS} OR ${IS_OF_REMOVED_INSTANCE})`;

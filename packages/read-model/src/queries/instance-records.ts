@@ -1,6 +1,6 @@
 /**
- * Rebuilds the records of a process instance and of the instances that it has called, as far as a test needs them to take the same
- * path. The log is compacted soon, so the records are made from the history. That also works for an instance that ended long ago.
+ * Rebuilds the records of a process instance and of its called instances, as far as a test needs them to take the same path. They
+ * are rebuilt from the read model, because the log is soon compacted. This also works for an instance that ended long ago.
  */
 import { inflateRawSync } from 'node:zlib';
 import {

@@ -50,8 +50,8 @@ interface JobTypeRow {
   readonly failed: number;
   readonly backingOff: number;
   /**
-   * Whether different policies govern the jobs of the type. It is 0 if the same policies govern all, and null if no policy
-   * restricts the type.
+   * Whether different job policies apply to different jobs of the type: 1 if they may, 0 if the same policies apply to all, and
+   * null if no policy restricts the type.
    */
   readonly policiesDiffer: number | null;
   readonly oldestMs: number | null;

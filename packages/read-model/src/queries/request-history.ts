@@ -38,8 +38,8 @@ const SUBMITTED = `
   ORDER BY w.key LIMIT ${MAX_SUBMITTED_VARIABLES + 1}`;
 
 /**
- * The element types that a requester sees as steps. Gateways, scripts and decisions would reveal how the process has judged the
- * request.
+ * The element types, besides user tasks, that the person who started an instance sees as its steps. Gateways, scripts and
+ * decisions are left out, because they would reveal how the process has judged the request.
  */
 const WAITING_TYPES = (
   ['SERVICE_TASK', 'SEND_TASK', 'RECEIVE_TASK', 'INTERMEDIATE_CATCH_EVENT'] as const

@@ -23,7 +23,10 @@ export interface NarrowedResponse {
   readonly result?: unknown;
 }
 
-/** A request with its caller. The sender is used only to schedule queries fairly between callers. */
+/**
+ * The fields of a request together with the caller's tenants and identity. The identity (`sender`) is used only to schedule
+ * queries fairly between callers.
+ */
 export type WithCaller<Fields> = WithTenantIds<Fields> & Partial<Pick<Access, 'sender'>>;
 
 export type BrokerReadModelRequest =

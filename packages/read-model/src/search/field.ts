@@ -30,14 +30,20 @@ export interface Condition {
   readonly triesRows?: boolean;
   /** Whether the condition checks only few rows, because its other parts are selective. */
   readonly hasFewCandidates?: boolean;
-  /** Whether a condition on `variables` needs more of a value than the beginning that `variablesByValue` has. */
+  /**
+   * Whether a condition on `variables` needs a variable's full value, and not just the prefix that the index `variablesByValue`
+   * stores.
+   */
   readonly readsValue?: boolean;
   /**
    * If the condition needs a variable's full value (`readsValue`), a weaker condition that can be checked with the index of
    * values alone.
    */
   readonly indexed?: Condition | undefined;
-  /** Whether the index cannot narrow the variables to the matching ones, as for a field of an object or the pattern `*x*`. */
+  /**
+   * Whether the index of values cannot narrow down which variables match, as when the search is for a field of an object or has
+   * the pattern `*x*`.
+   */
   readonly isBroad?: boolean;
   /**
    * Whether the condition compares variables with complete values, and not with a prefix or a range. The index lists the

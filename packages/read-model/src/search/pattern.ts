@@ -6,9 +6,9 @@ import type { Database } from '../storage/sqlite.js';
 import type { Condition } from './field.js';
 
 /**
- * Returns the condition that a value matches a pattern. Long values are left to `isLike`, because GLOB cannot be interrupted and
- * its time may grow with the product of both lengths.
- * @param value SQL without parameters
+ * Returns the SQL condition that a value matches a pattern. SQLite's GLOB cannot be interrupted, and its time may grow with the
+ * length of the value times that of the pattern. Long values are therefore matched by the function `isLike` instead.
+ * @param value an SQL expression without parameters
  */
 export function patternCondition(value: string, pattern: string): Condition {
   const [start = ''] = /^(?:\\.|[^*])*\*?/s.exec(pattern) ?? [];

@@ -126,8 +126,8 @@ interface Plans {
   /** Finds all rows that meet the search's condition, and sorts them afterwards. */
   readonly sorted: () => SortedKey[];
   /**
-   * For a searched variable value that many instances have, takes the first matches from the index of values, if the sort order
-   * allows that.
+   * Takes the first matches directly from the index of variable values. It is for a value that many instances have, and returns
+   * undefined if the sort order does not allow it.
    */
   readonly byFrequent: () => SortedKey[] | undefined;
   /** Finds all matches through their variables and other related rows, and sorts them. */

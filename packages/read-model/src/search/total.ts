@@ -69,8 +69,8 @@ export function cheapTotal(
 }
 
 /**
- * Returns the number at which counting stops if the total is optional and each match has to be read. Returns undefined if the
- * total is not optional.
+ * Returns the number at which counting may stop if the caller does not need the exact total, or undefined if the caller does. It
+ * is used where counting has to read every match.
  */
 export function optionalTotalCap({ isTotalOptional, maxTotal, page }: Query): number | undefined {
   if (isTotalOptional !== true || maxTotal !== undefined || page.kind !== 'offset') return undefined;
@@ -154,7 +154,7 @@ function countBeyond(database: Database, { sql, parameters }: Condition, limit: 
   return countOf(database, { sql: `${sql} LIMIT ${limit + 1}`, parameters });
 }
 
-/** Selects the same rows as the whole query, but starts from the variable's value. */
+/** Selects the same process instances as the whole query, but finds them through the variables that have the searched value. */
 function rowsByVariable({ variable, others }: FrequentVariable): Condition {
   const owners = currentOwners(variable);
   return {

@@ -60,7 +60,10 @@ export class DocumentUpload {
     this.#isKept = isKept;
   }
 
-  /** Removes the chunks unless they are kept. It never rejects, because the sweep removes any chunks that remain. */
+  /**
+   * Removes the uploaded chunks, unless a stored document may refer to them. It never rejects, because a periodic cleanup removes
+   * any chunks that remain.
+   */
   async discard(): Promise<void> {
     if (this.#isKept) return;
     try {

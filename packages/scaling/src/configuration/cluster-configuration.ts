@@ -28,8 +28,8 @@ export interface Restore {
    */
   readonly id: string;
   /**
-   * Whether the installation is a restored copy, which changes nothing outside its data directories until it is released (ADR
-   * 76).
+   * Whether the installation was restored as a copy, for example for testing. A copy changes nothing outside its data directories
+   * until an operator releases it (ADR 76).
    */
   readonly isCopy: boolean;
   /**

@@ -23,8 +23,8 @@ export interface Manifest extends PartitionBackupInfo {
   /** The files of the checkpoint in the backup. There are none if the log goes back to its beginning. */
   readonly snapshotFiles: readonly string[];
   /**
-   * Which partitions the read model in this backup covers. A single broker stores one for all partitions, with the first
-   * partition.
+   * Which partitions the read model in this backup covers. A single broker has one read model for all partitions, and stores it
+   * in the backup of the first partition.
    */
   readonly readModel?: 'this-partition' | 'all-partitions';
   /**

@@ -9,7 +9,10 @@ export interface StoredBackup {
   /** The start time in epoch milliseconds, or 0 if no manifest has it. */
   readonly startedMs: number;
   readonly isScheduled: boolean;
-  /** Whether a broker is working on the backup. A broker that is down leaves its manifests in progress until it restarts. */
+  /**
+   * Whether a running broker is working on the backup. A manifest that is in progress does not count if its broker is down,
+   * because it stays in that state until the broker restarts.
+   */
   readonly isRunning: boolean;
   readonly manifests: readonly Manifest[];
 }

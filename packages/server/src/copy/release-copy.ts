@@ -21,7 +21,10 @@ export async function releaseCopy(store: ConfigurationStore | undefined): Promis
   }
 }
 
-/** Releases a restored copy from a standalone gateway, through any broker that can write the configuration. */
+/**
+ * Releases a restored copy for normal operation. A standalone gateway calls this, and the request is forwarded to a broker, which
+ * changes the cluster configuration.
+ */
 export async function releaseCopyOfCluster(requests: BrokerRequests): Promise<void> {
   const nodeId = requests.partitions?.flatMap(({ nodeIds }) => nodeIds)[0];
   if (nodeId === undefined) throw new ReadModelUnavailableError('No broker is reachable.');

@@ -44,7 +44,7 @@ export interface ServerDocumentsOptions {
   /** The clock by which documents and links expire. */
   readonly clock: Pick<Runtime, 'now'>;
   readonly logger: Logger;
-  /** The history of cases, which only a broker with a read model has. */
+  /** Access to the history of the process instances that documents belong to. Only a broker with a read model has it. */
   readonly history?: CaseHistory | undefined;
   readonly isCopy: IsCopy;
 }

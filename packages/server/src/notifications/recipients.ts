@@ -17,7 +17,8 @@ type AddressedTask = Pick<UserTask, 'assignee' | 'candidateUsers' | 'candidateGr
 /**
  * Returns the recipients of the e-mail about a task.
  * @param actor the user who has caused the event, and is not notified of it
- * @param shown the masked task. The logged reasons use it, so that they name nobody whom the masks hide.
+ * @param shown the task with its masked values hidden. Log messages about unreachable recipients take names from it, so that they
+ * reveal no masked name.
  */
 export function recipientsOf(
   task: AddressedTask,

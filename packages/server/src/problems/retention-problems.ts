@@ -29,8 +29,8 @@ export class RetentionProblems {
   constructor(private readonly options: RetentionProblemsOptions) {}
 
   /**
-   * Returns the problems. It first checks again, because a deployment may have fixed a mismatch, but waits only briefly so that
-   * the broker's report is not delayed.
+   * Returns the problems of the retention settings. If a setting has matched no process, it first checks again, because that
+   * process may have been deployed since. It waits only briefly for that check, so that the broker's report is not delayed.
    */
   async list(): Promise<readonly ServerProblem[]> {
     if (this.#mismatches?.length !== 0) {

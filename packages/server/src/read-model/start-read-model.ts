@@ -109,7 +109,8 @@ export async function startReadModelFile(
     requireSpace,
     runtime: SYSTEM_RUNTIME,
   });
-  // Sync the directory, because the file may be new, or a copy whose source is about to be deleted.
+  // The directory is synced so that the database file's entry survives a crash. The file may be new, or a copy whose original is
+  // about to be deleted.
   if (directory !== undefined) await syncDirectory(directory);
   if (started.damagedFile !== undefined) {
     logger.error(

@@ -35,8 +35,8 @@ export class Condition {
   }
 
   /**
-   * Evaluates the condition. Returns null if the gateway would raise an incident, or if the result depends on more than the
-   * variables.
+   * Evaluates the condition. Returns null if the gateway would raise an incident, or if the result depends on the clock or on
+   * chance.
    */
   resultWith(lookup: Lookup, budget: Budget): boolean | null {
     const result = this.#evaluate(lookup, EARLY, budget);

@@ -30,8 +30,9 @@ export const setVariablesWithWarnings: ZbctlCommand = {
 };
 
 /**
- * Handles a failure of the REST request that looks for warnings. The command must work without the REST API, so it fails only if
- * the variables contain the placeholder of a masked value, which the gRPC call would store.
+ * Handles a failure of the REST request that looks for warnings. Most failures are ignored, because the command must also work
+ * without the REST API. It throws only if the variables contain the placeholder of a masked value, which the gRPC call would
+ * store as it is.
  */
 function withoutWarnings(error: unknown): readonly string[] {
   if (error instanceof RestFailure && error.reason?.kind === 'UNRESOLVED_PLACEHOLDER')

@@ -7,8 +7,8 @@ import { input } from '../../input.js';
 import type { BoundStatement } from './statement.js';
 
 /**
- * Sets the output formats that `column-values.ts` reads, because a server, a database, a role or the property `options` may have
- * chosen others. They are not sent at login, where a connection pooler would reject them.
+ * Sets the output formats that `column-values.ts` expects. A server, a database, a role or the property `options` may have chosen
+ * others. The formats are set by a query and not at login, because a connection pooler would reject them there.
  */
 export const SET_FORMATS: BoundStatement = {
   text: `SELECT set_config('DateStyle', 'ISO', false), set_config('IntervalStyle', 'postgres', false),
@@ -18,8 +18,8 @@ export const SET_FORMATS: BoundStatement = {
 };
 
 /**
- * Queries whether the server is a secondary, which, as in the JDBC driver, means that it accepts no writes. The connection's own
- * `readOnly` does not count.
+ * Queries whether the server is a secondary, which means, as in the JDBC driver, that it accepts no writes. A read-only mode that
+ * this connection has set itself is ignored.
  */
 export const SELECT_IS_SECONDARY: BoundStatement = {
   text: `SELECT pg_is_in_recovery() OR (setting = 'on' AND source <> 'client') AS "isSecondary"

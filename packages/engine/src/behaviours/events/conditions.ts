@@ -101,8 +101,8 @@ function outerFirst(a: ConditionalSubscription, b: ConditionalSubscription): num
 }
 
 /**
- * Whether the scope can still be triggered. An activity is already completing when it writes its result, so that result never
- * triggers its boundary events.
+ * Whether the subscription's conditional event can still be triggered. It cannot once its scope is ending. An activity is already
+ * completing when it writes its result, so that result never triggers its own boundary events.
  */
 function isWaiting(state: EngineState, { value }: ConditionalSubscription): boolean {
   const scope = state.instanceOf(value.scopeKey);

@@ -14,8 +14,8 @@ interface MaskedCommand {
 const MASKS_OF_COMMANDS = new WeakMap<MaskedCommand, Map<Key, Masks>>();
 
 /**
- * Returns the masked values of a scope, its enclosing scopes and its callers, or undefined if the command names no masked
- * variable.
+ * Returns the masked values that are visible from a scope, including those of enclosing scopes and calling instances. Returns
+ * undefined if the command's list of masked names is empty.
  */
 export function masksAt(state: EngineState, scopeKey: Key, command: MaskedCommand): Masks | undefined {
   if (command.maskedVariables.length === 0) return undefined;

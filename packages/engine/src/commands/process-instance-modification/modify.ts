@@ -55,7 +55,10 @@ class TerminatedTargetScopeError extends Error {
 
 interface ModifiedInstances {
   readonly root: ElementContext<ExecutableProcess>;
-  /** The element instances that terminate instructions name by key. They may belong to other process instances of the tenant. */
+  /**
+   * The element instances whose keys are given in terminate instructions. They may belong to other process instances of the same
+   * tenant.
+   */
   readonly named: readonly ElementInstance[];
 }
 

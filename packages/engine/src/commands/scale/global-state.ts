@@ -35,7 +35,8 @@ interface CopiedTable {
 export function announcedState(state: EngineState, key: Key): Partial<ScaleValue> {
   const { purgedId: purgeId, purgedKey: purgeKey } = state.purges.status;
   const { key: clockKey, isPinned: isClockPinned, valueMs: clockMs } = state.clock.setting;
-  // Only listeners from the API are copied. Each partition reads the configured listeners from its own broker's settings.
+  // Only the global listeners that were created through the API are copied. Each partition reads the others from its own broker's
+  // settings.
   const entities = state.globalListeners.all
     .filter(({ source }) => source === 'API')
     .map((value): CopiedEntity => ({ key, content: { type: 'GLOBAL_LISTENER', value } }));

@@ -31,7 +31,7 @@ import { resizedOutput } from './resized-output.js';
 export interface ChangeRequest {
   readonly given: readonly GivenVariable[];
   /**
-   * The selected incidents. In the scopes that enclose them, copies of the changed variables (mapped inputs and loop items) are
+   * The selected incidents. In the scopes around them, the input mappings and loop items that depend on the changed variables are
    * always recomputed.
    */
   readonly steps: readonly FailedStep[];
@@ -85,7 +85,7 @@ export class ChangePlan {
    * values stay the same are included.
    */
   readonly applied: ReachedVariable[] = [];
-  /** The running loops whose collections read a variable that the plan writes, by the keys of their bodies. */
+  /** The running multi-instance bodies whose input collections read a variable that the plan writes, by key. */
   readonly loops = new Map<Key, ChangedLoop>();
   /**
    * Whether the search for scopes that hold copies of the changed variables stopped early, because it reached the scope limit or

@@ -48,7 +48,8 @@ export function checkMessage(
         'has an impossible deadline, time to live or publication time',
       );
   } else if (partitionOfKey(key) !== partitionId) {
-    // A start lock must be on the partition of its instance, because only the end of that instance removes it.
+    // A lock on a message start event's correlation key must be on the same partition as the instance that holds it, because only
+    // the end of that instance removes the lock.
     findings.add(
       'routing-differs',
       subject,

@@ -65,7 +65,9 @@ export interface GlobalData {
   /** The broker versions that have exported more than the default value types of Camunda 8.8. */
   readonly unreducedVersions: Set<string>;
   filtersVariables: boolean;
-  /** The end of the last period in which whole days or files may be missing, or 0 if there is no such period. */
+  /**
+   * The end of the last period for which whole days or files of exported records may be missing, or 0 if there is no such period.
+   */
   lastGapMs: number;
   /** The partitions that have each resource. A partition deletes a definition only when its own instances have ended. */
   readonly partitionsOfResources: Map<Key, Set<number>>;

@@ -121,7 +121,8 @@ export function foldIncident(
   const element = instances.ensureElement(value.elementInstanceKey, value.processInstanceKey);
   const createdMs = getEntry(element, 'INCIDENT', key)?.createdMs ?? timestamp;
   putEntry(element, { type: 'INCIDENT', value: { key, createdMs, value: { ...value, ...NO_PATHS } } });
-  // A job that was too large to activate is blocked until its incident is resolved.
+  // If the incident is about a job that is still activatable, the job was too large to activate. It is blocked until the incident
+  // is resolved.
   if (getEntry(element, 'JOB', value.jobKey)?.state === 'ACTIVATABLE')
     changeJob(element, value.jobKey, { state: 'FAILED' });
 }

@@ -1,6 +1,6 @@
 /**
- * Audit entries outlive their process instance, but its data must not. The reason of a failure may quote a variable, and the
- * assignment of a business id names that id. Both are erased when the instance is removed.
+ * Erases an instance's data from its audit entries, which are kept after the instance is removed. The reason of a failure may
+ * quote a variable, and the entry about assigning a business id contains that id.
  */
 import { AUDITED_KINDS } from '@grevy/protocol';
 
@@ -15,8 +15,10 @@ const KEPT_REASONS = [
 const NAMES_BUSINESS_ID = "description LIKE 'Business ID ''%'' assigned'";
 
 /**
- * Returns the statement that erases values from the entries' descriptions. It runs in both SQLite and PostgreSQL. The last two
- * parameters are SQL conditions.
+ * Returns the SQL statement that erases variable values and business ids from the descriptions of audit entries. It runs in both
+ * SQLite and PostgreSQL.
+ * @param isOfInstance the SQL condition that selects the entries of the instance
+ * @param isFailure the SQL condition that an entry records a failure
  */
 export function valueErasure(table: string, isOfInstance: string, isFailure: string): string {
   const isKept = KEPT_REASONS.map((pattern) => `description LIKE '${pattern}'`).join(' OR ');
@@ -28,8 +30,8 @@ export function valueErasure(table: string, isOfInstance: string, isFailure: str
 }
 
 /**
- * Removes the business id from the reason of a rejected creation. The entry belongs to no instance, so no deletion would erase
- * the id later. The reason still names the instance that has the id.
+ * Removes the business id from the reason why an instance's creation was rejected. That audit entry belongs to no instance, so no
+ * deletion of an instance would erase the id later. The reason still identifies the existing instance that has the id.
  */
 export function withoutBusinessId(reason: string): string {
   return reason.replace(

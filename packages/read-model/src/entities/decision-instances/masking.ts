@@ -1,7 +1,8 @@
 /**
- * Hides the parts of an evaluated decision that come from masked variables. The DMN file is needed to find those parts, because
- * the history does not show which variables a decision has read: it stores only the label of each input column, and no variables
- * at all for a decision that a client has evaluated directly.
+ * Hides the parts of an evaluated decision that come from masked variables. These parts are found by analysing the DMN file,
+ * because the history does not show which variables a decision has read.
+ * The history stores only the label of each input column, and no variables at all for a decision that a client has evaluated
+ * directly.
  */
 import type { RowOf, WholeRowOf } from '@grevy/api';
 import { maskByInstance, type MaskingOf } from '../../masking/entity-masking.js';

@@ -108,7 +108,10 @@ export function effectiveIn(elementInstanceKey: Json, nearerExists = 'true'): Co
   return { sql: `(${visibleFrom(elementInstanceKey).sql} AND NOT EXISTS (${hiding}))`, parameters: [] };
 }
 
-/** Like `effectiveIn`, but also looks up the process instance, because a filter of the API need not name it. */
+/**
+ * Like `effectiveIn`, but also restricts the search to the scope's process instance, which it looks up because the API's filter
+ * need not include it.
+ */
 function effectiveInItsInstance(scopeKey: Json): Condition {
   const scope = keyLiteral(scopeKey);
   const instance = `coalesce((SELECT e.instance FROM elementInstances e WHERE e.key = ${scope}), ${scope})`;

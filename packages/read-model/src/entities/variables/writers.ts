@@ -1,4 +1,7 @@
-/** Finds the element instance that the engine was running when it wrote a variable, as with a mapping or a decision's result. */
+/**
+ * Finds the element instance that wrote a variable, for example through a mapping or as a decision's result. It is the element
+ * instance that the engine was running at that moment.
+ */
 import type { AnyRecord, RecordOf } from '@grevy/protocol';
 
 type Completion = RecordOf<'JOB'> | RecordOf<'USER_TASK'>;

@@ -54,8 +54,8 @@ export const MISSED_DEADLINES = problemGroupsQuery<MissedDeadline, DeadlinesQuer
 );
 
 /**
- * Caches the deadlines by the key of the version. Each database has its own cache, because the read models of one thread may use
- * the same key for different files.
+ * Caches the deadlines by process definition key. Each database has its own cache, because two read models on one thread may use
+ * the same key for different definitions.
  */
 const cachedDeadlines = new WeakMap<Database, BoundedMap<number, string>>();
 

@@ -173,7 +173,10 @@ function skippedBy({ page }: WaitStatesQuery): number {
   return page.kind === 'offset' ? page.from : 0;
 }
 
-/** Returns the sort order. Its last three criteria identify a wait state, even across partitions. */
+/**
+ * Returns the sort order. It ends with three columns that together identify a wait state, so that there are no ties, even between
+ * partitions.
+ */
 function orderOf({ sort, page }: WaitStatesQuery): readonly Criterion[] {
   const criterion = (value: string, isDescending: boolean): Criterion => ({
     value,

@@ -19,8 +19,8 @@ export interface MergeResult {
 }
 
 /**
- * Merges the rows, and must run inside a transaction. It leaves the keys of the added instances in `temp.addedInstances` for the
- * entities' `completeRows`.
+ * Merges the rows of the older file into the current one, and must run inside a transaction. The keys of the added instances are
+ * left in `temp.addedInstances`, where the `completeRows` hooks of the entities read them.
  */
 export function mergeRows(database: Database, nowMs: number): MergeResult {
   database.exec(`CREATE TEMP TABLE addedInstances AS

@@ -6,8 +6,8 @@ import { ADMINISTRATOR, type Json, type Product } from '../product.js';
 import { checkNothingIsLeft, checkOwners, checkStartLocks, checkWaitStates } from './instance-state.js';
 
 /**
- * The maximum number of attempts to end an instance. Each attempt gets past at least one listener, and no generated model runs
- * more listeners than this during a cancellation.
+ * The maximum number of attempts to end an instance. Each attempt completes at least one listener, and no generated model runs
+ * this many listeners during a cancellation, so the attempts always suffice.
  */
 const MAX_ATTEMPTS = 40;
 

@@ -1,6 +1,6 @@
 /**
- * Checks that the workload counts exactly the tasks that the caller's task search finds. The items of that search are checked
- * separately.
+ * Checks that `GET /grevy/workload` counts exactly the user tasks that a task search by the same caller finds. Whether that
+ * search finds the right tasks is checked elsewhere.
  */
 import type { Exchange } from '../../oracle.js';
 import type { Product } from '../../product.js';
