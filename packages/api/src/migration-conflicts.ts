@@ -53,8 +53,8 @@ export function idOfTokenConflict({ kind, elementId, otherElementId }: TokenConf
 type Findings = MigrationResult & Partial<MigrationVariables>;
 
 /**
- * Lists the conflicts among the findings, including the parts that could not be checked. A kept form or called process is a
- * conflict only if it does not fit the target.
+ * Lists the findings of a migration that count as conflicts. A check that could not be made counts as a conflict too. An old form
+ * or called process that an instance keeps counts only if its results do not fit the target process.
  */
 export function conflictsOf(findings: Findings): readonly MigrationConflict[] {
   const { tokenConflicts, keptProperties, keptModels = [], missingVariables = [] } = findings;

@@ -88,7 +88,7 @@ export class AdjustableClock implements Runtime, ManagedClock {
     const { record } = outcome;
     if (record.valueType !== 'CLOCK')
       throw new Error(`Expected a CLOCK response, but got ${record.valueType}`);
-    // The time is taken from the response, because the replicas of this broker may lag slightly.
+    // The new time is computed from the response, because this broker's replicas may not have applied the clock change yet.
     const nowMs = record.intent === 'PINNED' ? record.value.time : this.system.now() + record.value.offset;
     return { kind: 'changed', nowMs };
   }

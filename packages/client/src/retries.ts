@@ -9,7 +9,10 @@ import { isKeyedStartRetryable, isRetryable, type RetryPolicy } from './retry-po
  */
 export type Repeatability = boolean | 'keyed start';
 
-/** These codes mean that the gateway rejected the attempt up front, so they say nothing about the effect of earlier attempts. */
+/**
+ * The status codes with which the gateway refuses a request without executing it. Such a refusal does not tell whether an earlier
+ * attempt of the same request took effect.
+ */
 const TURNED_AWAY: ReadonlySet<string> = new Set([
   'RESOURCE_EXHAUSTED',
   'UNAUTHENTICATED',

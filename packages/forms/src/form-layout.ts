@@ -9,7 +9,10 @@ export interface Binding {
   readonly field: FormField;
   /** The path of the value, relative to the form or to the row that contains the field. */
   readonly path: readonly string[];
-  /** The field and the groups around it, up to its row. Each of them can hide the field or make it read-only. */
+  /**
+   * The field and the groups that enclose it, up to the form or the dynamic list's row. Each of them can hide the field or make
+   * it read-only.
+   */
   readonly chain: readonly FormField[];
   /** The field's type, or undefined if the binding is a dynamic list. */
   readonly type: FieldType | undefined;
@@ -17,7 +20,7 @@ export interface Binding {
   readonly row: Layout | undefined;
 }
 
-/** The bindings as a tree, with one level for each segment of their variable paths. */
+/** A tree of a form's fields, with one level for each segment of the variable paths that they are bound to. */
 export type Branch = Map<string, Branch | Binding>;
 
 /** The bindings of a form, or of one row of a dynamic list. */

@@ -39,7 +39,10 @@ export function logDenial(
   logger.warn({ ...fieldsOf(request), status }, 'A request to the management port was denied');
 }
 
-/** Returns the request's log fields. The URL is not truncated, because padding such as `/./` could then hide the endpoint. */
+/**
+ * Returns the request's log fields. The URL is not truncated, because a caller could then push the endpoint's name out of the
+ * logged part by repeating `/./` in the path.
+ */
 function fieldsOf({ method, url, socket, headers }: IncomingMessage): object {
   return {
     method,

@@ -45,7 +45,7 @@ export interface ShedStartsStatus {
    * busy partition. `history`: the read model has fallen behind.
    */
   readonly reason: 'limit' | 'backlog' | 'history';
-  /** How long the process's starts have been shed. */
+  /** How long back-pressure has been delaying or rejecting new instances of the process. */
   readonly forMs: number;
   /** How long a gateway has been rejecting the process's starts instead of only delaying them. */
   readonly rejectedForMs: number;

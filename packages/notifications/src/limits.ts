@@ -1,8 +1,8 @@
 /** Every limit of notifications, in one place. Each applies to one channel of one partition. */
 
 /**
- * During an outage, a notification of this age moves from the log to the outbox, so that the log can be compacted again. A message
- * that one recipient has deferred for this long is given up.
+ * The age at which a waiting notification is moved from the log to the outbox during an outage, so that it no longer holds back
+ * log compaction. It is also how long a message is retried while the recipient's server keeps deferring it.
  */
 export const MAX_NOTIFICATION_AGE_MS = 24 * 60 * 60 * 1_000;
 

@@ -28,13 +28,14 @@ export const KEPT_VALUE_KINDS = [
 export type KeptValueKind = (typeof KEPT_VALUE_KINDS)[number];
 
 /**
- * What a change does to rows of a running loop. The first three problems reject it unless it is forced.
- * - TWICE, SKIPPED: the loop would process the rows twice, or not at all
- * - REMOVED: the loop would process the rows although the change removes them
- * - NOT_TAKEN: the rows are new, and the loop will not take them
- * - FINISHED: the loop has processed the rows with their old values
- * - SAME_INPUTS: as FINISHED, and nothing else changes, so the failed item gets the same inputs again
- * - MOVED: the output collection has the results of the rows at other positions than the changed list has the rows
+ * The problems that a change of the input collection causes for items of a running multi-instance loop. The first three reject
+ * the change unless it is forced.
+ * - TWICE, SKIPPED: the loop would process the items twice, or not at all
+ * - REMOVED: the loop would process the items although the change removes them
+ * - NOT_TAKEN: the items are new, and the loop will not process them
+ * - FINISHED: the loop has already processed the items with their old values
+ * - SAME_INPUTS: as FINISHED, and nothing else changes, so the failed iteration gets the same inputs again
+ * - MOVED: the items' results have other indexes in the output collection than the items have in the changed input collection
  */
 export const ROW_PROBLEMS = [
   'TWICE',
@@ -49,7 +50,7 @@ export type RowProblem = (typeof ROW_PROBLEMS)[number];
 
 export interface NamedRows {
   readonly problem: RowProblem;
-  /** The paths of the first rows, such as `items[2]`, or `item 2` if the collection computes its items. */
+  /** The names of the first few affected loop items, such as `items[2]`, or `item 2` if an expression computes the collection. */
   readonly names: readonly string[];
   readonly count: number;
 }

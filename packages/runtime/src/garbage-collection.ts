@@ -4,8 +4,8 @@ import { getHeapStatistics, setFlagsFromString } from 'node:v8';
 const FLAGS = [
   // Without this flag, V8 lets the heap grow to four times its live size on a machine with much memory.
   { setting: '--heap-growing-percent=70', unless: /heap-growing-percent/ },
-  // Without this flag, a burst of waiting requests makes V8 allocate request objects in the old generation from then on. Each
-  // dead object then keeps its request and its variables alive until the next full collection.
+  // Without this flag, a burst of waiting requests convinces V8 that request objects are long-lived, and it allocates them in the
+  // old generation from then on. A finished request and its variables then stay in memory until the next full collection.
   { setting: '--no-allocation-site-pretenuring', unless: /allocation-site-pretenuring/ },
 ];
 
@@ -17,8 +17,9 @@ const EARLY_SCAVENGES = { setting: '--minor-gc-task-trigger=25', unless: /minor-
 const LARGE_HEAP_BYTES = 2 ** 31;
 
 /**
- * Tunes the garbage collector of all threads, so only a dedicated server process may call it. Call it after the threads have
- * started, since V8 recompiles the modules of Node.js once a flag has changed. Flags given at start-up are not overridden.
+ * Tunes V8's garbage collector, without overriding flags given at start-up. This affects all threads, so only a process that runs
+ * nothing but the server may call it. Call it after the threads have started: once a flag has changed, a new thread has to
+ * recompile the modules of Node.js.
  */
 export function tuneGarbageCollection({ execArgv, env, versions } = process): void {
   const given = [...execArgv, env['NODE_OPTIONS']].join(' ').replaceAll('_', '-');

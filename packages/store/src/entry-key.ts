@@ -14,7 +14,10 @@ const STRING = 2;
 /** The key kind for a string that is too long for an LMDB key. The key is its hash, and the entry's value contains the string. */
 const HASHED_STRING = 3;
 
-/** The key of the record that describes the checkpoint. No table has an empty name. */
+/**
+ * The key of the entry that describes the checkpoint. It cannot collide with the key of a table's entry, because those keys begin
+ * with the table's name, which is never empty.
+ */
 export const HEADER_KEY: Buffer = Buffer.from([0]);
 
 /** The prefix of the names of index tables. Indexes are derived from the other tables, and may be dropped (ADR 4). */

@@ -30,8 +30,8 @@ export function copyEntries(source: Environment, target: Environment): void {
  */
 export function replaceDataFile(directory: string, copy: string): void {
   try {
-    // The old file gets a hard link in the copy's directory, because freeing a large file takes long. It is then freed when that
-    // directory is removed in the background.
+    // Freeing a large file takes long, and the rename below would have to wait for it. A hard link in the copy's directory keeps
+    // the old file alive until that directory is removed in the background.
     linkSync(join(directory, DATA_FILE), join(copy, 'replaced'));
   } catch {
     // The error is ignored, because some file systems have no hard links.

@@ -78,7 +78,7 @@ export const instanceAt = object({
   variables: listOf(object({ variableKey: key, scopeKey: key, name: text, value: text })),
   /** Positions at which something in the instance has changed, ascending: the steps of a time slider. */
   positions: listOf(int64),
-  /** Whether elements, variables or positions were left out because the result reached its size limit. */
+  /** Whether `elements`, `variables` or `positions` is incomplete because the result reached its size limit. */
   isIncomplete: flag,
 });
 

@@ -69,7 +69,10 @@ const keptProperty = object({
   /** The ID of the element in the target process. */
   elementId: text,
   property: choice(...KEPT_PROPERTIES),
-  /** The name of the header, the input or another property of which an element has several. */
+  /**
+   * Tells apart properties of the same kind on one element. For example, it is the name of the task header or of the input
+   * mapping.
+   */
   name: text,
   /**
    * The value that the instances keep. Like `target`, it is empty if the model lacks the property, and `…` if the text is
@@ -145,7 +148,10 @@ const reportFields = {
   /** The number of instances whose tokens were not checked, which happens during a rolling upgrade. */
   instancesWithUncheckedTokens: integer,
   keptProperties: listOf(keptProperty),
-  /** The number of instances for which only events and job types were compared, which happens during a rolling upgrade. */
+  /**
+   * The number of instances for which only the events and job types, and no other properties, were compared with the target
+   * process. This happens during a rolling upgrade.
+   */
   partlyComparedInstances: integer,
   /** The events that would fire at once after the migration. During a rolling upgrade, this list is empty. */
   immediateEvents: listOf(immediateEvent),

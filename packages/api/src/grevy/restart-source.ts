@@ -31,8 +31,8 @@ export interface RestartSource {
     readonly variables: SourceVariables;
   } | null;
   /**
-   * Null unless a message with a correlation key started the source instance. `holderKey` is the running instance with the same
-   * correlation key.
+   * Set if a message with a correlation key started the source instance. Only one instance may run for that key, and `holderKey`
+   * is the key of the one that is running at present, if any.
    */
   readonly messageLock: { readonly holderKey: string | null } | null;
   /** The position at which the cancellation began. */
@@ -44,7 +44,10 @@ export interface RestartSource {
   readonly elements: readonly CanceledElement[];
   readonly runs: readonly ElementRuns[];
   readonly flows: readonly { readonly elementId: string; readonly taken: number; readonly since: number }[];
-  /** A JSON list of the values that masking needs to recognize copies of masked variables. */
+  /**
+   * A JSON list of old variable values that the copied variables repeat. If one belongs to a masked variable, the read model
+   * needs it to mask the repetition in the new instance.
+   */
   readonly repeatedValues: string;
   /** Further facts about the source instance. They are missing if a broker of 1.6 has read it. */
   readonly details?: SourceDetails;
@@ -53,7 +56,7 @@ export interface RestartSource {
 export interface SourceDetails {
   /** The time at which the cancellation began, or at which the instance completed. */
   readonly stoppedMs: number;
-  /** The position of the last migration; 0 for none, and null if the audit log lacks it. */
+  /** The log position of the instance's last migration. It is 0 if there was none, and null if the audit log does not have it. */
   readonly migratedAt: number | null;
   /**
    * A log position. For elements that were activated before it, the progress is unknown, because a restart by a release before
@@ -71,7 +74,10 @@ export interface SourceDetails {
   readonly finishedSteps: readonly { readonly owner: number; readonly elementId: string }[];
   /** The messages that the canceled elements have waited for, also inside loops and called instances. */
   readonly awaitedMessages: readonly AwaitedMessage[];
-  /** The activities that the source instance inherited from an earlier restart, followed by its own element instances. */
+  /**
+   * The source instance's element instances. If the source was itself a restart, the completed activities that it took over come
+   * first.
+   */
   readonly steps: readonly SourceStep[];
   /** Whether `steps` has reached its limit. */
   readonly hasMoreSteps: boolean;

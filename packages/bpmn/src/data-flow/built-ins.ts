@@ -69,7 +69,7 @@ export function argumentsOf(node: Node): readonly Node[] {
   return given.kind === 'positional' ? given.values : given.values.map(({ value }) => value);
 }
 
-/** The argument that `is defined` and `get or else` test for null. */
+/** Returns the argument that a call of `is defined` or `get or else` tests for null. */
 export function testedArgumentOf(call: CallNode): Node | undefined {
   return argumentsByParameter(call, ['value']).get('value');
 }

@@ -102,7 +102,7 @@ export abstract class DataFlow {
 
   /** Returns the positions in calling processes whose variables a process starts with. */
   abstract callersOf(process: ExecutableProcess): readonly Position[];
-  /** The elements at which the error or escalation of a catch event arises, if they are known. */
+  /** Returns the elements that throw the error or escalation which this catch event catches, as far as they are known. */
   protected abstract throwersOf(event: ProcessElement): readonly ProcessElement[];
   /** Whether an element receives variables into its local or result scope even if it has no mappings. */
   protected abstract receivesInto(scope: 'local' | 'result', element: ProcessElement): boolean;
@@ -111,7 +111,10 @@ export abstract class DataFlow {
   protected abstract inference(onRead?: (read: Read) => void): Inference;
   /** Returns the value of a variable at a position. If it returns undefined, the read uses the scope's variable as it is. */
   protected abstract resolve(name: string, scope: Scope, position: Position): Value | undefined;
-  /** Returns the value that later mappings see for the target of an earlier mapping. */
+  /**
+   * Returns the value that a later mapping gets when it reads the variable that an earlier mapping of the same element has
+   * written.
+   */
   protected abstract resolveTarget(shape: () => Shape): Value | undefined;
   /** The variables that a form or a decision sees. */
   protected abstract scopeOfLinked(scope: Scope, position: Position): Scope;
@@ -289,7 +292,8 @@ export abstract class DataFlow {
 
   protected writeAssignments(by: ElementData): void {
     const { loop, result } = this.scopesOf(by);
-    // The mappings of one direction are a FEEL context, so each sees the targets before it.
+    // An element's input mappings are evaluated as one FEEL context, and so are its output mappings. Each mapping can therefore
+    // read the targets of the mappings before it.
     const earlier: Record<'input' | 'output', Scope> = {
       input: this.at(loop, this.positionOf(by, 'item')),
       output: this.at(result, this.positionOf(by, 'result')),
@@ -351,7 +355,7 @@ export abstract class DataFlow {
     return this.#mappingScopes.get(text) ?? this.at(local, position);
   }
 
-  /** The variables of a scope as they are at a position. */
+  /** Returns a view of the scope that resolves each variable to the value that it has at the given position in the process. */
   protected at(parent: Scope, position: Position | undefined): Scope {
     if (position === undefined) return parent;
     return { ...EMPTY_SCOPE, parent, resolve: (name) => this.resolve(name, parent, position) };

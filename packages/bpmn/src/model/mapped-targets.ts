@@ -62,7 +62,7 @@ export function allTargetsOf(targets: readonly MappedTarget[]): readonly MappedT
   return targets.flatMap((target) => [target, ...allTargetsOf(target.fields)]);
 }
 
-/** The targets without fields, in the order of evaluation. */
+/** Returns the mapping targets that have no nested targets (`a.b`, but not its parent `a`), in the order of evaluation. */
 export function leavesOf(targets: readonly MappedTarget[]): readonly MappedTarget[] {
   return allTargetsOf(targets).filter(({ fields }) => fields.length === 0);
 }

@@ -8,7 +8,7 @@ export class Period {
     private since: Moment,
   ) {}
 
-  /** Milliseconds that are left of the pause, 0 when it is over. */
+  /** Returns the milliseconds that remain of the current period, or 0 if it is over. */
   restMs(at: Moment): number {
     return Math.max(this.lengthMs - passedMs(this.since, at), 0);
   }

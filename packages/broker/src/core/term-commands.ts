@@ -52,7 +52,9 @@ export class TermCommands {
    */
   #levelChecks: Period | undefined;
 
-  /** Writes the commands that need not wait for a feature level, so that they precede every client's command. */
+  /**
+   * Immediately writes the commands that every broker can already read, so that they come before any client's command in the log.
+   */
   constructor(
     private readonly engine: Engine,
     private readonly outlet: CheckOutlet,
@@ -75,8 +77,8 @@ export class TermCommands {
       if (featureLevel > writableLevel) return true;
       const command = find(engine);
       if (command !== undefined) outlet.write([command].flat());
-      // An entry stays in the list if it needs no command yet and the partition has not reached its feature level. Commands that
-      // are still processed at the lower level may make its command necessary.
+      // Keep checking for a command that is not needed yet, as long as the partition is below that command's feature level. Until
+      // then, the partition can still create state in the old form, which would make the command necessary.
       return command === undefined && featureLevel > engine.state.featureLevel.current;
     });
     if (this.#levelChecks?.isOver(at) === true && this.#waitsForLevel.length === 0)

@@ -17,8 +17,8 @@ export interface RebuildOptions {
   readonly committedPosition: () => number;
   readonly logger: ExporterLogger;
   /**
-   * Whether the log is only in memory. Such a log is small and does not survive a restart, so all values stay in the cache, and
-   * no earlier records are retained for rebuilding them.
+   * Whether the log is only in memory. Such a log is small and does not survive a restart. All full values then stay cached, so
+   * the log need not retain the earlier records from which they could be rebuilt.
    */
   readonly isLogInMemory: boolean;
 }

@@ -1,9 +1,10 @@
 /**
- * The records that the leader's read model has yet to write (spec 15 §7). A backlog that is large and keeps growing is congestion.
- *
+ * Tracks the backlog of records that the leader's read model has yet to write (spec 15 §7). The partition counts as congested if
+ * this backlog is large and keeps growing.
  * Invariants:
- *  1. A backlog that shrinks starts no congestion, however large it is. Neither does a read model that has stopped.
- *  2. While the read model can be written, congestion lasts until the backlog is at its target. Nothing waits at that target.
+ * 1. A shrinking backlog never starts congestion, however large it is. Neither does a read model that has stopped.
+ * 2. While the read model can be written, congestion lasts until the backlog is down to its target size, where no command is
+ * delayed.
  */
 import { invariant, MIN_SKIPPED_POSITIONS } from '@grevy/protocol';
 import { BURST, GUARANTEED_STARTS, HISTORY_LAG } from '../limits.js';
@@ -53,9 +54,9 @@ export class HistoryBacklog {
   }
 
   /**
-   * Counts records that were written to the log.
-   * @param cause `start` or `loop` if the records are from the starts or loops of the processes that cause the most load, which
-   * back-pressure can delay; otherwise `other`
+   * Counts records that were written to the log. Starts and loops are counted separately, because back-pressure can delay them.
+   * @param cause `start` or `loop` if one of the busiest processes wrote the records by starting an instance or looping; else
+   * `other`
    */
   written(records: number, cause: 'start' | 'loop' | 'other'): void {
     if (cause === 'start' && this.#growth !== undefined) this.#growth.starts += 1;
@@ -113,8 +114,9 @@ export class HistoryBacklog {
       this.#growth = backlog > target ? restarted : undefined;
       return false;
     }
-    // While the read model stalls, the backlog grows under any load, which does not show overload. So at most `targetMs` of each
-    // stall counts as time of growth. The repeated stalls of a slow disk still add up.
+    // While the read model writes nothing, the backlog grows even under light load, which is no sign of overload. So each stall
+    // adds at most `targetMs` to the time for which the backlog has grown. A slow disk still counts as overload, because it
+    // stalls repeatedly.
     const countedMs = Math.min(elapsedMs, HISTORY_LAG.targetMs);
     growth.durationMs += countedMs;
     growth.starts *= countedMs / elapsedMs;

@@ -46,7 +46,7 @@ export class WorkerBacklog {
   #extraRoom = Infinity;
   #growth = 0;
 
-  /** How many more jobs may pile up. */
+  /** The number of further jobs by which the workers' backlog may grow before it reaches its limit. */
   get room(): number {
     return TOLERATED_BACKLOG + this.#extraRoom - this.#growth;
   }
@@ -93,15 +93,15 @@ export class WorkerBacklog {
       if (quickLead > 0) waitedMs += completions * this.#meanLatencyMs;
     this.#waitingHandlers = (this.#waitingHandlers + waitedMs / intervalMs) / 2;
     this.#latencies = { sumMs: 0, count: 0 };
-    // Raise the backlog limit gradually. Shedding starts ends the congestion, so if the limit were then lifted at once, a flood
-    // of starts would grow the backlog in every second interval.
+    // The backlog limit is raised gradually. Delaying new instances is what has ended the congestion. If the limit were lifted at
+    // once, the waiting starts would flood in, and the backlog would grow again in every second interval.
     this.#extraRoom = this.#extraRoom >= this.#growth ? Infinity : this.#extraRoom * BACKLOG_RELIEF_FACTOR;
     if (isCongested) this.congested();
     for (const [id, type] of this.#types) {
       type.isQuick = type.quickLead > 0;
       type.quickLead = Math.floor(type.quickLead / 2);
-      // If a job type has had no completions although the partition is not congested, its workers are probably not waiting for
-      // the partition. So let it lose its status as a quick job type soon.
+      // A job type counts as quick if its workers are mainly limited by the partition. That is unlikely if it had no completions
+      // although the partition was not congested, so it is made to lose that status soon.
       if (!isCongested && type.completions === 0) type.quickLead = Math.min(type.quickLead, 1);
       type.completions = 0;
       if (!type.isQuick) this.#types.delete(id);

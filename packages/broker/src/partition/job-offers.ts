@@ -15,8 +15,8 @@ import { JOB_OFFERS } from '../limits.js';
 interface OpenBatch {
   turns: TurnResult;
   /**
-   * The last job that was offered to each subscription of a waiting poll. A poll that did not activate that job gets no further
-   * offer in this batch.
+   * For each waiting long poll, the last job that was offered to it in this batch. A poll that did not activate the offered job
+   * gets no further offer in this batch.
    */
   readonly offered: Map<PollSubscription, Key | 'declined'>;
   readonly unanswered: Set<PollSubscription>;

@@ -22,7 +22,8 @@ export class ReplicaErasure {
   }
 
   /**
-   * Seals the current log files and compacts them away, so that the deleted values in them are gone.
+   * Erases deleted values from the log: it fills up the current log files, so that writing moves on to new ones, and then
+   * compacts the old files away.
    * @throws an error with the reason if the log cannot be compacted at present
    */
   async eraseLog(leader: Partition | undefined, pass: number, reservedBytes: number): Promise<void> {

@@ -5,7 +5,8 @@ import { formatOutage, NO_BROKER_CAUSES, outageOf } from '@grevy/protocol/outage
 const LOG_ADVICE = "The gateway's log says more.";
 
 /**
- * The diagnosed outage of each error. It is kept outside the errors, because commands decide by an error's code whether to retry.
+ * The outage that was diagnosed for each error. The error itself is left unchanged, and is not replaced by a more descriptive
+ * one, because commands decide by its code whether to retry.
  */
 const outagesOfErrors = new WeakMap<GatewayError, string>();
 

@@ -33,7 +33,7 @@ type WithDeclaredTypes<V> = {
 
 type UnknownAsJson<T> = unknown extends T ? JsonValue : { readonly [K in keyof T]: UnknownAsJson<T[K]> };
 
-/** Variables as a program reads them. */
+/** The type of the variables that a program receives: the variables `V`, plus those declared globally in `Grevy.Variables`. */
 export type Received<V> = Expanded<
   UnknownAsJson<Without<V, keyof Grevy.Variables>> & Readonly<Grevy.Variables>
 >;

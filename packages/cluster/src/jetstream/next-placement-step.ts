@@ -39,7 +39,8 @@ export function nextPlacementStep(stream: string, info: StreamInfo, wanted: Want
   const { reconfiguration, leader } = info;
   const { replicas, place } = wanted;
   if (reconfiguration !== undefined) {
-    // A move from a cancelled change would wait forever for its offline target, so the move is cancelled.
+    // NATS may still be moving a replica for a cluster change that has been cancelled. If the server that it moves to is offline,
+    // the move would never end, so it is cancelled too.
     if (reconfiguration.offlineServers.some((server) => place?.servers.includes(server) === false)) {
       if (info.tag !== place?.tag && info.replicas <= replicas) return { kind: 'cancel-move' };
     }

@@ -38,7 +38,8 @@ const WITH_CLUSTER_UPDATES: NodeConnectionOptions = {
   ignoreClusterUpdates: false,
   reconnectToServer(pool) {
     const server = pool.find(({ gossiped }) => !gossiped);
-    // The delay is explicit, because the client otherwise paces its attempts by the server that it would have chosen itself.
+    // The delay is given explicitly. Otherwise the NATS client would compute it for the server that it would have chosen itself,
+    // not for the server returned here.
     return server === undefined ? null : { server, delay: RECONNECTING.reconnectTimeWait };
   },
 };
@@ -77,9 +78,9 @@ export async function openConnection(options: NodeConnectionOptions): Promise<Na
 }
 
 /**
- * Destroys stale sockets, which the client would flush before it reconnects. With a frozen server and a full send buffer, that
- * flush never ends, and the client has no public way to skip it. A test with a frozen server guards this use of the client's
- * internals.
+ * Destroys the socket whenever the NATS client finds its connection stale. The client would otherwise flush the socket before it
+ * reconnects, which never ends if the server is frozen and the send buffer is full. There is no public API for this, so a test
+ * with a frozen server checks that these internals still work.
  */
 async function dropStaleSockets(connection: NatsConnection): Promise<void> {
   for await (const { type } of connection.status()) {

@@ -56,9 +56,9 @@ export class CompactionBound {
   }
 
   /**
-   * The lowest position that the replicas need. A replica whose read model cannot be written holds back compaction, but only
-   * until a disk is full. Then its read model is ignored, so that the cluster keeps working, and is later replaced by a copy from
-   * another replica (ADR 49).
+   * The lowest log position that any replica still needs. A replica that cannot write its read model holds back compaction, but
+   * only until some disk is full. From then on that read model is ignored, so that the cluster keeps working. It is later
+   * replaced by a copy from another replica (ADR 49).
    */
   get #positionOfReplicas(): number {
     const { exporting, processing, statePosition, runtime } = this.#options;
@@ -73,7 +73,8 @@ export class CompactionBound {
 
   #heard({ nodeId, partitions }: NodeHeartbeat): void {
     const heartbeat = partitions.find(({ partitionId }) => partitionId === this.#options.partitionId);
-    // A failed or unhealthy replica does not read the log, so its heartbeat is ignored, as if it were down.
+    // A failed or unhealthy replica does not read the log, so it must not hold back compaction. Its heartbeat is ignored, as if
+    // the replica were down.
     if (
       heartbeat === undefined ||
       heartbeat.role === 'failed' ||

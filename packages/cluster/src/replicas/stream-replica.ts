@@ -83,7 +83,8 @@ export class StreamReplica implements Replica {
     const { snapshots } = compaction;
     const state = new ReplicaState({ disk, log, snapshots, runtime, logger: context.logger });
     const exporting = exportingOf(options);
-    // The replica announces itself at once, so that the leader stops compacting the log.
+    // The replica sends heartbeats even before it has loaded its state. They tell the leader not to compact records that the
+    // replica may need.
     const leave = membership.add(partitionId, () => ({
       partitionId,
       role: 'follower',
@@ -213,8 +214,9 @@ export class StreamReplica implements Replica {
   }
 
   /**
-   * Seals the streams of the log and of the snapshots, so that their earlier data can be erased. Deleted values are removed from
-   * the checkpoint before the log is padded. Any snapshot that includes the padding is therefore free of them.
+   * Prepares to erase the old data in the streams of the log and of the snapshots, by filling up their current storage blocks.
+   * Deleted values are removed from the checkpoint before the filler records are written to the log. A snapshot that covers those
+   * records therefore contains no deleted values.
    */
   async sealLog({ mark, eraseCheckpoint }: SealingSteps): Promise<SealedLog> {
     const { erasure } = this.#options.compaction.snapshots;
@@ -230,8 +232,9 @@ export class StreamReplica implements Replica {
       position: await mark(),
       compact: async () => {
         const isCompacted = await this.#compaction?.upTo(paddedPosition);
-        // The messages that outlive the erasure are not moved behind the seal while another broker downloads a snapshot. That
-        // snapshot still lies before the seal, so the search for those messages would have to read all of it.
+        // `moveBehind` copies the stream messages that must survive the erasure to after the seal (the marker that ends the old
+        // data). This is postponed while another broker downloads a snapshot. That snapshot then still lies before the seal, and
+        // the search for the messages to copy would have to read all of it.
         if (isCompacted === true || !this.#peers.areDownloading) await erasure?.moveBehind(seal);
         return isCompacted === true;
       },
@@ -322,8 +325,8 @@ export class StreamReplica implements Replica {
     const options = partitionOptions(settings, {
       log,
       checkpoints: this.#state.checkpoints,
-      // `lowestPosition` is always -1, so that taking a checkpoint never compacts the log. Another replica may still need records
-      // that this replica does not.
+      // `lowestPosition` claims that nothing has been exported (-1), so that taking a checkpoint never compacts the log. The log
+      // is shared, and another replica may still need records that this replica has finished with.
       exporters: {
         lowestPosition: () => -1,
         historyPosition: () => this.exporting.historyPosition(),

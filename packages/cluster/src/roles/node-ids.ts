@@ -1,9 +1,7 @@
 /**
  * Refuses a broker that has the same node ID as another running broker. Their `nats-server`s would count as one server, and
- * acknowledge writes for each other.
- *
- * The two brokers cannot hear each other, because servers with the same name do not connect. Each broker therefore remembers the
- * brokers that it has heard, and a new broker queries the others.
+ * acknowledge writes for each other. The two brokers cannot detect each other directly, because NATS servers with the same name
+ * do not connect. So every broker remembers whose heartbeats it has received, and a starting broker asks the others about its ID.
  */
 import type { Runtime } from '@grevy/protocol';
 import type { ClusterChannel } from '../cluster-channel.js';
@@ -48,8 +46,8 @@ export class NodeIds {
   async refuseTwin(): Promise<void> {
     const { nodeId, channel, runtime } = this.options;
     if ((await this.#twinSince(this.#startedMs)) === undefined) return;
-    // The broker that was seen may be this broker's previous process, whose last heartbeat arrived late. It counts as a running
-    // duplicate only if it sends another heartbeat.
+    // Another process with this node ID has been seen. It may be this broker's previous process, whose last heartbeat arrived
+    // late. So it counts as a duplicate only if it sends another heartbeat.
     const askedMs = runtime.monotonicMs();
     alertBrokers(channel);
     await new Promise<void>((resolve) => runtime.after(3 * HEARTBEAT_MS, resolve));

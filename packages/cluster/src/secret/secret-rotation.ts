@@ -163,8 +163,8 @@ export class SecretRotation {
   }
 
   /**
-   * Returns the next step of the rotation only once it has been the same for several rounds. A step that is chosen sooner could
-   * overlook a process that has just connected, and has not announced itself yet.
+   * Returns the next step of the password rotation, but only after the same step has been computed in several consecutive rounds.
+   * Acting sooner could overlook a process that has just connected and has not announced itself yet.
    */
   #steadyStep(step: RotationStep): RotationStep | undefined {
     const text = messageOf(step);
@@ -182,8 +182,9 @@ export class SecretRotation {
   }
 
   /**
-   * Handles another process's announcement about the rotation. A broker announces its switch to the new password shortly before
-   * the switch takes effect. So this probes the broker until it accepts that password, and then updates the route to it.
+   * Handles another process's announcement about the rotation of the cluster's password. A broker announces its switch to the new
+   * password shortly before it accepts that password. This method therefore probes the broker until it does, and then updates the
+   * NATS route to the broker.
    */
   async #hear(announcement: RotationAnnouncement, rotated: RotatedServer): Promise<void> {
     const { runtime, wanted } = this.#options;

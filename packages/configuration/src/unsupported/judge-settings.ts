@@ -1,8 +1,9 @@
 /**
- * Decides what happens with settings that do not apply, because Grevy lacks them or does not read their source.
- *
- * Invariants: a setting about security, the cluster configuration or where data is stored stops the start, unless it only
- * requests what already applies. No message repeats a value, because any value may be a secret.
+ * Decides what to do with a given setting that has no effect, because Grevy does not support it or does not read its source.
+ * Invariants:
+ * 1. Such a setting stops the start if it concerns security, the cluster configuration or where data is stored, unless the server
+ * already behaves as it requests.
+ * 2. No message quotes a setting's value, because any value may be a secret.
  */
 import { authenticationModeOf, requiresCredentials } from '../authentication-mode.js';
 import type { Configuration } from '../configuration.js';
@@ -130,8 +131,8 @@ export class SettingsJudge {
   }
 
   /**
-   * Whether the server already does what a given setting requests. For `camunda.security.*`, it is not enough that the value
-   * equals the default, because these defaults take effect only if some security setting is configured.
+   * Whether the server already does what a given setting requests. For `camunda.security.*`, comparing with the default value is
+   * not enough: those defaults apply only once some security setting is configured.
    */
   #isMet(given: GivenSetting, path: string, setting: AnySetting): boolean {
     if (!path.startsWith('camunda.security.')) return this.#holds(given, setting);

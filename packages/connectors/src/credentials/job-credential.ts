@@ -30,8 +30,8 @@ export interface JobCredential {
    */
   readonly variables: JsonObject;
   /**
-   * Puts the credential into an input. It runs after references to connector secrets have been replaced, so that a credential
-   * cannot refer to such a secret. Only the model may do that.
+   * Returns a connector input with the stored credential filled in. This runs after references to connector secrets have been
+   * resolved, so such a reference inside a credential stays plain text. Only the BPMN model may refer to secrets.
    */
   applyTo(name: string, value: JsonValue): JsonValue;
   /**

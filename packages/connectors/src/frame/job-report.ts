@@ -65,8 +65,8 @@ export class JobReporter {
 
   /**
    * Builds the report for the value that a connector has returned.
-   * @param isBuiltIn whether the connector is built in. A built-in one passes on untrusted data, whereas a custom one may name an
-   * external document itself.
+   * @param isBuiltIn whether the connector is built in. Its result then comes from an outside system, and is marked as untrusted.
+   * A custom connector's result is trusted, so it may refer to external documents.
    */
   ofSuccess(outcome: unknown, isBuiltIn: boolean): JobReport {
     const parts = outcome instanceof Completion ? outcome.parts : { response: outcome ?? null };
@@ -77,8 +77,8 @@ export class JobReporter {
       // Check that a custom connector's result is JSON. Unlike `jsonText`, this call rejects a promise or a Map.
       if (!isBuiltIn) EXACT_JSON.stringify(parts);
       response = parts.response === undefined ? undefined : this.#masked(parts.response);
-      // The result of a built-in connector is marked as untrusted, except for an agent's `Completion`. That also contains trusted
-      // documents from the BPMN model, so the agent itself marks only the language model's answers.
+      // The result of a built-in connector is marked as untrusted. An AI agent's `Completion` is exempt, because it also contains
+      // trusted documents from the BPMN model. The agent marks the language model's answers in it by itself.
       if (response !== undefined && isBuiltIn && !(outcome instanceof Completion))
         response = markUntrusted(response);
       output = response === undefined ? undefined : outputOf(this.headers, response, this.runtime);

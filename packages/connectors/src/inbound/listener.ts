@@ -45,8 +45,8 @@ export class Listener {
   /** Why the newest version is not served, while older ones are. */
   #problemOfNewest: string | undefined;
   /**
-   * The last error in handling an event. It is kept because its message may quote the event's data, and must be removed from a
-   * problem that the connector reports.
+   * The last error that occurred while an event was handled. Its message may quote the event's data. The error is remembered so
+   * that this message can be removed if the connector includes it in a problem that it reports.
    */
   #lastEventError: unknown;
   #isReportedByConnector = false;

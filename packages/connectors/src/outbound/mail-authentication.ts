@@ -29,8 +29,8 @@ export const readMailAuthentication: Input<MailAuthentication> = (value, path) =
 };
 
 /**
- * Runs `use` with a login. If it fails, a fetched token is dropped, because a revoked token would fail every retry until it
- * expires.
+ * Calls `use` with the login for a mail server. If `use` fails, the cached OAuth token is dropped. The token may have been
+ * revoked, and every retry would then fail until it expires.
  */
 export async function withMailLogin<T>(
   authentication: MailAuthentication,

@@ -9,7 +9,7 @@ import { jsonBodyOf, statusError } from './provider-response.js';
 
 const mailbox = input.object({ email: input.text, name: input.optional(input.text) });
 
-/** Returns an optional input for a context. A context whose fields are all empty counts as missing. */
+/** Makes a group of input fields optional. The group counts as missing if all its fields are null or empty strings. */
 function section<T>(read: Input<T>): Input<T | undefined> {
   return (value, path) => {
     const fields = isJsonObject(value) ? Object.values(value) : [value];

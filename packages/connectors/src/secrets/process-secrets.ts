@@ -7,7 +7,7 @@ import { extensionOf, type InputMapping, mappingsOf } from '../gateway/deployed-
 import { variableOf } from '../frame/lacking-inputs.js';
 import { inEither, inField, inItems, type Scope, type SecretPlace, secretPlacesOf } from './secret-places.js';
 
-/** Mappings that are evaluated together, and the innermost element whose local variables they see. */
+/** Input mappings that are evaluated together. `seenFrom` is the innermost BPMN element whose local variables they can read. */
 interface Definition {
   readonly mappings: readonly InputMapping[];
   readonly seenFrom: XmlElement | undefined;
@@ -76,8 +76,8 @@ function definitionsAround(element: XmlElement): readonly Definition[] {
 }
 
 /**
- * Makes a secret from a static mapping count only if the variable still equals the model's text exactly, because anybody may have
- * changed the variable since the mapping wrote it.
+ * Tightens the rule for a secret reference in a static (non-FEEL) mapping: the secret is resolved only if the whole variable
+ * still equals the text in the model. Anybody may have changed the variable since the mapping wrote it.
  */
 function exactly(place: SecretPlace): SecretPlace {
   return place.position === 'static' ? { ...place, position: 'whole' } : place;

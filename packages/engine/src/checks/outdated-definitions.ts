@@ -22,8 +22,8 @@ export interface OutdatedDefinition {
 const VERSION_TAGS = ['version tags'];
 
 /**
- * Yields the latest definitions whose features were ignored by the older release that deployed them. Each step reads at most one
- * file, so that the caller can pause in between. The state may change during a pause.
+ * Yields the latest version of each definition if an older release deployed it and ignored some of its features. Each step of the
+ * generator parses at most one file, so that the caller can pause between steps. The state may change during a pause.
  */
 export function* outdatedDefinitions(
   state: EngineState,
@@ -41,7 +41,8 @@ function latestKeys(versions: {
 
 function outdatedProcess(state: EngineState, key: Key): readonly OutdatedDefinition[] {
   const definition = state.processDefinitions.get(key)?.value;
-  // A definition with a deployment key comes from a release that ignored none of its features.
+  // Only old releases ignored some features of a model, and they stored no deployment key. A definition that has this key is
+  // therefore not outdated.
   if (definition?.deploymentKey !== NO_KEY) return [];
   const { bpmnProcessId: id, version, tenantId, resourceName, resource, semanticsLevel } = definition;
   const read = readDeployedBpmn({ name: resourceName, bytes: resource }, semanticsLevel);

@@ -38,9 +38,9 @@ export type Continuation =
   | 'wait'
   /** Complete through a follow-up command, which is processed after the commands that are already queued. */
   | 'complete'
-  /** Complete in the step of the activation. */
+  /** Complete at once, while the activation is processed, without a follow-up command. */
   | 'completeAtOnce'
-  /** Complete in the step of the activation, but take only these outgoing flows. */
+  /** Complete at once, while the activation is processed, and take only these outgoing flows. */
   | { readonly flows: readonly SequenceFlow[] };
 
 /** The step that follows ELEMENT_COMPLETED in place of taking the outgoing flows or ending the path. */

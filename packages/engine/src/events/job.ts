@@ -50,7 +50,8 @@ export const jobRemoved: Applier<'JOB'> = (state, key, value) => {
 
 export const jobTimedOut: Applier<'JOB'> = (state, key, value) => {
   const jobState = waitingStateOf(state, value);
-  // A timeout during a suspension is not counted against the job, because its worker could not report.
+  // A timeout while the process instance is suspended is not added to the job's count of timeouts, because the worker could not
+  // report a result during the suspension.
   put(
     state,
     key,

@@ -8,8 +8,8 @@ import { nextPolicyState } from './job-policy.js';
 type SuspensionApplier = Applier<'PROCESS_INSTANCE_SUSPENSION'>;
 
 /**
- * Suspends an instance, which takes its jobs and timers out of the indexes that polls and checks read. One record covers any
- * instance size.
+ * Suspends a process instance. Its jobs and timers are marked as suspended, so that workers cannot activate the jobs and the
+ * timers do not fire. This single event does that for all of them, however large the instance is.
  */
 export const instanceSuspended: SuspensionApplier = (state, key, value, suspendedMs) => {
   const { actor, includesCalledInstances } = value;
@@ -22,7 +22,8 @@ export const instanceSuspended: SuspensionApplier = (state, key, value, suspende
 };
 
 /**
- * Resumes an instance and its timers. Jobs resume one by one with JOB_RELEASED, because pushing a job to a stream needs a record.
+ * Resumes a process instance and its timers. Its jobs are resumed separately, each by a JOB_RELEASED event, because a job can
+ * only be pushed to a worker's stream together with a record of its own.
  */
 export const instanceResumed: SuspensionApplier = (state, key) => {
   state.suspensions.table.delete(key);

@@ -28,7 +28,8 @@ export function backoffOfFailure({ state, environment }: Processing, key: Key, f
     policy === undefined
       ? Math.max(initialBackoffMs, (factor * value.retryBackoff) / (1 + (JITTER - 1) * jitterShare))
       : initialBackoffMs * factor ** policyState.failures;
-  // Jitter lengthens the delay. At the maximum it shortens it instead, so that the retries stay spread.
+  // Jitter normally lengthens the delay. At the maximum backoff it shortens the delay instead, so that jobs do not all retry
+  // after the same time.
   const longestMs = Math.min(nominalMs * JITTER, maxBackoffMs);
   const shortestMs = Math.max(longestMs / JITTER, initialBackoffMs);
   return Math.round(shortestMs + (longestMs - shortestMs) * jitterShare);

@@ -22,7 +22,8 @@ export function dropIfBanned(processing: Processing, command: AnyRecord): boolea
   const processInstanceKey = bannableInstanceOf(command);
   if (processInstanceKey === undefined || !state.isBanned(processInstanceKey)) return false;
   if (!processing.hasRequest) return !passesBan(state, command);
-  // If the command's handler checks permissions, it also checks the ban, and does so after the tenant and permission checks.
+  // A handler that checks permissions also checks the ban itself, after the tenant and the permissions. The command is therefore
+  // passed on to it.
   if (handlerOf(command)?.comparesPermissions === true) return false;
   processing.rejectWith(bannedRejection(processInstanceKey));
   return true;
@@ -51,8 +52,8 @@ function passesBan(state: EngineState, { valueType, intent, value }: AnyRecord):
 }
 
 /**
- * Returns the process instance that a command belongs to, for the purpose of banning. The trigger of a start timer belongs to no
- * instance, although its record names the instance that the timer started last.
+ * Returns the process instance whose ban would apply to a command. It returns undefined for the trigger of a timer start event:
+ * that record names the instance that the timer started last, but does not belong to that instance.
  */
 export function bannableInstanceOf(command: AnyRecord): Key | undefined {
   const isOfStartTimer = command.valueType === 'TIMER' && command.value.elementInstanceKey === NO_KEY;

@@ -289,7 +289,7 @@ export class EngineState {
 
   // Element instances
 
-  /** An element instance that must exist. */
+  /** Returns the element instance with this key, and throws an `InvariantError` if there is none. */
   instanceOf(key: Key): ElementInstance {
     const instance = this.elementInstances.get(key);
     if (instance === undefined) throw new InvariantError(`Expected element instance ${key} to exist`);

@@ -1,6 +1,6 @@
 /**
- * The latest deletions of history. A read model that has missed records of the log gets them from here, so that it does
- * not keep what was deleted meanwhile (ADR 125).
+ * Keeps the latest history deletions in the engine's state. A read model that has missed records of the log repeats these
+ * deletions, so that it does not keep data that was deleted meanwhile (ADR 125).
  */
 import { makeKey, VALUE_TYPES, type HistoryDeletionValue } from '@grevy/protocol';
 import { object, type Infer } from '@grevy/protocol/schema';
@@ -15,7 +15,7 @@ const deletionCount = object((field) => ({ count: field.long() }));
 const ONLY_ROW = 'partition';
 
 export class HistoryDeletions {
-  /** The deletions are stored in a ring buffer, in which the newest replaces the oldest. */
+  /** The most recent deletions. The table is a ring buffer: once it is full, each new deletion replaces the oldest. */
   readonly #deletions: Table<HistoryDeletionValue>;
   readonly #count: StringTable<Infer<typeof deletionCount>>;
 

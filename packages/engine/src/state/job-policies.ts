@@ -32,7 +32,7 @@ export const jobQueue = object((field) => ({
    * polls have emptied it.
    */
   isRestricted: field.boolean(true),
-  /** The cursor for filling the queue, copied from the last JOB_QUEUE FILLED event. */
+  /** The position up to which the existing jobs have been added to the queue, as the last JOB_QUEUE FILLED event gave it. */
   lastDeadline: field.long(-1),
   lastJobKey: field.key(NO_KEY),
   isFilled: field.boolean(false),
@@ -40,7 +40,10 @@ export const jobQueue = object((field) => ({
 export type JobQueue = Infer<typeof jobQueue>;
 
 const permitAccount = object((field) => ({
-  /** This partition's permit balance. Its `activeJobs` and `demand` are the values of the last report. */
+  /**
+   * This partition's share of the permits that a job policy's limit allows. The fields `activeJobs` and `demand` hold the values
+   * that the partition last reported to the coordinating partition.
+   */
   balance: field.object(permitBalance),
   owesReport: field.boolean(),
 }));

@@ -7,7 +7,10 @@ import { MAX_PASSED_PLACES } from '../limits.js';
 import type { BufferedMessage } from './buffered-message.js';
 import { GroupHeadsIndex, type GroupPlace } from './table/group-heads-index.js';
 
-/** Records that all messages of a subgroup below `beforeKey` had expired at `now`, so later searches can skip them. */
+/**
+ * A cache entry that lets searches skip expired messages: in one subgroup of the index, all messages with a key below `beforeKey`
+ * had expired at the time `now`.
+ */
 interface Passed {
   readonly beforeKey: number;
   readonly now: number;
@@ -67,7 +70,10 @@ export class MessagesByAddress extends GroupHeadsIndex<BufferedMessage> {
     return aliveKey;
   }
 
-  /** Returns the keys of the messages that have the same address as `message`, and have been received by the same processes. */
+  /**
+   * Returns the keys of the messages in the same group of the index as `message` (for example, with the same name and correlation
+   * key) that have been received by the same processes.
+   */
   keysBeside(message: BufferedMessage): readonly number[] {
     const place = placeOf(this.#groupOf, message, 0);
     return place === undefined ? [] : [...this.keysOf(place.group, place.subgroup, 0)];

@@ -1,8 +1,8 @@
 /**
- * Numbers the records of each value type without gaps, because readers rely on that (spec 04 §B3, §D1).
- * Invariant: a record that is exported again gets the same number, because the counters are stored with the position. If the log
- * has skipped lost records (ADR 76), numbering continues from the log position, which is higher than any number that those
- * records can have had.
+ * Numbers the exported records of each value type without gaps, because readers of the index rely on that (spec 04 §B3, §D1).
+ * Invariant: a record that is exported again gets the same number, because the counters are stored with the export position.
+ * If records of the log were lost (ADR 76), their numbers may be in use already. Numbering then continues from the log position,
+ * which is higher than all of those numbers.
  */
 import { makeKey, MIN_SKIPPED_POSITIONS, type Key, type ValueType } from '@grevy/protocol';
 

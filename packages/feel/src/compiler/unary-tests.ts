@@ -55,9 +55,10 @@ function compileAnyOf(tests: readonly Node[], compile: Compile): Evaluator {
 }
 
 /**
- * Compiles an expression that is used as a unary test. If it reads `?`, its boolean value is the result (null for other values).
- * Otherwise its value is compared with the input for equality, with two exceptions: a computed `true` always matches, and a list
- * also matches if it contains the input. For a list or a computed `false`, incomparable values give false instead of null.
+ * Compiles an expression that is used as a unary test.
+ * - If it reads `?`, its value is the result, or null if that is not a boolean.
+ * - If it computes a boolean (not a literal), `true` matches any input, and `false` matches only the input `false`.
+ * - If it is a list, it matches an input that it contains or equals. Any other value is compared with the input by `=`.
  */
 export function compileTest(node: TestNode, compile: Compile): Evaluator {
   const expression = compile(node.expression);

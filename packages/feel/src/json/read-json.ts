@@ -253,7 +253,7 @@ export class JsonContext extends FeelContext {
     return [...this.#entryOffsets.keys()];
   }
 
-  /** Drops the parsed entries, so that the next evaluation parses them again and is charged for them. */
+  /** Drops the cached entries, so that the next evaluation parses them again and pays for that from its own budget. */
   reset(): void {
     this.#offsets = undefined;
     this.#values = undefined;

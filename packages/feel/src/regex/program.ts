@@ -46,8 +46,8 @@ export type Instruction =
   /** Discards choices like `cut`, and then fails. */
   | { readonly op: 'cut and fail'; readonly register: number }
   /**
-   * Starts a lookbehind. It tries each start position from `min` to `max` code units before the position that `mark` has saved,
-   * the nearest first.
+   * Starts a lookbehind. The matcher moves back by `min` to `max` code units from the text position that the `mark` instruction
+   * has saved. It tries the shortest distance first.
    */
   | { readonly op: 'step back'; readonly register: number; readonly min: number; readonly max: number }
   /** Fails unless the matcher is at the text position that `mark` has saved. */

@@ -109,7 +109,7 @@ export class BasicAuthentication implements PasswordSignIn {
 
   #conclude(isRight: boolean, user: User | undefined, { address }: Peer): User {
     if (isRight && user !== undefined) return user;
-    // People type passwords into the field for the name, so an unknown name stays out of the log.
+    // The username is logged only if such a user exists, because people sometimes type their password into the name field.
     this.#log.refused({ username: user?.username, peer: address });
     throw credentialsInvalid();
   }

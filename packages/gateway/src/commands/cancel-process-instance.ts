@@ -17,7 +17,8 @@ export const cancelProcessInstance: UnaryCommand<CancelProcessInstance> = {
         intent: 'CANCEL',
         keyOfRecord: 'entity',
         operationReference,
-        // The value omits the instance's key, so that the engine also responds for a banned instance (spec 10 §1.5.4).
+        // The command's value omits `processInstanceKey`. The engine's ban check reads that field, so omitting it lets a banned
+        // instance be canceled too (spec 10 §1.5.4).
         valueFor: () => VALUE_TYPES.PROCESS_INSTANCE.value.create({ skipsListeners: skipListeners }),
         unknownKey: (key) =>
           `Expected to cancel a process instance with key '${key}', but no such process was found`,

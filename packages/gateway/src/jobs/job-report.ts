@@ -11,8 +11,8 @@ export interface JobReport extends Leased {
 export type LeaseFields = Pick<InputOf<'JOB'>, 'leaseToken' | 'ignoresLease'>;
 
 /**
- * Sends a report with its lease fields. During a rolling upgrade it retries without `ignoresLease`, which is safe because no job
- * is leased yet.
+ * Sends a worker's report on a job, with its lease fields. If a rolling upgrade does not allow `ignoresLease` yet, the report is
+ * sent again without it. That has the same effect, because no job can have a lease before the upgrade is finished.
  */
 export function sendReport<Result>(
   { leaseToken = '', ignoresLease = false }: JobReport,

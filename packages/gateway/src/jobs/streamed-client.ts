@@ -25,7 +25,11 @@ export class StreamedClient {
   readonly #sent = new Set<{ readonly atMs: number }>();
   readonly #pace = new ReadingPace();
 
-  /** @param unreported tracks the jobs that the worker has not reported on; only given for a client behind a proxy */
+  /**
+   * Wraps the client of a job stream.
+   * @param unreported tracks the sent jobs for which the worker has reported no result yet; only given for a client behind a
+   * proxy
+   */
   constructor(
     readonly client: JobStreamClient,
     private readonly runtime: Runtime,

@@ -42,7 +42,8 @@ export function readModels(files: readonly LocalFile[], runtime: FeelRuntime): r
     const { resource, rejection } = results[index] ?? results.at(-1) ?? {};
     if (resource !== undefined) return { ...file, resource, problems: [], isOverBudget: false };
     const isOverBudget = rejection instanceof ResourceOverBudget;
-    // The file is read again on its own. That succeeds if it was rejected only because another file has the same ID.
+    // The rejected file is parsed again without the other files, so that its model can still be checked. That succeeds if its
+    // only problem was that another file has the same ID.
     const alone = isOverBudget ? undefined : read([file])[0]?.resource;
     return { ...file, resource: alone, problems: rejection?.problems ?? [], isOverBudget };
   });

@@ -148,7 +148,8 @@ function fromCancellation(cancellation: Cancellation): Pick<RestartPlan, 'start'
     }),
   ]);
   if (findings.refusals.length === 0) {
-    // The engine treats a command without elements as a restart from the beginning, which would repeat every step.
+    // These checks guard against a faulty plan. For example, the engine would treat a plan without elements as a restart from the
+    // beginning, and repeat every step.
     invariant(elements[0]?.elementId === process.id, 'Expected a restart to restore its process first');
     invariant(
       elements.length === source.elements.length,

@@ -148,7 +148,10 @@ export class RecordSurvey {
   }
 }
 
-/** The value types that have a record at the same time as this event. */
+/**
+ * Returns the value types of the other records that the engine writes together with this event. If the source has none of such a
+ * type, records are missing.
+ */
 function writtenWith(event: AnyRecord): readonly ValueType[] {
   switch (event.valueType) {
     case 'DEPLOYMENT':

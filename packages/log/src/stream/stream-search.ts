@@ -79,7 +79,8 @@ async function firstBatch(access: StreamAccess): Promise<PlacedBatch | undefined
 
 /**
  * Searches for the last stream entry whose batch begins at or below `position`. The stream may contain late writes of deposed
- * leaders, whose positions are too high for their place. They can make the search return an earlier entry, but never a later one.
+ * leaders, whose log positions are higher than those of the entries after them. Such a write can make the search stop too early,
+ * but never too late.
  */
 async function lastBeginningAtOrBelow(
   access: StreamAccess,

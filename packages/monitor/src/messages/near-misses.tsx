@@ -9,7 +9,10 @@ import { useMessages } from './use-messages.js';
 
 interface NearMissesProps {
   readonly misses: readonly NearMiss[];
-  /** Whether each near miss links to its message or to its subscription. The surrounding entry already shows the other one. */
+  /**
+   * A near miss is a message and a subscription that almost match. This says which of the two gets a link, since the surrounding
+   * entry already shows the other.
+   */
   readonly linkTo: 'message' | 'subscription';
 }
 
@@ -56,7 +59,7 @@ interface MissedMessagesProps {
   readonly messageName: string;
 }
 
-/** Shows the near misses of an element that waits for a message, in the status panel of its instance. */
+/** Shows the messages that almost matched the subscription of a waiting element, in the status panel of its process instance. */
 export function MissedMessages({ processInstanceKey, elementInstanceKey, messageName }: MissedMessagesProps) {
   const subscription = useMessages({ processInstanceKey }).value?.subscriptions.find(
     (each) => each.elementInstanceKey === elementInstanceKey && each.messageName === messageName,

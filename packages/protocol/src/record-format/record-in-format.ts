@@ -32,9 +32,9 @@ export function isIntentShownIn(format: RecordFormat, valueType: ValueType, inte
 }
 
 /**
- * Whether `recordInFormat` has to inspect the value to decide which records or parts to omit. If not, the JSON can be produced
+ * Whether converting a record to the format may omit it or parts of it, depending on its value. If not, the JSON can be produced
  * from the stored bytes without decoding them.
- * @param hasNewerFields whether a field that 8.3 lacks may differ from its default
+ * @param hasNewerFields whether the record may set a field that format 8.3 lacks
  */
 export function dependsOnValue(format: RecordFormat, valueType: ValueType, hasNewerFields: boolean): boolean {
   if (valueType === 'COMMAND_DISTRIBUTION') return true;

@@ -35,6 +35,6 @@ export const historyDeletionIntents = {
   /** Every partition gets this command, because every read model has the definition (ADR 125). */
   DELETE_DEFINITION: command(2, STORED_ONLY_SINCE_HARDENING),
   DEFINITION_DELETED: event(3, STORED_ONLY_SINCE_HARDENING),
-  /** An erasure has deleted a message that was one of its items. */
+  /** A message has been deleted as part of the erasure of a case. */
   MESSAGE_DELETED: event(4, STORED_ONLY_SINCE_1_1),
 } as const;

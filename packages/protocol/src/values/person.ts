@@ -55,7 +55,7 @@ export const peopleQuery = object((field) => ({
    * replaces the gateway's whole copy.
    */
   generation: field.string(''),
-  /** The key of the newest change that the gateway's copy of the data contains. */
+  /** The key of the newest change that the gateway already has in its cached list of people. */
   lastKey: field.key(NO_KEY),
   entries: field.listOf(person),
   hasMore: field.boolean(false),

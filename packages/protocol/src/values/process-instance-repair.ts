@@ -25,8 +25,8 @@ export const processInstanceRepair = object((field) => ({
   migratedPath: field.keys(),
   migratedVariables: field.int(0),
   /**
-   * The scopes that later parts of a modification must keep even if they look empty, because an earlier part activated an element
-   * in them that does not count as a token, such as an event sub-process.
+   * A large modification is applied in several parts. These are the scopes that later parts must not terminate although they have
+   * no tokens. An earlier part activated an element in them that is not counted as a token, such as an event sub-process.
    */
   keptScopeKeys: field.keys(),
   /** Whether a part has failed. The migration then waits for a client to send it again. */

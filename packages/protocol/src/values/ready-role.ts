@@ -1,4 +1,7 @@
-/** READY_ROLE (ADR 205): gives a ready role to an owner, or takes it away. Only partition 1 has these records. */
+/**
+ * READY_ROLE (ADR 205): grants a ready role (a predefined set of permissions) to an owner such as a user or group, or revokes it.
+ * Only partition 1 has these records.
+ */
 import type { Infer } from '../schema/description.js';
 import { command, event } from '../schema/intents.js';
 import { object } from '../schema/object.js';

@@ -65,8 +65,8 @@ export async function maskedFilter(
         kind: 'variables',
         filter: condition('name', { operator: '$eq', value: name }),
       } as const;
-      // Only the conditions on the entity's own fields are used. A condition on related rows cannot be used alone, because its
-      // meaning depends on the other conditions.
+      // The check for masked matches is narrowed by the search's conditions on the entity's own fields. Conditions on related
+      // rows are left out, because their meaning depends on the other conditions of the search.
       const filters = required.filter(
         (each) => each.kind === 'field' && ENTITIES[kind].related?.[each.field] === undefined,
       );
@@ -127,8 +127,9 @@ async function withoutHiddenMatches(
 }
 
 /**
- * Whether a condition is checked for matches in hidden text. Exact searches by a variable's value or by a task's assignee or
- * candidates are not checked, because they are frequent and can only confirm a guess.
+ * Whether the results of a search condition must be checked for matches in masked text. Exact searches by a variable's value, or
+ * by a task's assignee or candidates, are exempt: they are frequent, and reveal a value only to someone who has already guessed
+ * it.
  */
 function isChecked(kind: EntityKind, field: string, { operator }: Comparison): boolean {
   if (field === 'value') return operator === '$like';
@@ -154,9 +155,9 @@ export function checkQuery(kind: EntityKind, { filter, sort }: Query, masked: Ma
 }
 
 /**
- * Returns the keys of the rows that match a condition only in masked text. Only one page of matches is checked, because a pattern
- * that matches more rows is too vague to reveal anything. An exact text that many rows have, such as a message name, is not
- * checked at all.
+ * Returns the keys of the rows that match a search condition only in their masked text, so that finding them would reveal that
+ * text. Only the first page of matches is checked, because a pattern with more matches is too vague to reveal anything. An exact
+ * search is not checked at all if many rows match it, as they do for a message name.
  */
 async function keysMatchedByHiddenText(
   kind: EntityKind,
@@ -183,8 +184,8 @@ async function keysMatchedByHiddenText(
     comparison.operator === '$like' && typeof text === 'string'
       ? searchableText(text, comparison.value)
       : text;
-  // A truncated value is checked even if masking has not changed it, because the match may be in the cut-off part, which may
-  // contain a masked value.
+  // A row counts as a visible match if masking has left its text unchanged, or if the masked text still matches. A truncated text
+  // must always match again, because the original match may lie in the cut-off part, which may contain a masked value.
   const stillMatches = (row: Row, index: number): boolean =>
     (items[index]?.isTruncated !== true && String(textsOf(row)) === String(textsOf(items[index]))) ||
     textsOf(row).some((text) => matches({ text: searched(text) }));

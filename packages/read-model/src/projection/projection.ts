@@ -24,7 +24,7 @@ import { Projectors } from './projectors.js';
 import { latestPurgeId, removePurgedRows } from './purge.js';
 import { Tables } from './tables.js';
 
-/** Everything that keeps rows in memory. A purge replaces all of it. */
+/** The objects that hold the read model's rows in memory. They are replaced by new ones when the database is purged. */
 interface Writers {
   readonly tables: Tables;
   readonly projectors: Projectors;
@@ -126,8 +126,8 @@ export class Projection {
   /** Applies the next record. A record that was applied before is ignored. */
   apply(record: AnyRecord): void {
     if (record.position <= this.#position) return;
-    // Store a new partition's row before it looks up any id, because a sweep of unused ids waits only for partitions that have a
-    // row.
+    // A new partition stores its progress row before it looks up any id. The cleanup of unused ids waits only for partitions that
+    // have such a row, so it could otherwise remove an id that this partition is about to use.
     if (this.#position === 0) this.#storeProgress(this.#purgeId, 0);
     if (record.valueType === 'PURGE' && record.intent === 'PURGED') {
       this.purge({ changeId: record.value.changeId, key: record.key });
@@ -183,8 +183,8 @@ export class Projection {
     if (record.valueType === 'IMPORT' && record.intent === 'ABORTED') this.#removeImport();
     if (record.valueType === 'LOWEST_KEY' && record.intent === 'SKIPPED')
       this.#feed.noteSkip(this.tables, record);
-    // Pending rows are written before an import record is projected, because the projection queries the file to see whether the
-    // instance's flows are already imported.
+    // Projecting imported history queries the database to see whether the instance's sequence flows are already imported. The
+    // rows that are still in memory are therefore written first.
     const isHistory = record.valueType === 'HISTORY' && record.recordType === 'EVENT';
     if (isHistory || completesStoredParts(record)) this.#store(MAX_CACHED_ROWS);
     const isDeletion = record.valueType === 'HISTORY_DELETION';

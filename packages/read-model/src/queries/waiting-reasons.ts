@@ -284,8 +284,8 @@ const CONDITION = finder<
 });
 
 /**
- * Finds the call activities that wait for their called instance. An ended instance is excluded, because the call activity stays
- * active while its end listeners run.
+ * Finds the call activities that wait for their called instance. A call activity whose called instance has ended is left out: it
+ * can still be active, but then it waits for its end listeners.
  */
 const CALLED_PROCESS = finder<{ called: number; incidents: number }>({
   query: `

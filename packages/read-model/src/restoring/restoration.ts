@@ -1,8 +1,7 @@
 /**
- * Helps the entities to make their rows agree with the engine's state when records are missing. Every running entity gets its
- * rows, and every entity that has ended in the gap is ended at the current time.
- *
- * Invariant: restoring may be interrupted and started again, because it sets values and never adds to them.
+ * Helpers that rebuild the read model's rows from the engine's state after a gap in the log. Every entity that is still running
+ * gets its rows. An entity that ended during the gap is marked as ended at the current time.
+ * Invariant: restoring may be interrupted and started again, because it only sets values and never increments them.
  */
 import { type IntentOf, makeKey, MAX_KEY_COUNTER, type ValueType } from '@grevy/protocol';
 import { estimatedBytes } from '@grevy/runtime/memory';
@@ -51,7 +50,9 @@ export class Restoration {
     }
   }
 
-  /** Yields the keys of the partition's rows that are still open, although the engine no longer has their entities. */
+  /**
+   * Yields the keys of the partition's rows that still show an entity as running, although the engine no longer has that entity.
+   */
   async *endedUnseen(
     table: string,
     isOpen: string,

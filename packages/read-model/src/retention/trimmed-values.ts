@@ -1,7 +1,7 @@
 /**
- * Preserves the values that masking needs when old variable values of a running instance are removed (ADR 149). Masking finds
- * copies of a masked value by comparing them with the original. So a string or number is kept if the remaining history still
- * contains it. This is done for all variables, because the masks can change later.
+ * Saves the values that masking still needs when retention removes old variable values of a running instance (ADR 149). Masking
+ * hides repetitions of a masked value by comparing with that value. So a removed string or number is saved if it still occurs in
+ * the remaining history. This is done for all variables, because any of them may be masked later.
  */
 import { TABLE_RULES } from '../entities/table-rules.js';
 import { CALLED_INSTANCES } from '../entities/variables/removed-callers.js';
@@ -36,8 +36,9 @@ const REMAINING_ROWS = [
 ];
 
 /**
- * Returns the variable values that a trim removes, but of which the remaining history still contains copies. Masking needs them
- * to recognize those copies. The result is a JSON list of `WrittenValue`.
+ * Returns the old variable values that retention is about to remove, but that are repeated elsewhere in the instance's remaining
+ * history. They must be saved, because masking finds repetitions by comparing with the original value. The result is a JSON list
+ * of `WrittenValue`.
  */
 export function repeatedTrimmedValues(tables: Tables, instance: number, beforeMs: number): string {
   const kept = new Map<string, string>();
@@ -65,8 +66,9 @@ export function repeatedTrimmedValues(tables: Tables, instance: number, beforeMs
 }
 
 /**
- * Yields, in pages, the old variable values that this trim removes from the history. It also yields the values that earlier trims
- * kept for masking, so that they are dropped once the history has no copy of them any more.
+ * Yields, in pages, the old variable values that retention is about to remove from an instance's history. It also yields the
+ * values that were removed earlier but saved so that their copies can still be masked. The caller can then drop a saved value
+ * that has no copy left.
  */
 function* trimmedValues(
   { statements }: Tables,

@@ -105,7 +105,7 @@ interface InstanceList {
   readonly isDescending: boolean;
 }
 
-/** Lowest and highest key. */
+/** A range of process instance keys, given by its lowest and its highest key. */
 type KeyRange = readonly [number, number];
 
 interface Instance {
@@ -119,7 +119,10 @@ interface Part {
   readonly isWhole: boolean;
 }
 
-/** Reads `count` variables of the instances in a range of keys, starting at the end of the range where the list begins. */
+/**
+ * Finds up to `count` matching variables in a range of instance keys, and returns their instances if those match the rest of the
+ * filter. It starts at the highest key for a descending list, and at the lowest otherwise.
+ */
 function read(list: InstanceList, range: KeyRange, count: number): Part {
   const { database, matching, isDescending } = list;
   const direction = isDescending ? 'DESC' : 'ASC';
@@ -142,13 +145,13 @@ function ownersWithin(list: InstanceList, range: KeyRange, count: number): Condi
   const { database, variable, isDescending } = list;
   const sql = `SELECT instance FROM variables INDEXED BY variablesByValue
     WHERE ${IS_PASSED} AND ${variable.sql} AND instance BETWEEN ? AND ?`;
-  // The index entries of one exact value are ordered by instance, so SQLite can stop after the first few.
+  // No narrower range is needed for an exact value: its index entries are already ordered by instance, so SQLite stops early.
   if (variable.isWholeValue === true) return { sql, parameters: [...variable.parameters, ...range] };
   const bound = boundOf(list, range, count);
   const narrowed = bound === undefined ? range : isDescending ? [bound, range[1]] : [range[0], bound];
-  // With a key bound, few entries need sorting, so the index is read forwards, which is faster on disk. Without a bound, it is
-  // read in the direction of the requested order. If values grow with time, the wanted instances then come first, and the sort
-  // can discard the others at once.
+  // Chooses the direction in which the index is read. If the key range was narrowed, few entries remain, and reading forwards is
+  // faster on disk. Otherwise the requested order is used: for values that grow with time, the wanted instances then come first,
+  // and the sort can discard all later entries at once.
   const way = bound === undefined && isDescending ? 'DESC' : 'ASC';
   return {
     sql: `${sql} ORDER BY ${indexOrder(database, way)} LIMIT -1`,
@@ -161,8 +164,8 @@ function indexOrder(database: Database, direction: 'ASC' | 'DESC'): string {
 }
 
 /**
- * Returns a bound for the keys of the first `count` instances, from a sample of the first index entries. The bound is tight for
- * values that grow with time, such as order numbers.
+ * Estimates how far into the key range the first `count` matching instances reach, from a sample of index entries. Returns the
+ * key at which the search can stop. The estimate is close for values that grow with time, such as order numbers.
  */
 function boundOf(
   { database, variable, isDescending }: InstanceList,
@@ -215,7 +218,8 @@ function newest(
     .all()
     .map(({ id, startsBackMs: backMs }) => {
       const range = [makeKey(id, 0), makeKey(id, MAX_KEY_COUNTER)] as [number, number];
-      // Skip the range of high keys in which every instance started later than the last instance of the previous page.
+      // The list is sorted newest first. For a later page, skip the high keys whose instances all started after the last instance
+      // of the previous page.
       if (startMs !== undefined) {
         const end = later.get(Number(startMs) + backMs, ...range)?.key;
         if (end !== undefined) range[1] = end;

@@ -14,8 +14,9 @@ import { ALWAYS, join } from './sql-conditions.js';
 const BOUNDS: readonly string[] = ['$gt', '$gte', '$lt', '$lte'];
 
 /**
- * Repeats the bounds of a period with a hint for the query planner. Returns `ALWAYS` if the filters have no period with few rows.
- * @param all the condition of these filters
+ * Returns an SQL condition that repeats the filters' time range with a hint that makes SQLite's planner start from that range.
+ * Returns `ALWAYS` if the filters have no time range, or if it contains too many rows.
+ * @param all the SQL condition for all of `filters`
  */
 export function periodHint(
   database: Database,

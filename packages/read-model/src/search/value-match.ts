@@ -9,7 +9,7 @@ import { interruptibleLike } from './pattern.js';
 import { exactNumber, NUMBER } from './value-spellings.js';
 
 export interface ValueMatch {
-  /** The fields that lead to the value, through any item of a list; null for a value at any depth. */
+  /** The path of field names to the value. If the path crosses a list, any item may match. Null searches at any depth. */
   readonly fields: readonly string[] | null;
   readonly comparison: ValueFilter['comparison'];
   /**
@@ -145,8 +145,8 @@ function orderOf(bound: string, timeZone: string | undefined): (text: string) =>
   return (text) => {
     const time = writtenTimeOf(text);
     if (time !== undefined) return position(time);
-    // A text that is not a date but begins like one, such as the ID `2026-12-24-001`, is compared with the date operand
-    // alphabetically. For such texts, that is also the chronological order.
+    // The text is not a date, but it may begin like one, as the ID `2026-12-24-001` does. Such a text is compared with the
+    // filter's date alphabetically, which gives the chronological order because the year comes first.
     const isAlike = /^\d{4}\D\d\d/.test(text) && text[4] === bound[4] && !NUMBER.test(text);
     return isAlike ? signOf(text.slice(0, bound.length), bound) : NaN;
   };

@@ -82,8 +82,8 @@ export class FileErasure {
     try {
       return this.#remainsIn(first, last).length > 0;
     } catch {
-      // Without the lock, a concurrent write can cause an error. Real damage will show again when the pages are read under the
-      // lock.
+      // The pages were read without the database's write lock, so a concurrent write may have caused the error. They are
+      // therefore treated as needing erasure. If they are really damaged, reading them again under the lock will show it.
       return true;
     }
   }

@@ -27,8 +27,8 @@ export class Insertion<Row> {
   readonly #plans = new Map<number, Plan<Row>>();
   #differences: ((one: Row, other: Row) => ColumnMask) | undefined;
   /**
-   * The columns whose values have differed between rows so far. The statements are prepared again whenever this set grows. It
-   * never shrinks, so that happens at most once per column.
+   * The columns in which rows have had different values so far. The other columns are bound only once per statement. The
+   * statements are prepared again whenever this set grows, which happens at most once per column.
    */
   #varying: ColumnMask = 1;
 

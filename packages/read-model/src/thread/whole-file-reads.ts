@@ -16,7 +16,10 @@ import { QueryThread } from './query-thread.js';
 export interface ScrubProgress {
   /** The position at which to continue, or undefined at the beginning of a pass. */
   readonly position: string | undefined;
-  /** A scrub calls this after each step that has found no damage. The position is requested only when it is to be stored. */
+  /**
+   * Saves the progress of a scrub (a background check of the file for damage) after a step that has found none. The callback
+   * `position` is called only when the progress is actually stored.
+   */
   advance(position: () => string | Promise<string>): Promise<void>;
 }
 

@@ -6,8 +6,8 @@ import { JsonTree } from '@grevy/protocol/json-tree';
 import type { SentValues, ShownVariable } from './shown-variables.js';
 
 /**
- * Returns the names of the variables for which the request supplies a value in place of a masked one. An item is undefined if its
- * variable is too large for the report, or if the caller may not read it.
+ * Returns the names of the variables in which the request overwrites a masked value, which could be an attempt to guess it. The
+ * list has undefined in place of a name if the variable is too large for the report, or if the caller may not read it.
  */
 export function guessedVariables(
   { edits }: CorrectionReport,

@@ -14,11 +14,16 @@ export interface LinkMaker {
   readonly sender: Pick<Sender, 'kind' | 'name'>;
   /** Distinguishes a stored user from a later user of the same name. It is undefined if the creator used a token. */
   readonly creationKey?: Key;
-  /** For a creator with a token, the claims that mapping rules have matched and the groups that have granted rights. */
+  /**
+   * For a creator who signed in with a token: `claims` are the token's claims that matched a mapping rule, and `groupIds` are the
+   * groups through which the creator had rights.
+   */
   readonly claims?: object;
   readonly groupIds?: readonly string[] | undefined;
   readonly permissions: readonly Permission[];
-  /** The creator's tenants. A document has no tenant, so it may have come from any of them. */
+  /**
+   * The creator's tenants. The link depends on all of them, because a document has no tenant, and so may belong to any of them.
+   */
   readonly tenantIds: readonly string[];
 }
 

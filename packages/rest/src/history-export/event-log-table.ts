@@ -90,7 +90,10 @@ export const EVENT_LOG_TABLE: Table = {
   },
 };
 
-/** The assignee and the completer of each user task, and the worker of any other element. The newest task or job counts. */
+/**
+ * Looks up who worked on each element instance: the assignee and the completing user of a user task, or the job worker of any
+ * other element. If an element has several tasks or jobs, the newest one is used.
+ */
 async function resourcesOf(
   elements: readonly ElementInstance[],
   reader: HistoryReader,

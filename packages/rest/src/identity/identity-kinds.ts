@@ -60,7 +60,10 @@ export function readableRows(
   return IDENTITY_KINDS[type].rowsOf(data).filter(({ id }) => mayReadIdentity(type, id, access));
 }
 
-/** Returns whether the caller's tenants allow it to know that the entity exists. */
+/**
+ * Returns whether the caller may know that an identity entity exists. A caller that is confined to its own tenants sees only
+ * those tenants, and no other entities.
+ */
 export function isVisible(type: IdentityValueType, id: string, access: Access): boolean {
   return !isConfinedToOwnTenants(access) || (type === 'TENANT' && hasAccessToTenant(access, id));
 }

@@ -62,7 +62,8 @@ export class Coordinator {
   async change(request: ChangeRequest, isDryRun: boolean): Promise<ChangeResponse | Refusal> {
     const { store, logger } = this.options;
     if (!this.options.isLeader()) {
-      // Planning may reveal a more specific reason for the missing leader, such as a lost majority.
+      // This broker is not the coordinator, so the request is rejected. It is still planned, because that may give a more
+      // specific reason, such as a lost majority.
       const plan = this.#plan(store.current, request);
       return isRefusal(plan) ? plan : NO_COORDINATOR;
     }

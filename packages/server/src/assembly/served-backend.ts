@@ -1,5 +1,6 @@
 /**
- * The interface that a frontend with ports needs of its backend, which adds the management endpoints and the REST API to the bus.
+ * The interface of a backend for a frontend that listens on ports. In addition to the command bus, such a backend provides what
+ * the management endpoints and the REST API need.
  */
 import type { managementEndpoints } from '@grevy/management';
 import type { Registry } from 'prom-client';

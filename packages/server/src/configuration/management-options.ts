@@ -31,8 +31,8 @@ export function isEndpointEnabled(configuration: Configuration): (id: string) =>
   const names = (ids: readonly string[], id: string): boolean =>
     ids.includes('*') || ids.includes(relaxed(id));
   return (asked) => {
-    // The operations that change the cluster are enabled by the settings of the endpoint `cluster`. They have their own IDs only
-    // because their defaults differ.
+    // The operations that change the cluster have no settings of their own: the settings of the endpoint `cluster` apply to them.
+    // They have separate endpoint IDs only because they are not enabled by default as `cluster` is.
     const id = Object.values<string>(CLUSTER_CHANGES_IDS).includes(asked) ? 'cluster' : asked;
     const isExposed = (included.length === 0 || names(included, id)) && !names(excluded, id);
     // `health` is always exposed, because probes need it and it reveals nothing about processes.

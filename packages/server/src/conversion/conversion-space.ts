@@ -7,7 +7,7 @@ import { documentsDirectory } from '../documents/file-storage.js';
 import { readModelDirectory } from '../read-model/start-read-model.js';
 import type { ConversionOptions } from './conversion-options.js';
 
-/** The temporary copies of an interrupted attempt, which the next attempt replaces. */
+/** Matches the names of the temporary copies that an interrupted conversion leaves behind. The next attempt replaces them. */
 const TEMPORARY = /^(state\.)?leaving$/;
 
 /**

@@ -10,8 +10,8 @@ import { MAX_MEASURED_JOB_TYPES } from '../limits.js';
 import { registerScrapedMetrics, resultInTime, type Sample, type ScrapedMetric } from './scraped-metrics.js';
 
 /**
- * The label under which the job types without their own series are summed. Its series always exist, so that a query can
- * distinguish a type without jobs from a failed scrape.
+ * The label value under which all job types that have no series of their own are summed. This series is always reported, even if
+ * it is 0. If it is present, a missing series for a job type means that there are no jobs, and not that the scrape failed.
  */
 const OTHER_TYPES = '(other)';
 

@@ -4,7 +4,7 @@ import type { Step } from '../scenario/step.js';
 export type FindingKind =
   /** The files cannot be deployed. */
   | 'refused'
-  /** Tokens wait for each other for ever. */
+  /** The instance is deadlocked: its tokens wait for each other for ever. */
   | 'stuck'
   /** A message arrived before the instance was waiting for it, and the instance waits for it afterwards. */
   | 'message-too-early'

@@ -52,7 +52,7 @@ export function simulate(
 class Simulation {
   readonly #findings = new Map<string, Finding>();
   readonly #passed = new Set<string>();
-  /** The elements that have a finding, which explains why no path continues from them. */
+  /** The elements at which a problem was found. The problem explains why the simulation did not reach the elements after them. */
   readonly #found = new Set<string>();
 
   constructor(

@@ -1,4 +1,4 @@
-/** Finds the places at which a process may have variables that no model names. */
+/** Finds the parts of a process that may see variables whose names the model does not reveal, such as the results of a job. */
 import type { FlowNode, ProcessElement } from '../../model/elements.js';
 import type { PlacedRead } from '../data-flow.js';
 import { writesUnknownVariables, type ElementData } from '../element-data.js';
@@ -18,8 +18,8 @@ export function behindUnknownWriters(elements: readonly ElementData[]): Readonly
 }
 
 /**
- * Whether a variable is read by an expression that runs after its element has written unknown variables, as a job's output
- * mapping does. The name may then refer to the worker's result, and not to an outer variable of the same name.
+ * Whether an expression reads a variable after its own element has written variables that the model does not name. An example is
+ * the output mapping of a service task: a name in it may refer to the worker's result, and not to an outer variable.
  */
 export function isMappingOfUnknownResult({ by, text }: Pick<PlacedRead, 'by' | 'text'>): boolean {
   const isAfterwards =

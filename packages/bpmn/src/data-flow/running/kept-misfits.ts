@@ -18,7 +18,7 @@ import type { RunningFlow } from './running-flow.js';
 export interface KeptMisfit {
   /** The user task or call activity that keeps the old form or called instance. */
   readonly by: ElementData;
-  /** A sentence that describes the misfit. It begins with "It", which means the kept form or called instance. */
+  /** A sentence that describes the mismatch. It begins with the word "It", which stands for the old form or called instance. */
   readonly message: string;
   /**
    * Whether an element that reads the value is certain to need a different one. If false, the value merely differs from what the
@@ -68,8 +68,8 @@ export function keptMisfits(
 }
 
 /**
- * Returns the user task or call activity that keeps an old form or called instance. Returns undefined if the current version of
- * its process does not have that element.
+ * Returns the model data of the user task or call activity in which a running instance still uses an old form or an old called
+ * instance. Returns undefined if the current version of the process does not have that element.
  */
 export function elementOf(
   { calledProcessId, elementId }: KeptLink,
@@ -138,8 +138,8 @@ function* differences(
   for (const [key, field] of fields) {
     if (!isInput && !version.needs.some(({ feel }) => feel?.includes(key))) continue;
     const keptField = kept.object.fields.get(key);
-    // A form may submit only some fields of an object, and the others may come from an earlier step. A field of such an object
-    // counts as missing only if the current form submits it.
+    // A form may submit only some fields of an object, while the others come from an earlier step. So a field that the old form
+    // lacks counts as missing only if the current version of the form submits it.
     const isMissing = kept.object.extent !== 'partial' || submitsField(need, [...path, key]);
     if (keptField) yield* differences([...path, key], keptField.shape, field.shape, need, version, results);
     else if (isMissing && !(isInput && field.isOptional)) yield unwritten(`${name}.${key}`, need, isRenamed);

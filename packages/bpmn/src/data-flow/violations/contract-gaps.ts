@@ -32,7 +32,10 @@ export function* contractGaps(flow: ContractFlow, exchanges: Exchanges): Generat
   yield* unmatchedErrors(flow, exchanges);
 }
 
-/** Reports a writer that the contract does not declare. The finding is only a note if no contract entry could fix it. */
+/**
+ * Builds the finding for something that writes variables, such as a job type, but is not declared in the contract. The finding
+ * counts as a certain mistake only if adding an entry to the contract would fix it.
+ */
 function undeclared(
   { by, name, section }: Exchange,
   noun: string,

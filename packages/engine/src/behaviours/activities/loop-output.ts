@@ -111,8 +111,8 @@ export function withoutOutputCollections(
   let kept = result;
   for (let key: Key | undefined = callActivityKey; key !== undefined; key = state.parentScopeOf(key)) {
     const collection = protectedCollectionOf(state.modelElement(state.instanceOf(key).value));
-    // The collection stays in the result if a scope further inside has a variable of the same name. Propagation stops at that
-    // scope, so the real collection is not overwritten.
+    // Remove the variable that would overwrite an enclosing loop's output collection. That is unnecessary if a scope inside the
+    // loop has a local variable of the same name, because propagation stops at that scope.
     if (collection !== undefined && passedKeys.every((passed) => !state.localVariable(passed, collection))) {
       kept = documentFromEntries(documentEntries(kept).filter(([name]) => name !== collection));
     }

@@ -35,8 +35,8 @@ export function triggerEventSubProcess(scope: ElementContext, start: StartEvent)
 
 /**
  * Activates the event sub-process that has interrupted the scope, so that the scope does not stay empty forever. The sub-process
- * is found by the scope's `interruptingElementId`, because its event trigger may already have been consumed by an instance that a
- * client activated.
+ * is found by the scope's `interruptingElementId`, and not by its event trigger. The trigger may be gone, because a client may
+ * have activated another instance of the sub-process, which consumed it.
  */
 export function activateInterruptingEventSubProcess(scope: ElementContext): void {
   const { interruptingElementId } = scope.processing.state.instanceOf(scope.key);

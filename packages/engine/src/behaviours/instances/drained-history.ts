@@ -2,7 +2,10 @@
 import { NO_KEY, type ProcessInstanceValue, VALUE_TYPES } from '@grevy/protocol';
 import type { Processing } from '../../kernel/processing.js';
 
-/** Requests the deletion of an ended instance's history, if its definition is draining and was deleted with its history. */
+/**
+ * Requests the deletion of an ended instance's history, if its definition was deleted together with its history while the
+ * instance was still running.
+ */
 export function deleteHistoryIfDraining(processing: Processing, process: ProcessInstanceValue): void {
   if (processing.state.drainingDefinitions.ownOf(process.processDefinitionKey)?.deletesHistory !== true)
     return;

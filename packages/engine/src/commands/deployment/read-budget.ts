@@ -94,13 +94,19 @@ export class ReadBudget implements ReadMeter {
     this.#reserve('errorCharacters', count);
   }
 
-  /** Charges work before it is done. Work that exceeds the budget is not charged, so the next file can still use the budget. */
+  /**
+   * Charges work before it is done, and throws if it would exceed the budget. Nothing is charged in that case, so the rest of the
+   * budget stays available for the deployment's next file.
+   */
   #reserve(work: Work, amount: number): void {
     if (this.#spent[work] + amount > this.#ceilings[work]) throw this.#exceeded(work, amount);
     this.#spent[work] += amount;
   }
 
-  /** Charges work that has been done. It counts even if it exceeded the budget, or else each further file could repeat it. */
+  /**
+   * Charges work that has already been done, and throws if it exceeds the budget. The budget is used up even then. Otherwise
+   * every further file of the deployment could cause the same excess work again.
+   */
   #spend(work: Work, amount: number): void {
     const error =
       this.#spent[work] + amount > this.#ceilings[work] ? this.#exceeded(work, amount) : undefined;

@@ -40,8 +40,9 @@ function dispatch(processing: Processing, queue: JobQueue, command: JobQueueValu
 }
 
 /**
- * Returns the next page of jobs to add to a queue, with waiting jobs first, in poll order. Activated jobs have no index by type,
- * so all of them are examined. A job that changes in the meantime joins the queue through its own event.
+ * Returns the next page of existing jobs to add to a new job queue. Waiting jobs come first, in the order in which polls get
+ * them. Activated jobs follow; they have no index by type, so all of them are scanned. The scan may miss a job that changes
+ * meanwhile, but the event of that change adds the job to the queue.
  */
 function nextPage(state: EngineState, queue: JobQueue): JobQueueValue {
   const { tenantId, jobType } = queue;

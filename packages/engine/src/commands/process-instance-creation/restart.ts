@@ -36,8 +36,8 @@ import { continuationViolation } from '../process-instance/element-guard.js';
 type Restored = ElementContext & { readonly restored: RestoredElement };
 
 /**
- * Thrown to roll back a restart that cannot reproduce its source. The message quotes no variable, as the sender may not be
- * allowed to see it.
+ * Thrown to roll back a restart that cannot reproduce the state of the original instance. The message quotes no variable values,
+ * because the client may not be allowed to see them.
  */
 export class InexactRestartError extends Error {
   override readonly name = 'InexactRestartError';
@@ -89,8 +89,8 @@ function restoreElement(
   processing.event('PROCESS_INSTANCE', 'ELEMENT_ACTIVATING', key, value);
   mergeLocal(processing, key, value, restored.variables, secretPlacesOf(context));
   for (const name of restored.removedVariables) {
-    // The variable is set to null before it is deleted, because exporters receive no DELETED event. Null is also what expressions
-    // see for a missing variable (ADR 312).
+    // The variable is set to null before it is deleted. Exporters do not receive the DELETED event, so they would otherwise keep
+    // showing the old value. Null is also what expressions see for a missing variable (ADR 312).
     setLocalVariable(processing, key, value, name, JSON_NULL);
     deleteVariable(processing, key, value, name);
   }
@@ -116,7 +116,8 @@ function restoreCompensations(
   activities: readonly CompletedActivity[],
 ): readonly RestoredActivity[] {
   const contexts = new Map(elements.entries());
-  // Iterate in reverse to create each scope before its children: a scope completes after them, so it comes later in the list.
+  // The activities are listed in the order of completion, so a sub-process comes after its children. The list is walked
+  // backwards, so that each sub-process is created before its children.
   for (const [index, { elementId, scopeIndex }] of [...activities.entries()].toReversed()) {
     const scope = contexts.get(scopeIndex);
     invariant(scope !== undefined, `Expected the completed activity '${elementId}' to have a scope`);
@@ -149,8 +150,9 @@ function childOf(scope: ElementContext, elementId: string): ElementContext {
 }
 
 /**
- * Locates the secrets in copied inputs. A copy has only the text of a reference, which any client could have set (ADR 225). So
- * the input mappings are evaluated again to find the places, while the copied values are kept.
+ * Finds where secret references must be resolved in the input variables that a restart has copied. The text of a reference is no
+ * proof, because any client could have written it (ADR 225). So the input mappings are evaluated again to see where the model
+ * puts secrets. The copied values themselves stay unchanged.
  */
 function secretPlacesOf(context: Restored): readonly SecretPlace[] | undefined {
   const { phase, variables } = context.restored;
@@ -193,8 +195,8 @@ function referencesIn(document: JsonDocument): readonly string[] {
 }
 
 /**
- * Restores the tokens that wait at joins. As in the source, each token requests its join's activation, and the guard makes it
- * wait.
+ * Restores the tokens that waited at joining gateways in the original instance. Each token takes its sequence flow again and
+ * requests the gateway's activation, which is rejected as usual until the other tokens have arrived.
  */
 function restoreTokens(scope: Restored): void {
   for (const id of scope.restored.sequenceFlowIds) {

@@ -76,8 +76,8 @@ function migrated(
 }
 
 /**
- * Returns the subscription's compensation in the target. Returns undefined for a scope without a handler, or an unmapped boundary
- * event.
+ * Returns the compensation (boundary event and handler) of the target process to which a compensation subscription migrates.
+ * Returns undefined if the subscription is for a scope without a handler, or if its boundary event is not mapped.
  */
 function targetCompensation(
   migration: Migration,

@@ -66,7 +66,8 @@ function instructedTarget(
   ) {
     return differentType(id, type, target);
   }
-  // A compensation handler runs in the flow scope of its throw event, wherever it is drawn.
+  // The flow scope is not checked for a compensation handler, because a handler runs in the flow scope of its throw event,
+  // wherever it is drawn.
   if (migration.processing.state.compensationSubscriptions.ofHandler(key) !== undefined) {
     return target.outgoing.length === 0
       ? target

@@ -24,16 +24,16 @@ interface Join {
   readonly gateway: FlowNode;
   readonly scopeKey: Key;
   readonly reachable: ReadonlyMap<FlowNode, readonly SequenceFlow[]>;
-  /** The incoming flows that a token of the scope can still reach. */
+  /** The gateway's incoming flows that some token in the scope can still reach. */
   readonly awaited: ReadonlySet<SequenceFlow>;
 }
 
 /**
- * Puts each token that is moved onto a join on one of the join's incoming flows. The gateway's activation then decides whether it
- * fires. Call this after the terminations, so that no join waits for a terminated token.
- * @param terminated the element instances that terminate instructions have named
- * @returns the activate instructions for the MODIFIED event. They name the flow instead of the gateway, so that the event adds no
- * second token.
+ * Handles tokens that a modification moves onto a joining gateway: each is placed on an incoming flow, and the gateway then
+ * decides as usual whether it fires. Call this after the terminations, so that no join waits for a terminated token.
+ * @param terminated the element instances that the modification's terminate instructions name
+ * @returns the activate instructions for the MODIFIED event. They name the flow, since naming the gateway would add a second
+ * token.
  */
 export function arriveAtJoins(
   root: ElementContext,
@@ -89,8 +89,9 @@ function replacedToken(join: Join, terminated: readonly ElementInstance[]): Elem
 }
 
 /**
- * Chooses the flow on which a moved token arrives, among those on its own path if there are any. It prefers an empty flow that no
- * other token can reach, and then any empty flow.
+ * Chooses the incoming flow of a join on which to place a moved token. The candidates are the flows that the token could have
+ * reached from its old element, or all incoming flows if there are none. A flow without a token is preferred, especially if no
+ * other token can still reach it.
  */
 function flowOfArrival(join: Join, source: ElementInstance): SequenceFlow | undefined {
   const ahead = flowsAhead(join, source);

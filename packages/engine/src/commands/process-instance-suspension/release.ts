@@ -1,7 +1,8 @@
 /**
- * PROCESS_INSTANCE_SUSPENSION RELEASE: makes the jobs of a resumed instance available and writes its deferred commands, in
- * portions that fit into a batch and do not starve other instances (ADR 221). Each deferred command is appended to the log and
- * starts its own batch. That ensures that a command which reopens a subscription runs after the one that closed it.
+ * PROCESS_INSTANCE_SUSPENSION RELEASE: after an instance is resumed, makes its jobs available again and writes the commands that
+ * were deferred during the suspension (ADR 221). It works in portions, so that other instances get their turn. Each deferred
+ * command is appended to the log and processed in its own batch, which keeps the order: a subscription is closed before it is
+ * reopened.
  */
 import { isKey, type Key, NO_KEY, type ProcessInstanceSuspensionValue } from '@grevy/protocol';
 import { publishWork } from '../../behaviours/jobs/jobs.js';

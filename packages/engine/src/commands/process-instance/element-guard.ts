@@ -14,8 +14,8 @@ import { keyToText, type Key, type ValueOf } from '@grevy/protocol';
 type Value = ValueOf<'PROCESS_INSTANCE'>;
 
 /**
- * Returns why the element may not be activated, if so. The scope is checked first, because its model may be deleted once it is
- * gone.
+ * Returns why the element may not be activated, or undefined if it may. The flow scope is checked before the model is read,
+ * because the process definition may have been deleted if that scope has ended.
  */
 export function activationViolation(state: EngineState, value: Value): string | undefined {
   return flowScopeViolation(state, value) ?? missingTokens(state, value, state.modelElement(value));
@@ -39,8 +39,8 @@ export function continuationViolation(state: EngineState, key: Key): string | un
   const instance = state.elementInstances.get(key);
   if (instance === undefined) return noInstance(key);
   if (instance.state === 'ELEMENT_TERMINATING' && instance.value.bpmnElementType === 'PROCESS') {
-    // A terminating process continues only after its `cancel` listener has ended. This command may instead belong to a start or
-    // end listener, and have waited in the log while the termination began.
+    // A terminating process instance continues only after its `cancel` listener has ended. A command to continue can arrive
+    // earlier: a start or end listener may have written it just before the termination began. Such a command is rejected.
     return waitsForCancelListener(state, instance)
       ? "Expected process instance to have no open 'cancel' listener, but it had one."
       : liveChildren(instance);
@@ -88,9 +88,9 @@ function flowScopeViolation(state: EngineState, value: Value): string | undefine
 }
 
 /**
- * Returns why a scope may not complete if it still has children. An event sub-process or a client may have started them after the
- * completion was requested. The last of them requests the completion again. Zeebe, in contrast, completes the scope and loses the
- * children.
+ * Returns a rejection reason if a scope that is to complete still has active children. An event sub-process or a client may have
+ * started them after the completion was requested. When the last child ends, it requests the completion again. Zeebe instead
+ * completes the scope and loses the children.
  */
 function liveChildren(instance: ElementInstance): string | undefined {
   if (instance.childCount === 0) return undefined;

@@ -1,6 +1,7 @@
 /**
- * PROCESS_MESSAGE_SUBSCRIPTION REOPEN: reopens a subscription that the message partition closed when the suspended instance
- * declined a message. The element then gets the oldest message that is still buffered (ADR 221).
+ * PROCESS_MESSAGE_SUBSCRIPTION REOPEN (ADR 221). A suspended instance declines a message, and the message's partition then closes
+ * the subscription. This command opens it again after the instance is resumed, so that the element gets the oldest message that
+ * is still buffered.
  */
 import { EMPTY_DOCUMENT, keyToText, NO_KEY } from '@grevy/protocol';
 import { openCommand, send } from '../../behaviours/messages/message-protocol.js';

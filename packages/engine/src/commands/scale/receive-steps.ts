@@ -13,8 +13,8 @@ export const announcePartitions = distributedStep('ANNOUNCED', (processing, valu
   const { purgeId, purgeKey, clockKey: key, isClockPinned: isPinned, clockMs: valueMs } = value;
   if (value.lowestKeyCounter > 0)
     processing.event('LOWEST_KEY', 'RAISED', NO_KEY, { counter: value.lowestKeyCounter, previousCounter: 0 });
-  // A new partition repeats the cluster's last purge. Read models would otherwise ignore its records, because they would seem to
-  // predate that purge.
+  // A new partition records the cluster's last purge in its own log. Read models ignore a partition's records until it has
+  // reached that purge, so they would otherwise ignore this partition for good.
   if (purgeId > 0) purgePartition(processing, purgeKey, purgeId);
   if (key !== NO_KEY || isPinned || valueMs !== 0) adoptClock(processing, { key, isPinned, valueMs });
   create(processing, value.entities);
@@ -35,8 +35,8 @@ export const copyStartEvents = distributedStep('START_EVENTS_COPIED', (processin
   const definitionKeys = entities.flatMap(({ content }) =>
     content !== null && 'processDefinitionKey' in content.value ? [content.value.processDefinitionKey] : [],
   );
-  // If a later version of a process was deleted meanwhile, this partition has already opened the start event subscriptions of the
-  // copied version. They are closed first, to avoid duplicates.
+  // This partition may already have start event subscriptions for the copied version of a process: it opens them itself when a
+  // later version is deleted. They are closed first, to avoid duplicates.
   closeStartEventSubscriptions(processing, [...new Set(definitionKeys)]);
   create(processing, entities);
 });

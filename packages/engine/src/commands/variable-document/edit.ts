@@ -79,7 +79,8 @@ export function editVariables(
   processing.expressionBudget.renew();
 
   const task = all.length === 0 ? undefined : taskToUpdate(processing, key);
-  // Removals are written before the update of a user task, because that update ends the command's audit entry.
+  // If the scope is a user task, removals are written before the task's update. That update completes the command's audit log
+  // entry, so later removals would be missing from the entry.
   const isEarly = ({ isRemoved }: Write) => isRemoved && task !== undefined;
   // The variables that the request sets are written as one update, so that conditional events and task listeners see them
   // together.
@@ -166,8 +167,8 @@ function ownerOf(
 }
 
 /**
- * Whether an edit removes a variable without naming its scope, although several nested scopes have that variable. That is unsafe,
- * because a retry of the request would also remove the outer variable.
+ * Whether an edit removes a variable without naming its scope, although several nested scopes have a variable of that name. That
+ * is unsafe: the request would remove the innermost variable, and a retry of it would remove the next one too.
  */
 function isAmbiguousRemoval(
   { path, value, scopeKey }: ScopedEdit,

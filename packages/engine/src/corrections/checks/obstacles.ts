@@ -51,8 +51,8 @@ export function findFixedObstacle({ request, scopes }: ChangePlan): CorrectionOb
 }
 
 /**
- * Handles a step whose output mappings were applied before a later part of its completion failed. Returns the reason why those
- * outputs would defeat the correction, if they would.
+ * Checks a failed step whose output mappings have already been applied, because it failed later in its completion. Returns an
+ * obstacle if those outputs would keep the corrected value from taking effect.
  */
 function appliedOutput(
   changed: ChangedScope,
@@ -79,8 +79,8 @@ function appliedOutput(
 }
 
 /**
- * Finds a given value that the retry would overwrite.
- * @param copies the copies that the retry computes again
+ * Finds a variable that the correction sets, but that retrying the failed step would overwrite.
+ * @param copies the step's local variables that the retry computes again from other variables, as an input mapping does
  */
 function overwrittenValue(changed: ChangedScope, copies: readonly Copy[]): CorrectionObstacle | undefined {
   const read = new Set<string>();

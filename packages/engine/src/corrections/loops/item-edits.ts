@@ -34,7 +34,10 @@ export function withEditsOfRows(
   return [...edits, ...ofRows.values()];
 }
 
-/** Returns the matching edit of the list's row, or undefined unless the variable is a loop item that equals its row. */
+/**
+ * Translates an edit of an iteration's input element into the same edit of its item in the input collection. Returns undefined if
+ * the edited variable is not an input element, or no longer equals that item.
+ */
 function editOfRow(
   { scope: item, previous, edit }: TargetedEdit,
   scopesOf: (item: ElementContext) => readonly ElementContext[],

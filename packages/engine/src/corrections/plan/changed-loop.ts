@@ -90,8 +90,8 @@ export class ChangedLoop {
   get itemsToStore(): readonly JsonText[] | undefined {
     const { items, instances } = this.course;
     if (this.#stored === undefined || items === this.#present) return undefined;
-    // At the indexes whose inner instances have already started, keep the entries that were processed there, because a later edit
-    // looks them up.
+    // For iterations that have already started, store the item that each was actually given, even if the collection has been
+    // reordered. A later correction looks up an iteration's item by its index.
     const started = this.#present
       .slice(0, this.#positionOf(this.body.key))
       .map(({ row, text }) => row.after?.text ?? text);
@@ -114,8 +114,8 @@ export class ChangedLoop {
   }
 
   /**
-   * The entries whose results are, or will be, at a different index in the output collection than the entry has in the input
-   * collection.
+   * The items of the changed input collection whose results end up at a different index in the output collection. For example,
+   * inserting an item at the front shifts the finished items, but not their results.
    */
   get movedResults(): readonly ChangedRow[] {
     const { items, instances } = this.course;
@@ -188,8 +188,8 @@ export class ChangedLoop {
     const [present, collection] = [this.#present, this.#collection];
     const { isSequential, inputCollection } = this.body.element.loop;
     const keepsLength = collection.length === present.length;
-    // If the collection was too large to store, the loop has stored the variables that it is computed from, and not its items
-    // (ADR 271).
+    // A loop whose input collection was too large has not stored its items, but the variables from which it computes them (ADR
+    // 271). Its items therefore cannot be updated one by one.
     if (this.#stored?.isTooLarge === true) return [keepsLength ? collection : present];
     const inPlace = present.map(({ row, text }) => ({ row, text: row.after?.text ?? text }));
     const isReordered = collection.some(({ row }, index) => row !== this.#selectedBefore[index]);
@@ -206,8 +206,8 @@ export class ChangedLoop {
     const faults = new Map<ChangedRow, RowProblem>();
     const instances = new Map<Key, ChangedRow | undefined>();
     const pending = this.#future(items).map(({ row }) => row);
-    // If the stored items are not refreshed, the old value of a replaced entry would still be processed, so the entry is reported
-    // as REMOVED.
+    // The loop may keep working from its stored copy of the items. It would then process the old value of an item that the
+    // request replaces, so that item is reported as REMOVED.
     for (const row of pending)
       if (row.isReplaced === true && items === this.#present) faults.set(row, 'REMOVED');
     for (const [key, own] of this.#instances) {

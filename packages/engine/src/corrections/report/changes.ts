@@ -40,7 +40,7 @@ export function reportedChanges(variables: readonly ReachedVariable[]): readonly
   );
 }
 
-/** Groups equal changes across the instances of an element. The given variables come first. */
+/** Groups equal changes across the instances of an element. Variables that the request itself sets come first. */
 function grouped(changes: readonly Change[]): readonly ReportedChange[] {
   const groups = groupBy(
     changes.toSorted((one, other) => Number(other.isGiven) - Number(one.isGiven)),
@@ -50,7 +50,8 @@ function grouped(changes: readonly Change[]): readonly ReportedChange[] {
     const [first] = group;
     if (first === undefined) return [];
     const { element, value } = first.scope;
-    // Lost fields are named for one process instance only, because each instance has its own masks for their names.
+    // The report lists the object fields that the change would remove, but only for the group's first process instance. The field
+    // names have to be masked later, and what is masked differs between instances.
     const ofInstance = group.filter(
       ({ scope }) => scope.value.processInstanceKey === value.processInstanceKey,
     );
@@ -89,7 +90,8 @@ function lostFieldsOf(changes: readonly Change[]): readonly (readonly string[])[
       : differencesOf(old, next, start.slice(1))) {
       if (lost.size > MAX_REPORTED_LOST_FIELDS) break;
       const names = path.filter((step) => typeof step === 'string');
-      // If an object is replaced as a whole, it is reported as one difference. The fields that it loses are therefore found here.
+      // `differencesOf` reports a replaced object as a single difference, without naming its fields. So the fields that only the
+      // old object had are collected here.
       const fields =
         before?.isObject === true
           ? [...before.children.keys()]

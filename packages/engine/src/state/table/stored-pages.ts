@@ -24,7 +24,7 @@ export interface PageStorage<S> {
   /** The number of entities in the checkpoint. The table sets it when a checkpoint begins. */
   entityCount: number;
   readInto(pageNumber: number, slots: SlotSet<S>): void;
-  /** Records which slots of the page the running checkpoint has. */
+  /** Records which slots of a page hold entities in the checkpoint that is being written. */
   written(pageNumber: number, slots: SlotSet<S>): void;
 }
 

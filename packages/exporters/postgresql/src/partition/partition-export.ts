@@ -201,7 +201,8 @@ export class PartitionExport {
     const expiresMore = copy === undefined && (await this.#expire(removal, local));
 
     const read = this.feed.state();
-    // If the feed's start has moved, the read model has found a gap during this step, and the feed may have missed changes.
+    // The change feed restarts when the read model finds a gap in the log. If that has happened during this step, the step may
+    // have missed changes, so it is aborted.
     if (read?.fromPosition !== local.fromPosition) throw new Error('The change feed has begun anew.');
     const status: PartitionStatus = {
       position: step.untilPosition,

@@ -72,7 +72,8 @@ export function unusedAcceptances(
 
 function accepts({ kind, element, name }: Acceptance, finding: Finding): boolean {
   if (kind !== finding.kind || (element !== undefined && element !== finding.elementId)) return false;
-  // Ignore the suggestion in the message, so that a finding about a misspelling of the name is not accepted too.
+  // The "Did you mean" part of the message is ignored. Otherwise accepting findings about `order` would also accept a finding
+  // about `ordr`, whose message suggests `order`.
   const [subject = ''] = finding.message.split(' Did you mean ');
   return name === undefined || subject.includes(`'${name}'`) || subject.includes(`"${name}"`);
 }

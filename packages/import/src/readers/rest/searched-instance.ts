@@ -207,7 +207,7 @@ async function reportCompensations(
   const completed = (await history.elements()).find(
     (row) =>
       row.state === 'COMPLETED' &&
-      // After a migration, an activity may have completed under another id.
+      // An activity that completed before a migration may have had another id, so any such activity counts.
       (compensable.some(({ id }) => id === row.elementId) ||
         (keyOf(row.processDefinitionKey) !== processDefinitionKey && /TASK|PROCESS|CALL/.test(row.type))),
   );

@@ -145,7 +145,8 @@ function creationOf({ type, value }: IdentityEntity): readonly Addition[] {
       ];
     }
     case 'AUTHORIZATION':
-      // Authorizations have other keys on the server, so `planAuthorizations` finds them by their owner and resource.
+      // Authorizations are planned separately by `planAuthorizations`. Their keys differ on the target server, so they have to be
+      // matched by owner and resource.
       return [];
   }
 }

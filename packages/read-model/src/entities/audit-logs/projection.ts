@@ -129,8 +129,8 @@ export class AuditLog {
   }
 
   /**
-   * Forgets the routine commands of workers once their results have appeared in the log. Such a command gets an audit entry only
-   * if it was rejected for naming an entity of another tenant.
+   * Stops tracking a routine worker command, such as a job completion, once its result appears in the log. Such a command gets an
+   * audit entry only if it was rejected because it named an entity of another tenant.
    */
   #endRoutine(record: AnyRecord): void {
     for (const [position, command] of this.#routine) {
@@ -156,8 +156,8 @@ export class AuditLog {
   }
 
   /**
-   * Resumes the entry of a task change that continues in the batch of another command, such as the completion of a listener's
-   * job.
+   * Reopens the audit entry of a user task change that has waited for a task listener. The change continues in the records of
+   * another command, such as the completion of the listener's job, so the entry is filed under that command's position.
    */
   #resume({ key, sourceRecordPosition }: AnyRecord): void {
     const entry = this.#waiting.get(key);
@@ -170,7 +170,7 @@ export class AuditLog {
   #continue(entry: OpenEntry, record: AnyRecord): void {
     const { row, parts } = entry;
     const { recordType, valueType } = record;
-    // The rejection of the command follows the ERROR event.
+    // An ERROR event does not end the audit entry. The command's rejection comes after it, and supplies the result.
     if (valueType === 'ERROR') return;
     if (valueType === 'VARIABLE_DOCUMENT' && record.intent === 'UPDATING') return;
     if (valueType === 'MESSAGE_CORRELATION' && record.intent === 'CORRELATING') return;
@@ -223,7 +223,8 @@ export class AuditLog {
   #keepsRejection({ row, command }: OpenEntry, rejection: AnyRecord): boolean {
     if (isRepeatedStart(rejection)) return false;
     const { rejectionType } = rejection;
-    // The gateway reports every denied permission, including those that a partition denies, under one rate limit (ADR 127).
+    // No entry is written for a denied permission. The gateway already audits all denials, including those by a partition, so
+    // that one rate limit covers them all (ADR 127).
     if (rejectionType === 'FORBIDDEN') return false;
     if (row.entityType !== USER_TASK) return true;
     // The entry is kept if the task was in the wrong state (spec 31 §10), or if the command named another tenant's task.

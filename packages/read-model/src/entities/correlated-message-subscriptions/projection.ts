@@ -39,7 +39,8 @@ function addCorrelation(
     `INSERT OR REPLACE INTO correlations
      (key, subscription, message, instance, elementInstance, definition, elementId, messageName, correlationKey, correlatedMs)
      VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?)`,
-    // A correlation has no key of its own, but the position of its record is unique within the partition.
+    // A correlation has no key of its own, so the row's key is built from the record's position, which is unique in the
+    // partition.
     makeKey(event.partitionId, event.position),
     event.key,
     value.messageKey,

@@ -20,7 +20,10 @@ export interface DocumentReferenceRow {
   readonly isMessage: number;
   /** When a variable was last written with the reference; 0 for a message. */
   readonly writtenMs: number;
-  /** When the holder was removed, or lost the reference in a trim. Null before that, and 0 until the next cleanup notes the time. */
+  /**
+   * When the reference ended, because its process instance or message was removed, or retention removed the old value that held
+   * it. It is null while the reference exists, and 0 from its end until the next cleanup records the time.
+   */
   readonly releasedMs: number | null;
   readonly isErased: number;
 }

@@ -1,6 +1,6 @@
 /**
- * The restoring rules of the import tables. Nothing is restored here, because imported instances are restored by the same
- * entities as all other instances.
+ * The rules for restoring the import tables after a gap in the log. They restore nothing, because an imported instance is
+ * restored by the same rules as any other instance.
  */
 import { PRESENT, type Restoring } from '../../restoring/restoring.js';
 import type { ImportTables } from './row.js';

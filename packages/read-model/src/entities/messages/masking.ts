@@ -12,7 +12,8 @@ type Miss = NearMiss<ListedMessage>;
 
 /**
  * Masks the correlation keys and the ids in an overview of messages.
- * @param searchedKey if given, entries with a masked key are left out, because finding them would confirm a guess
+ * @param searchedKey the correlation key that the user searched for, if any. Entries whose key is masked are then left out,
+ * because finding them would confirm that the user has guessed the key.
  */
 export async function maskMessageOverview(
   overview: MessageOverview,

@@ -23,8 +23,8 @@ import type { ProcessInstanceTables } from './row.js';
 import { applySuspension } from './suspension.js';
 
 /**
- * Recomputes `startsBackMs` for each partition: the largest amount by which an instance's start time lies before that of an
- * instance with a lower key (see `start-order.ts`).
+ * Recomputes `startsBackMs` for each partition. Instances normally start in the order of their keys. This value is the largest
+ * time by which an instance started earlier than an instance with a lower key (see `start-order.ts`).
  */
 const START_ORDER = `UPDATE main.partitions SET startsBackMs = coalesce((
   SELECT max(latestMs - startedMs) FROM (

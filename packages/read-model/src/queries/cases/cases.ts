@@ -35,7 +35,9 @@ export interface CasesQuery {
   readonly limit: number;
   /** The maximum number of rows that are read. It cannot exceed `MAX_SEARCHED_CASES`. */
   readonly maxSearched?: number | undefined;
-  /** The masked variables. Neither they nor copies of their values are used to name a case. */
+  /**
+   * The names of the masked variables. Their values never appear in a case's display name, even if another variable repeats them.
+   */
   readonly maskedVariables?: readonly string[];
 }
 

@@ -23,8 +23,9 @@ const ELEMENT = `SELECT e.key, e.instance, e.scope, e.element, e.type, m.element
   WHERE e.key = ?`;
 
 /**
- * Selects the `loopCounter` variable of each loop item. Numbering the items by their order would be wrong after an import or a
- * gap in the history. A model may overwrite the variable, so its first value is read.
+ * Selects the `loopCounter` variable of each iteration of a multi-instance activity. Counting the iterations would give wrong
+ * numbers if an import or a gap in the history has left some out. The variable's first value is read, because the model may
+ * overwrite it.
  */
 const LOOP_COUNTERS = `SELECT scope, coalesce((SELECT value FROM formerValues WHERE variable = v.key ORDER BY since LIMIT 1), value) AS value
   FROM variables v INDEXED BY variablesByInstance

@@ -1,6 +1,6 @@
 /**
- * Reads the details for the "started" entry in the timeline of a restarted instance (ADR 320). The restart itself wrote all rows
- * of the instance whose position is below `since`.
+ * Reads the details for the "started" entry in the timeline of a restarted process instance (ADR 320). The details come from the
+ * rows that the restart itself created, which are those with a log position below the restart's `since`.
  */
 import { RESTART_POINTS } from '@grevy/protocol';
 import type { InstanceRestartRow, RestartLinkRow } from '../../entities/restarts/row.js';

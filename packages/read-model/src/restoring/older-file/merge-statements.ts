@@ -4,7 +4,10 @@ import { KEYS_PER_PARTITION } from '../../storage/column-values.js';
 import type { Database } from '../../storage/sqlite.js';
 import { ACTIVE, TERMINATED } from '../../storage/states.js';
 
-/** SQL for the id that the current file gives to the row of a numbered table that a column of `o` refers to. */
+/**
+ * Returns SQL that translates an id from the older database file into the current file's id for the same row of a lookup table.
+ * The id is read from the given column of the older row `o`.
+ */
 export function currentId(numberedTable: string, column: string): string {
   return `(SELECT id FROM ${numberedTable}Ids WHERE olderId = o.${column})`;
 }
@@ -33,7 +36,10 @@ export function guessedKeys(table: 'processInstances' | 'elementInstances'): str
     WHERE n.isOutcomeUnknown AND NOT o.isOutcomeUnknown AND o.state <> ${ACTIVE}`;
 }
 
-/** Removes the jobs or user tasks of element instances with a guessed outcome, if the older file has their end. */
+/**
+ * Removes jobs or user tasks from the current database file if the older file has recorded their end. This applies only to
+ * element instances whose outcome is unknown in the current file and known in the older one.
+ */
 export function removeGuessedWork(database: Database, table: 'jobs' | 'userTasks'): void {
   database.exec(`DELETE FROM main.${table} WHERE elementInstance IN (${guessedKeys('elementInstances')})
     AND key IN (SELECT key FROM older.${table} WHERE endedMs IS NOT NULL)`);
@@ -46,7 +52,10 @@ export function updateFromOlder(database: Database, table: string, changes: stri
   );
 }
 
-/** A condition for `updateFromOlder`: the instance was running at the end of a gap, and only the older file has its start. */
+/**
+ * An SQL condition for `updateFromOlder`. It matches an instance whose start is missing from the current database file (`n`),
+ * because it began during a gap in the history, but is recorded in the older file (`o`).
+ */
 export const LACKS_START = 'n.since = 0 AND o.since > 0';
 
 /**

@@ -45,8 +45,9 @@ export function answersOperation(operations: readonly Operation[]): Operation {
         questions.map((query) => responseTo(query, router, batched)),
         runtime,
       );
-      // The page repeats a query that was too slow as a separate request, which can take the result from the response cache. The
-      // query therefore keeps running for the cache's lifetime, and is aborted after that.
+      // Some queries were too slow for this response, and the web page will repeat each of them as a separate request. They keep
+      // running, so that this request can take the result from the response cache. They are aborted when the cache's lifetime is
+      // over.
       if (answers.includes(ASK_ALONE)) runtime.after(RESPONSE_CACHE_MS, () => wanted.abort());
       return { answers };
     },

@@ -1,4 +1,7 @@
-/** Setting, pausing, resuming and deleting a job policy (spec 38 §1). The body names the policy, because its scope has four parts. */
+/**
+ * The operations that set, pause, resume and delete a job policy (spec 38 §1). The request body identifies the policy, not the
+ * URL, because that takes four values: tenant, job type, process and element.
+ */
 import { jobPolicy, jobPolicyRequest, jobPolicyResult, jobPolicyScope } from '@grevy/api';
 import { changeJobPolicy, type ChangeJobPolicy } from '@grevy/gateway/commands/change-job-policy';
 import { jsonBody } from '../../http/request-body.js';

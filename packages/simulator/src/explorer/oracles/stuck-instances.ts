@@ -1,7 +1,7 @@
 /**
- * Detects stuck instances without knowing their causes: it completes jobs and tasks, and triggers messages, signals and timers. A
- * running instance with nothing left to wait for must be reported as deadlocked, and a join that was reported as deadlocked must
- * never fire.
+ * An oracle for the product's deadlock detection. It drives instances forward by completing jobs and tasks and by triggering
+ * messages, signals and timers. An instance that is then still running, with nothing left to wait for, must be reported as
+ * deadlocked. Conversely, a join that was reported as deadlocked must never fire.
  */
 import { type Key, keyToText } from '@grevy/protocol';
 import { rowsOf } from '../engine-rows.js';

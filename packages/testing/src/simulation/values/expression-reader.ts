@@ -55,7 +55,10 @@ const OF_TIMES: Readonly<Record<string, ValueType>> = {
   number: 'digits',
 };
 const OTHER_TEXT = 'other';
-/** The candidates for a number that is compared with a computed value. They lie below, among and above the usual results. */
+/**
+ * The test values for a number that is compared with a computed value. That value is unknown, so these numbers are chosen to lie
+ * below, among and above typical results.
+ */
 const FAR_APART = [0, 1, 2, 1_000_000];
 /** The maximum length of a chain of computed variables through which a comparison is traced back. */
 const MAX_DEFINITION_HOPS = 3;
@@ -88,18 +91,22 @@ export class ExpressionReader {
   }
 
   /**
-   * Records that the model computes a variable from an expression, so that expectations about the variable carry over to the
-   * operands.
+   * Records that the model computes a variable from an expression. The test values that are found for that variable are later
+   * used to derive test values for the variables in the expression.
    */
   define(name: string, value: Node): void {
     this.#definitions.push([name, value]);
   }
 
-  /** Carries the values of computed variables over to their operands. Call it after all expressions have been read. */
+  /**
+   * Derives test values for the variables from which other variables are computed. For example, if `total` is computed from
+   * `price`, the values for `total` lead to values for `price`. Call this after all expressions have been read.
+   */
   finish(): void {
     const scope: Scope = (name) => this.variables.field(name);
     const definitions = this.#definitions.filter(([name]) => this.variables.fieldNames.includes(name));
-    // Each definition is followed only once, because a self-referencing variable would gain values with every hop.
+    // Each expression that computes a variable is analyzed only once. Otherwise a variable that is computed from itself, as in `n
+    // + 1`, would gain new test values in every round.
     const followed = new Set<number>();
     for (let hop = 0; hop < MAX_DEFINITION_HOPS; hop++) {
       for (const [index, [name, value]] of definitions.entries()) {
@@ -273,8 +280,8 @@ export class ExpressionReader {
     if (literal === undefined) return;
     const place = placeOf(node, scope);
     if (place !== undefined) return addAround(place, literal);
-    // A comparison with a boolean or another literal adds no candidates. The values that make a function true or false have
-    // already been collected from its arguments.
+    // Only a comparison with a number or a string suggests further test values. A comparison with a boolean does not, because the
+    // values that make a function true or false have already been collected from the function's arguments.
     if (typeof literal !== 'number' && typeof literal !== 'string') return;
     if (node.kind === 'for')
       return this.#compareWith(node.result, literal, iterationScope(node.iterators, scope));

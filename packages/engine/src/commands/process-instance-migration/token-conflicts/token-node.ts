@@ -7,7 +7,8 @@ export interface TokenNode extends GraphNode {
   readonly next: TokenNode[];
   readonly previous: TokenNode[];
   /**
-   * The successors and predecessors within one loop iteration. An edge back into a loop is replaced by edges to the loop's exits.
+   * `later` and `earlier` are the node's successors and predecessors in the graph without cycles, in which each edge back to the
+   * start of a loop is replaced by edges to the loop's exits.
    */
   readonly later: TokenNode[];
   readonly earlier: TokenNode[];

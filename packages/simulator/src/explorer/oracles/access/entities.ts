@@ -129,7 +129,8 @@ export class Entities {
       case 'PROCESS_MESSAGE_SUBSCRIPTION':
         return this.#addToInstance(key, 'part of instance', event.value);
       case 'TIMER': {
-        // A repeating start timer has the key of the instance that it started last, although it does not belong to that instance.
+        // The record of a repeating timer start event names the process instance that the timer started last. That key is
+        // ignored, because the timer does not belong to the instance.
         const { elementInstanceKey, processInstanceKey } = event.value;
         const value = {
           ...event.value,
@@ -174,8 +175,8 @@ export class Entities {
         this.#tenantsOfBatches.set(keyToText(event.value.batchOperationKey), event.value.tenantIds);
         return;
       case 'HISTORY_DELETION':
-        // The deletion of a message is ignored. A rejected message is identified by its log position, which could be mistaken for
-        // the key of an instance.
+        // Deletions of messages are not recorded. For a rejected message, `resourceKey` is a log position, which could equal the
+        // key of a process instance and wrongly mark that instance as deleted.
         if (event.value.messageType === 'NONE') this.#deletedKeys.add(keyToText(event.value.resourceKey));
         return;
       default:

@@ -29,7 +29,7 @@ const ITEM_RULES: readonly (readonly [field: string, ItemRule])[] = [
     (item, ...rest) => item['place'] === null || readsPartOfInstance('processInstanceKey')(item, ...rest),
   ],
   ['sentBy', readsCommand],
-  // A variable's change may refer to a job of an unreadable process, but must then omit the job's type.
+  // An entry of a variable's history may name a job of a process that the caller may not read. It must then omit the job's type.
   ['changedBy', (item, ...rest) => item['jobType'] === null || readsPartOfInstance('jobKey')(item, ...rest)],
   ['publishDate', byId('MESSAGE', 'READ', 'messageName')],
   ...[
@@ -61,8 +61,8 @@ function byId(resourceType: string, permission: string, field: string): ItemRule
 }
 
 /**
- * Returns the rule for a part of an instance. An item that names no process belongs to the instance's current process, even after
- * a migration.
+ * Returns the access rule for an item that belongs to a process instance, such as a job or a variable. If the item names no
+ * process, the permission is checked on the process that the instance has at present, which a migration may have changed.
  */
 function readsPartOfInstance(field: string): ItemRule {
   return (item, rights, entities) => {
@@ -141,7 +141,7 @@ function readsAuditEntry(entry: JsonObject, rights: Rights, entities: Entities):
   if (processId === '') return false;
   if (rights.onProcess(READ, processId)) return true;
   if (entry['category'] !== 'USER_TASKS') return false;
-  // Audit entries outlive a deleted task, but grants through its assignee and candidates no longer apply.
+  // Audit entries outlive a deleted task. Having been the task's assignee or candidate then no longer allows a user to read them.
   if (entities.isDeleted(textOf(entry['processInstanceKey'])))
     return rights.onProcess('READ_USER_TASK', processId) || rights.has('USER_TASK', 'READ');
   const task = entities.get(textOf(entry['userTaskKey']));

@@ -21,8 +21,8 @@ export const usageMetrics: Check = async (operation, inspection) => {
 };
 
 /**
- * Generates a period to query. It starts on a whole hour once any history has been deleted, because the product then knows usage
- * only per hour.
+ * Generates a period for a usage query. If any history has been deleted, the period starts on a whole hour, because only hourly
+ * totals are left of the deleted usage.
  */
 function drawPeriod(usages: readonly Item[], inspection: Inspection): readonly [number, number] {
   const { from, to } = drawHours(inspection).query;
