@@ -25,7 +25,10 @@ const MEANT_AS_NUMBER = [
 const NO_VALUE =
   /^(?:true|false|null|undefined|None|NaN|-?Infinity|Invalid Date)$|^(?:\$[{(A-Za-z]|\{\{|%\w+%)/;
 
-/** Returns advice on how to correct an ambiguous bound, or undefined if the bound is valid. */
+/**
+ * Checks the operand of a range comparison (such as `>` or `<=`). Returns advice if it looks like a malformed date or number, or
+ * like a missing value. Returns undefined if it is valid.
+ */
 export function adviceOnBound(bound: string): string | undefined {
   if (writtenTimeOf(bound) !== undefined) return undefined;
   if (MEANT_AS_DATE.some((form) => form.test(bound)))

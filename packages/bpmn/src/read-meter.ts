@@ -11,6 +11,8 @@ export interface ReadMeter extends XmlMeter {
   evaluationSteps(count: number): void;
   /** The number of evaluation steps that the budget still allows. */
   readonly evaluationStepsLeft: number;
-  /** Counts the characters of a rejection's text, which may quote one long name many times. */
+  /**
+   * Counts the characters of a rejection message. They are limited too, because the message may quote one long name many times.
+   */
   errorCharacters(count: number): void;
 }

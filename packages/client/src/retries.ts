@@ -67,8 +67,8 @@ export class Retries {
   failureAfter(last: GatewayError): GatewayError {
     const earlier = this.#uncertain;
     if (earlier === undefined || !(last.isUnsent || TURNED_AWAY.has(last.code))) return last;
-    // An earlier attempt may have taken effect, so its status code replaces RESOURCE_EXHAUSTED, which programs take to mean that
-    // the call had no effect.
+    // Programs take RESOURCE_EXHAUSTED to mean that the call had no effect. An earlier attempt may have had one, so that
+    // attempt's status code is reported instead.
     const code = last.code === 'RESOURCE_EXHAUSTED' ? earlier.code : last.code;
     const description = `${last.description} (an earlier attempt may have taken effect, and ended with ${earlier.code}: ${earlier.description})`;
     return new GatewayError(last.call, code, description, last.details, false, { cause: last });

@@ -60,7 +60,8 @@ export async function joinAsGateway(
   // protect.
   new UpgradeWindow(channel, runtime, logger);
   const gateway = clusteredGateway({ member, channel, runtime, logger, refusal: () => refusal });
-  // Once a broker has been heard, an earlier refusal does not explain a later outage.
+  // The reason why the brokers once refused this gateway is forgotten when a broker is reached, so that it is not blamed for a
+  // later outage.
   gateway.bus.onTopologyChange(() => (refusal = undefined));
   return {
     bus: gateway.bus,

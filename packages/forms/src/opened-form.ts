@@ -28,8 +28,8 @@ export class OpenedForm implements FormState {
   constructor(readonly feel: FormFeel) {}
 
   /**
-   * Returns a field's initial value. While an expression's inputs are being traced, an expression field returns its computed
-   * result instead.
+   * Returns the value that a field shows when the form opens. While the analysis records which fields an expression reads, a
+   * field of the type `expression` returns its computed result instead.
    */
   read(instance: FieldInstance): FeelValue {
     this.#inputs?.add(instance);

@@ -18,8 +18,8 @@ export interface FoundStep {
 }
 
 /**
- * Waits for an instance's next step. A gateway knows no instances, so the code that assembles it supplies this. It rejects with a
- * `GrpcError` or the signal's reason.
+ * Waits for the next step of a process instance. The gateway stores no instances, so the server supplies this function. It
+ * rejects with a `GrpcError` or with the abort signal's reason.
  */
 export type AwaitStep = (request: NextStepRequest, access: Access, signal: AbortSignal) => Promise<FoundStep>;
 

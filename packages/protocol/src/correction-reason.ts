@@ -13,7 +13,10 @@ export interface OutdatedCopy extends CorrectionScope {
   readonly isMovedItem?: boolean;
 }
 
-/** The kinds of elements and copies that may keep an old value after variables were changed. */
+/**
+ * The kinds of places that may still hold a variable's old value after a correction, such as a local copy, a called process
+ * instance or a job.
+ */
 export const KEPT_VALUE_KINDS = [
   'COPY',
   'CALLED_PROCESS',
@@ -105,8 +108,8 @@ export type CorrectionReason =
       /** The variables from which a mapping or a loop computes `variable`. */
       readonly sources: readonly string[];
       /**
-       * Set if no mapping shows what the worker reads. The sender may then create the variable anyway, in the process with this
-       * ID.
+       * Set if no input mapping shows which variables the worker reads, so the rejection may be a false alarm. The client can
+       * then insist on creating the variable in the process with this ID.
        */
       readonly scopeId?: string | undefined;
     }

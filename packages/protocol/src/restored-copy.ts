@@ -1,6 +1,6 @@
 /** The headers and messages that identify a server as a copy that was restored from a backup (ADR 76). */
 
-/** The gRPC trailer that a restored copy adds to its `Topology` response. */
+/** The gRPC trailer that a server adds to its `Topology` response if it is a copy that was restored from a backup. */
 export const COPY_TRAILER = 'grevy-copy';
 
 /**

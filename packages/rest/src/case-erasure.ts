@@ -116,8 +116,8 @@ async function finish(
     !(await showsBatchOperation(await call.readModel(), key, isDone, gateway.runtime, call, ERASURE_WAIT_MS))
   )
     return false;
-  // Wait until the read model has caught up on all partitions. The operation's counts do not cover a partition that erases only
-  // messages.
+  // Wait until the read model has caught up on all partitions. The batch operation's counts cover only instances, so it can look
+  // finished while a partition is still erasing messages.
   const readModel = await call.currentReadModel();
   if (documents.length > MAX_DOCUMENTS_ERASED_IN_REQUEST) return false;
   return (

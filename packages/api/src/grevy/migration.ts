@@ -21,7 +21,10 @@ const planFields = {
     listOf(object({ sourceElementId: text, targetElementId: optional(text, '') })),
     [],
   ),
-  /** The catch events of the target that subscribe again as the target model defines, even though they are mapped. */
+  /**
+   * Catch events of the target process whose subscriptions are recreated from the target model. A mapped event would otherwise
+   * keep its existing subscription.
+   */
   resubscribeElementIds: optional(listOf(text), []),
   /** The elements of the target whose jobs are recreated if the target defines them differently in any way. */
   recreateJobElementIds: optional(listOf(text)),
@@ -180,7 +183,10 @@ export const migrationDryRun = object({
   instancesWithUncheckedVariables: integer,
   uncheckedVariableReasons: listOf(text),
   conflicts: listOf(conflict),
-  /** The fingerprints of the migratable instances whose tokens were checked. */
+  /**
+   * A fingerprint of the state of each migratable instance whose tokens were checked. A migration that passes it is rejected if
+   * the instance has advanced since this dry run.
+   */
   fingerprints: listOf(object({ processInstanceKey: key, fingerprint: text })),
   /** Whether the filter matches more instances than one request checks. */
   isIncomplete: flag,
@@ -284,7 +290,10 @@ function keptPropertiesOf({
   );
 }
 
-/** One entry for each variable and each kept model, the most frequent first. */
+/**
+ * Merges the results of several instances into one entry for each missing variable, and one for each old form or called process
+ * that instances keep. The most frequent entries come first.
+ */
 export function groupedByVariable(results: readonly Partial<MigrationVariables>[]): MigrationVariables {
   const variables = results.flatMap(({ missingVariables = [] }) => missingVariables);
   return {

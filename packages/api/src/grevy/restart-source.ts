@@ -89,7 +89,10 @@ export interface AwaitedMessage {
   readonly correlationKey: string;
 }
 
-/** An instance of an activity, a scope or a boundary event. The steps determine which activities can still be compensated. */
+/**
+ * An element instance (an activity, a scope or a boundary event) of the instance that is restarted. From these, the restart works
+ * out which completed activities can still be compensated.
+ */
 export interface SourceStep {
   readonly key: number;
   readonly scopeKey: number;

@@ -53,7 +53,10 @@ export function textUpTo(maxLength: number): Schema<string> {
   };
 }
 
-/** A name, an ID or the like. Responses use this schema for strings of any length. */
+/**
+ * The schema of a short string, such as a name or an ID. Its length limit applies only to requests, so responses use it for
+ * strings of any length.
+ */
 export const text: Schema<string> = {
   ...textUpTo(MAX_TEXT_LENGTH),
   shape: () => ({ type: 'string', [REQUEST_MAXIMUM]: MAX_TEXT_LENGTH }),

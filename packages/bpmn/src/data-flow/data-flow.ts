@@ -44,8 +44,8 @@ import { VariableScope, type Write } from './variable.js';
 const INSTANCE_COUNTS = ['', 'Active', 'Completed', 'Terminated'].map((state) => `numberOf${state}Instances`);
 
 /**
- * The variable scopes of an element, from outermost to innermost. If the element does not need a scope, that field repeats the
- * previous scope.
+ * The variable scopes of an element, from outermost to innermost. If the element lacks one of them (for example `loop`, if it is
+ * not multi-instance), that field has the same scope as the field before it.
  */
 export interface ElementScopes {
   /** The root scope. Processes that call each other share it, because they pass their variables on. */
@@ -109,7 +109,10 @@ export abstract class DataFlow {
   /** Adds all writes of an element. */
   protected abstract write(by: ElementData): void;
   protected abstract inference(onRead?: (read: Read) => void): Inference;
-  /** Returns the value of a variable at a position. If it returns undefined, the read uses the scope's variable as it is. */
+  /**
+   * Returns the value that a variable has at a position in the process. Undefined means that the position makes no difference, so
+   * the variable is looked up in the scope as usual.
+   */
   protected abstract resolve(name: string, scope: Scope, position: Position): Value | undefined;
   /**
    * Returns the value that a later mapping gets when it reads the variable that an earlier mapping of the same element has
@@ -274,8 +277,8 @@ export abstract class DataFlow {
   }
 
   /**
-   * Adds the writes of an element's form.
-   * @param shapeOf returns undefined for a field that the element's result already includes
+   * Records the variables that an element's form submits as writes of that element.
+   * @param shapeOf gives a field's type, or undefined to skip a field that is already recorded as part of the element's result
    */
   protected writeForm(
     by: ElementData,

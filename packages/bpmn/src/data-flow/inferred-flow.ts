@@ -12,7 +12,8 @@ import { isUnknown, NEVER, orElse, UNKNOWN, type Shape } from './shape.js';
 
 export class InferredFlow extends DataFlow {
   constructor(models: ModelData) {
-    // This analysis only refines the result, so it gets its own budget and cannot use up the budget of the models.
+    // This analysis is only a refinement. It gets a work budget of its own, so that it cannot use up the budget that the other
+    // checks of the models share.
     super(models, new Budget());
     this.analyse();
   }

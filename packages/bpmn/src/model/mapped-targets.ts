@@ -7,7 +7,7 @@ import { readsOf, readWithEntryTexts, type Node } from '@grevy/feel/syntax';
 import type { VariableMapping } from './variable-mapping.js';
 
 export interface MappedTarget {
-  /** The variable, followed by its fields. */
+  /** The target's path: the variable's name followed by the field names, such as `['order', 'id']`. */
   readonly path: readonly string[];
   /** The last name of the path. */
   readonly name: string;

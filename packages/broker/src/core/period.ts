@@ -13,7 +13,7 @@ export class Period {
     return Math.max(this.lengthMs - passedMs(this.since, at), 0);
   }
 
-  /** Whether the pause is over; if so, the next one begins. */
+  /** Whether the current period is over. If so, the next one begins. */
   isOver(at: Moment): boolean {
     if (this.restMs(at) > 0) return false;
     this.since = at;

@@ -34,8 +34,8 @@ export class HistoryBacklog {
   #lastFullMs: number | undefined;
   #lastProgress: { readonly position: number; readonly backlog: number; readonly atMs: number } | undefined;
   /**
-   * The read model's write rate, as a moving average. It keeps its value during a long transaction, so that starts are still
-   * admitted meanwhile.
+   * The read model's write rate, as a moving average. It does not drop while one long transaction shows no progress, so that new
+   * instances are still admitted meanwhile.
    */
   #recordsPerMs = 0;
   readonly #allRecords = new LeakyBucket();
@@ -46,8 +46,9 @@ export class HistoryBacklog {
   }
 
   /**
-   * Whether the processes that cause the most load have to wait for the read model. They wait only if their starts exceed a
-   * guaranteed minimum rate. Below that rate, the backlog must come from timers or workers, so delaying starts would not help.
+   * Whether new instances of the busiest processes have to wait until the read model catches up. They wait only if they are
+   * started faster than a guaranteed minimum rate. Below that rate, the backlog must come from timers or workers, so delaying
+   * starts would not help.
    */
   get isFull(): boolean {
     return this.isCongested && this.#allRecords.isExceeded && this.#heavyStarts.isExceeded;
@@ -91,8 +92,8 @@ export class HistoryBacklog {
     }
     const hasGrown = hasAdvanced && backlog > last.backlog;
     invariant(wasCongested || !this.isCongested || hasGrown, 'Only a growing backlog may start congestion');
-    // The leaky bucket drains at the read model's write rate. It stops draining once the read model has made no progress for
-    // `targetMs`, because the last measured rate then no longer applies.
+    // New records are admitted through a leaky bucket that drains in proportion to the read model's write rate. Once the read
+    // model has made no progress for `targetMs`, the last measured rate no longer applies, so the bucket stops draining.
     const pacedUntilMs = Math.min(monotonicMs, this.#lastProgress.atMs + HISTORY_LAG.targetMs);
     this.#allRecords.leak(this.#recordsPerMs * HISTORY_LAG.admittedShare, pacedUntilMs);
     this.#heavyStarts.leak(GUARANTEED_STARTS.perSecond / 1_000 / partitionCount, monotonicMs);

@@ -17,8 +17,8 @@ import {
 interface JobType {
   isQuick: boolean;
   /**
-   * The number of recent quick completions minus the number of slow completions. The job type counts as quick while this is
-   * positive.
+   * The number of recent jobs that were completed quickly (within a few command latencies of their activation), minus the number
+   * of slower ones. The job type counts as quick while this is positive.
    */
   quickLead: number;
   /** The number of completions in the current interval. */

@@ -61,8 +61,8 @@ export class CheckpointSchedule {
   #begunPosition: number;
   #appendedBytes = 0;
   /**
-   * The position of the last compaction point, before which the leader wants to delete the log. The leader can do so only after
-   * every replica has a checkpoint beyond it, so one is taken soon.
+   * The position of the last compaction point, a record that says that the log before it is to be deleted. The leader can delete
+   * it only once every replica has a later checkpoint, so this replica takes one soon.
    */
   #compactionPoint = 0;
   /** The lowest memory usage of the state's entities since the last checkpoint began, in bytes. */
@@ -74,8 +74,9 @@ export class CheckpointSchedule {
   #violation: InvariantError | undefined;
 
   /**
+   * Starts the schedule.
    * @param newest the positions of the newest checkpoint, or the start of the log if there is none
-   * @param earlier resolves when a previous schedule has finished its last checkpoint of the same state
+   * @param earlier resolves when the schedule that this one replaces has finished writing its last checkpoint
    */
   constructor(
     private readonly options: CheckpointScheduleOptions,

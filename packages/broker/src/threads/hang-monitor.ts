@@ -1,6 +1,6 @@
 /**
- * Notices that the thread of a partition hangs: it has stopped sending its status. It counts checks instead of time, so that a
- * pause of the whole process is not blamed on the thread.
+ * Detects that a partition's thread hangs, which shows when it stops sending its status. The monitor counts its own checks
+ * instead of measuring time, so that a pause of the whole process does not look like a hang.
  */
 import type { Runtime, Timer } from '@grevy/protocol';
 import type { BrokerLogger } from '../broker-logger.js';

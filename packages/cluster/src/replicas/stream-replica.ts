@@ -220,7 +220,7 @@ export class StreamReplica implements Replica {
    */
   async sealLog({ mark, eraseCheckpoint }: SealingSteps): Promise<SealedLog> {
     const { erasure } = this.#options.compaction.snapshots;
-    // This first compaction point makes the call fail before the costly steps if the partition takes no commands.
+    // This first compaction point is only a probe. If the partition accepts no commands, it fails before the costly steps begin.
     await mark();
     await eraseCheckpoint();
     const seal = (await erasure?.seal()) ?? 0;
@@ -232,9 +232,9 @@ export class StreamReplica implements Replica {
       position: await mark(),
       compact: async () => {
         const isCompacted = await this.#compaction?.upTo(paddedPosition);
-        // `moveBehind` copies the stream messages that must survive the erasure to after the seal (the marker that ends the old
+        // `moveBehind` moves the stream messages that must survive the erasure to after the seal (the marker that ends the old
         // data). This is postponed while another broker downloads a snapshot. That snapshot then still lies before the seal, and
-        // the search for the messages to copy would have to read all of it.
+        // the search for the messages to move would have to read all of it.
         if (isCompacted === true || !this.#peers.areDownloading) await erasure?.moveBehind(seal);
         return isCompacted === true;
       },

@@ -68,8 +68,8 @@ const CONDITIONS = ['activationCondition', 'inbound.activationCondition'];
 /** The properties that can contain the result expression. The earliest templates use `inbound.variableMapping`. */
 const RESULT_EXPRESSIONS = ['resultExpression', 'inbound.variableMapping'];
 /**
- * The properties that determine the message. Several catch events of one version may accept the same event if they agree in
- * these.
+ * The properties that determine which message an inbound event is turned into. Several BPMN catch events of one process version
+ * may accept the same inbound event only if these properties are equal.
  */
 const MESSAGE_PROPERTIES = [
   'correlationKeyExpression',

@@ -128,8 +128,8 @@ export class Listener {
     this.#secrets.credentials.declare(connector.credentials);
     const attempt = new AbortController();
     restarting.addEventListener('abort', () => attempt.abort());
-    // Recovery is reported only after the attempt has run for a while. An attempt that fails again at once for the same reason
-    // thus logs nothing.
+    // The listener is reported as recovered only after it has run for a while. Otherwise each retry that fails again at once
+    // would log a recovery and then the same error.
     const recovery = setTimeout(() => {
       if (!this.#isReportedByConnector) this.#report(undefined);
     }, recoveryMs);

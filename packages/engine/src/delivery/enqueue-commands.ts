@@ -14,9 +14,10 @@ export interface EnqueuedCommands {
 }
 
 /**
- * Moves the batch's outgoing commands from its post-commit tasks into the outbox. Returns undefined if nothing is moved. A batch
- * without records keeps its commands, because they only repeat an acknowledgement.
- * @throws BatchSizeExceededError if the log has no capacity for the batch with its attachment
+ * Moves the commands that a batch sends to other partitions from its post-commit tasks into the outbox, which guarantees their
+ * delivery. Returns undefined if nothing is moved. Nothing is moved for a batch without records, because its commands only repeat
+ * an earlier acknowledgement.
+ * @throws BatchSizeExceededError if the batch would become too large for the log
  */
 export function enqueueCommands(processing: Processing): EnqueuedCommands | undefined {
   const { state, environment, batch, postCommitTasks } = processing;

@@ -53,7 +53,10 @@ export type Departure = () => void;
 export interface ElementProcessor<E extends ExecutableElement = ExecutableElement, Evaluated = unknown> {
   /** Evaluates the element's own expressions. It is the only hook of the activation that can fail. */
   evaluate?(context: ElementContext<E>): Evaluated | Failure;
-  /** Says which step opens the subscriptions to the element's catch events. The life cycle closes them. */
+  /**
+   * When the subscriptions to the element's catch events are opened: on its activation, or by its start event. The shared life
+   * cycle always closes them.
+   */
   readonly subscribes?: 'onActivation' | 'byStartEvent';
   /** Writes the element's own records, after its subscriptions are opened and before ELEMENT_ACTIVATED. */
   beforeActivated?(context: ElementContext<E>, evaluated: Evaluated): void;

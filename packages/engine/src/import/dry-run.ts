@@ -70,7 +70,10 @@ export function startImportDryRun(target: DryRunTarget): ImportDryRun {
       maxBatchBytes / copies,
     );
 
-  /** Runs a validation as the given partition. All partitions share one state, because only the resources stay in it. */
+  /**
+   * Runs a validation as if on the given partition. All partitions can share one state, because every change is rolled back,
+   * except for the resources, which all partitions have anyway.
+   */
   function onPartition<Result>(
     partitionId: number,
     isKept: boolean,
@@ -110,7 +113,8 @@ export function startImportDryRun(target: DryRunTarget): ImportDryRun {
 
   return {
     resource(entry) {
-      // With several partitions, the batch of partition 1 holds the resource twice, because it also distributes it.
+      // With several partitions, the resource must fit into a batch twice: partition 1 writes it once for itself and once for
+      // distribution.
       if (!fits({ resources: asItems([entry]) }, target.partitionCount > 1 ? 2 : 1))
         return [tooLargeFinding(maxBatchBytes)];
       return onPartition(IMPORT_PARTITION_ID, true, (processing) => {

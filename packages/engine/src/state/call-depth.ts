@@ -5,7 +5,7 @@ import type { EngineState } from './engine-state.js';
 
 /**
  * Caches call depths, so that a deep recursion need not walk up to the root instance for each call. The cache is keyed by the
- * instance's record value and not by its key, because a rolled-back key is given to another instance.
+ * instance's value object. Its numeric key would be unsafe, because after a rollback that key is given to another instance.
  */
 const knownDepths = new WeakMap<ValueOf<'PROCESS_INSTANCE'>, number>();
 

@@ -104,7 +104,7 @@ export class JobPolicies {
   );
   /** The policies, by the key of their last change. */
   readonly table: Table<JobPolicyValue>;
-  /** On the first partition: the policies of the settings as they were last applied, by `jobPolicyId`. */
+  /** The job policies from the server's configuration, as they were last applied, by `jobPolicyId`. Only partition 1 has them. */
   readonly configured: StringTable<JobPolicyValue>;
   readonly #lastChange: StringTable<Infer<typeof lastChange>>;
   /** The job queues, by the id that `queueIdOf` returns. */
@@ -187,8 +187,8 @@ export class JobPolicies {
 
   /** Deletes and returns the policy with this scope. */
   delete(changeKey: Key, scope: JobPolicyScope): JobPolicyValue | undefined {
-    // The last change key must not decrease: a partition that is being added receives copies of old policies between newer
-    // changes.
+    // The key of the last change is only ever raised. Changes can arrive out of order, because a partition that is being added
+    // receives copies of old policies in between newer changes.
     if (!this.hasApplied(changeKey)) this.#lastChange.put(ONLY_ROW, { key: changeKey });
     const key = this.#keyOf(scope);
     return key === undefined ? undefined : this.table.delete(key);

@@ -81,7 +81,8 @@ function failureAt(parser: Parser, isUnaryTests: boolean): ParseFailure {
     : position === 0
       ? 'an expression'
       : 'an operator or the end';
-  // The message points at the cause, whereas `position` stays where Zeebe's parser stops.
+  // The message names the place of the likely mistake. The returned `position` may differ, because it has to be where Zeebe's
+  // parser stops.
   const cause = hint?.position ?? position;
   const before = text.slice(0, cause).split('\n');
   const place = `line ${before.length}, column ${(before.at(-1) ?? '').length + 1}`;

@@ -41,8 +41,8 @@ export function parseValue(parser: Parser): Node | undefined {
       return parser.attempt(() => {
         const inner = parser.accept('(') ? parser.expression() : undefined;
         if (inner === undefined || !parser.accept(')')) return undefined;
-        // A wrapper node distinguishes `(a).b` from the qualified name `a.b`, and `f(([1..2]))` from a call whose argument is a
-        // range.
+        // Parentheses around a variable or a range change the meaning, so they are kept as a wrapper node. It tells `(a).b` from
+        // the qualified name `a.b`, and `f(([1..2]))` from `f([1..2])`.
         const isApart = inner.kind === 'variable' || inner.kind === 'range';
         return isApart ? { kind: 'chain', base: inner, steps: [] } : inner;
       });

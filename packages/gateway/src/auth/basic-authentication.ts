@@ -72,7 +72,8 @@ export class BasicAuthentication implements PasswordSignIn {
       const user = this.callers.userNamed(credentials.username);
       const isRight = this.#passwords.isRight(credentials, user?.passwordHash, peer);
       if (typeof isRight === 'boolean') return this.#conclude(isRight, user, peer);
-      // During the check, the user may have changed, or may have been created through another gateway.
+      // The password check is asynchronous, and the user may have been changed or created meanwhile. If the stored hash is no
+      // longer the one that was checked, the check is repeated.
       const conclude = (result: boolean): User | Promise<User> => {
         const current = this.callers.userNamed(credentials.username);
         const isSame = current?.passwordHash === user?.passwordHash;

@@ -1,6 +1,6 @@
 /**
- * The names that an issuer may use in the claim `iss`. A tenant of Microsoft Entra ID has two, one for each token version, and
- * either can appear, because an API's registration decides the version, not the endpoint.
+ * The names that a token issuer may use in the claim `iss`. A tenant of Microsoft Entra ID has two names, one for each token
+ * version. Both are accepted, because the version depends on how the API is registered, and not on the configured endpoint.
  */
 const TENANT_ID = String.raw`([\da-f]{8}(?:-[\da-f]{4}){3}-[\da-f]{12})`;
 const ENTRA_VERSION_1 = new RegExp(String.raw`^https://sts\.windows\.net/${TENANT_ID}/$`);

@@ -104,7 +104,8 @@ async function deleteWithHistory(
     (await resourceHistory
       .hasRunningInstances(resourceKey, withAllPermissions(caller.access))
       .catch(historyUnavailable));
-  // Select the items after the deletion, so that they include an instance that ended just before it.
+  // The instances whose history is to be deleted are selected only after the definition's deletion, so that an instance that
+  // ended just before it is included.
   const items = await resourceHistory.itemsOf(resourceKey, caller.access).catch(historyUnavailable);
   if (isDraining && items.length === 0) return undefined;
   const batchOperationType = kind === 'decisions' ? 'DELETE_DECISION_INSTANCE' : 'DELETE_PROCESS_INSTANCE';
@@ -162,7 +163,8 @@ async function forgetDefinition(
       caller,
     );
   } catch (error) {
-    // During a rolling upgrade, behave as the older release does, and leave the definition listed as deleted.
+    // During a rolling upgrade this command is not available yet. The definition then stays in the read models, marked as
+    // deleted, as it does in the older release.
     if (!(error instanceof UpgradeNotFinishedError)) throw error;
   }
 }

@@ -18,7 +18,7 @@ export const updateJobRetries: UnaryCommand<UpdateJobRetries> = {
         keyOfRecord: 'entity',
         operationReference,
         valueFor: () => VALUE_TYPES.JOB.value.create({ retries, leaseToken }),
-        // The engine checks the retries before it looks up the job.
+        // Invalid retries are reported even if the job is unknown, because the engine also checks the retries first.
         unknownKeyRejection: retries < 1 ? 'INVALID_ARGUMENT' : 'NOT_FOUND',
         unknownKey: (key) =>
           retries < 1

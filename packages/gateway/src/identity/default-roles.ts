@@ -84,7 +84,7 @@ const DEFAULT_ROLES: Readonly<Record<DefaultRoleId, readonly [name: string, gran
  * unchanged.
  */
 const ADDED_GRANTS: readonly (readonly [DefaultRoleId, Grant])[] = [
-  // An inbound connector reads its stored credential from the server.
+  // Inbound connectors read their stored credentials from cluster variables.
   ['connectors', onAll('CLUSTER_VARIABLE', 'READ')],
 ];
 

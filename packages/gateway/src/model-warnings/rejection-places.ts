@@ -52,8 +52,8 @@ function* placeLines(reason: string, files: readonly ModelFile[]): Generator<str
 }
 
 /**
- * Whether the engine's message already locates a problem. That is so if the problem has no element, and the message has its file
- * and line.
+ * Whether the engine's rejection text already says where a problem is. That is so if the text names the problem's file and line,
+ * and the problem has no element whose label could be added.
  */
 function isLocatedBy(block: string, resourceName: string, { elementId, line }: ModelProblem): boolean {
   const hasLine = line === undefined || block.includes(`Line=${line}:`) || block.includes(`line ${line},`);

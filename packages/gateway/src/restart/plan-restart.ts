@@ -24,8 +24,8 @@ type Start = Pick<
 
 export interface RestartPlan {
   /**
-   * The variables with which the new instance is created. Variables that changed later are set by the restored elements in
-   * `start`.
+   * The variables with which the new instance is created. Later changes of variables are applied afterwards, together with the
+   * restored elements in `start`.
    */
   readonly variables: JsonDocument;
   readonly start: Start;
@@ -118,8 +118,8 @@ function startEventOf(
   if (firstElement.type !== 'START_EVENT') return undefined;
   const event = startEvents.find(({ id }) => id === firstElement.elementId);
   if (!isMigrated || (event !== undefined && event !== noneStartEvent)) return event;
-  // A migrated instance may have begun at a start event of its old version. Use the none start event only if the original event
-  // set no variables and held no message lock, which the restart would lose.
+  // A migrated instance may have begun at a start event that only its old version has. The none start event can replace that
+  // event only if the event set no variables and was not a message with a correlation key, because the restart would lose both.
   return firstElement.variables.length === 0 && messageLock === null ? (event ?? onlyStart) : undefined;
 }
 

@@ -20,7 +20,10 @@ export class SuppliedModels {
     private readonly newKey: () => Key,
   ) {}
 
-  /** Adds a version under the key and the number that the source has given it, if there is a file for it. */
+  /**
+   * Adds a resource version that the source mentions without its content, if the user has supplied a file for it. It keeps the
+   * key and the version number that it has in the source.
+   */
   addNamed(named: NamedVersion): void {
     const { entries, deleting } = this.resources.data;
     if (entries.has(named.fileKey) || deleting.has(named.fileKey)) return;
@@ -40,7 +43,8 @@ export class SuppliedModels {
     for (const { fileKey } of latest) usedKeys.add(fileKey);
     for (const version of living) {
       if (usedKeys.has(version.fileKey) || this.files.hasExactly(version)) this.addNamed(version);
-      // This unverified file is dropped, because it was needed only for instances that have since ended.
+      // A supplied file that could not be verified against the source is dropped again. It was needed only for instances that
+      // have since ended.
       else if (unverified.delete(version.fileKey)) this.resources.delete(version.fileKey);
     }
     return latest
@@ -99,8 +103,8 @@ export class SuppliedModels {
   }
 
   /**
-   * Returns a definition's deployment key. Searches do not show deployments, so a new key is generated if the definition has no
-   * key.
+   * Returns a definition's deployment key. A definition that was read through the source's search API has none, so it is given a
+   * new one.
    */
   #deploymentKeyOf(definition: ValueOf<'PROCESS'>): Key {
     const { entries } = this.resources.data;

@@ -35,7 +35,7 @@ const CHANGES = {
 
 interface ScopeProps {
   readonly scope: PolicyScope;
-  /** Whether the scope is only a proposal, which the person can change. */
+  /** Whether the policy does not exist yet. `scope` is then only a proposal, which the user can change. */
   readonly isNew: boolean;
 }
 

@@ -30,8 +30,8 @@ export const LOST_RESPONSE_ADVICE = 'The change may have been made all the same.
 
 const ROOT = `${BASE_PATH}/v2`;
 /**
- * Matches the paths of POST requests that are queries. A search with `truncateValues=false` must not match, because forms need
- * values that come from no cache.
+ * Matches the paths of POST requests that only read data, and whose responses may be cached. A search with `truncateValues=false`
+ * is deliberately not matched, because forms use it and need current values.
  */
 const SEARCH = /\/(search|count|next-step)(\?searchDepth=\d+)?$|\/statistics\/|^\/grevy\/answers$/;
 /**

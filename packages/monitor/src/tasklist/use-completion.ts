@@ -49,7 +49,8 @@ export function useCompletion(
     setProblem((shown) => (shown === texts.problems.taken ? undefined : shown));
   }, [task.assignee]);
 
-  // The task is loaded again for each attempt, because the page's copy may be older than the completion request.
+  // After a completion request, the task is loaded again to learn the outcome. `attempt` forces a fresh request each time,
+  // because the task that the page already has may be older than the completion request.
   const [attempt, setAttempt] = useState(0);
   const { value: watched } = useQuery(phase === 'watching' ? `attempt ${attempt}` : undefined, (signal) =>
     get<UserTask>(`/user-tasks/${task.userTaskKey}`, signal),

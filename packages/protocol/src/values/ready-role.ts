@@ -37,7 +37,10 @@ export const readyRoleIntents = {
   /** The owner has been given the role for one more scope. */
   ASSIGNED: event(4),
   UNASSIGNED: event(5),
-  /** Gives the owners of ready roles the permissions that their roles have gained with Camunda 8.10 (ADR 205). */
+  /**
+   * Gives everyone who holds a ready role (a predefined set of permissions) the permissions that were added to that role for
+   * Camunda 8.10 (ADR 205).
+   */
   UPGRADE: command(6, STORED_ONLY_SINCE_8_10),
   UPGRADED: event(7, STORED_ONLY_SINCE_8_10),
 } as const;

@@ -23,7 +23,8 @@ export function portableBytes(pages: ImagePages, offset: number, maxLength: numb
   const bytes = pages.read(first, count);
   if (hasPointerMap(pages)) clearUnusedBytes(pages, bytes, first, count);
   if (first === 1) {
-    // Without a write-ahead log, a reader of the image creates no further files.
+    // The header is switched from write-ahead logging to a rollback journal, so that reading the copy creates no further files
+    // beside it.
     bytes.writeUInt16BE(ROLLBACK_JOURNAL, HEADER.journalVersions);
     // This has the effect of `forgetIdentity`: the new file's exporter must not continue at the positions of this file's
     // exporter.

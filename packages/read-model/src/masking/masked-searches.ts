@@ -97,7 +97,9 @@ export async function maskedFilter(
   }
 }
 
-/** The conditions on plain fields that every match of a filter meets. Masking changes none of them. */
+/**
+ * Returns the field conditions that every result of a filter must meet, except for those on text fields that masking may change.
+ */
 function conditionsWithoutTexts(kind: EntityKind, filter: Filter): readonly Filter[] {
   if (filter.kind === 'all') return filter.filters.flatMap((each) => conditionsWithoutTexts(kind, each));
   return filter.kind === 'field' && !ENTITIES[kind].masking.searchedTexts.includes(filter.field)
@@ -192,8 +194,8 @@ async function keysMatchedByHiddenText(
   const keyOf = (row: Row) => ENTITIES[kind].masking.keyOf?.(row) ?? String(row[keyField]);
   const keys = new Set(shown.map(keyOf));
   for (const row of shown.filter(stillMatches)) keys.delete(keyOf(row));
-  // A process instance's own variable takes precedence over local ones. So the instance is excluded if that variable matches only
-  // in masked text, even if a local variable matches in visible text.
+  // A search uses a process instance's top-level variable in preference to local variables of the same name. So the instance is
+  // excluded if the top-level variable matches only in masked text, even if a local one matches in visible text.
   const isHiddenOwn = (row: Row, index: number) =>
     row.scopeKey === row[keyField] && !stillMatches(row, index);
   if (prefersOwnVariable) for (const row of shown.filter(isHiddenOwn)) keys.add(keyOf(row));

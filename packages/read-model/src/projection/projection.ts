@@ -117,7 +117,10 @@ export class Projection {
     this.#feed.noteGap();
   }
 
-  /** Records that everything that was running after the record at this position has been restored. */
+  /**
+   * Ends the restoring after a gap in the log. The rows now match the engine's state at this position, and the projection
+   * continues after it.
+   */
   endRestoring(position: number): void {
     this.#isRestoring = false;
     this.#position = Math.max(position, this.#position);

@@ -44,8 +44,9 @@ interface TypedVariable {
 const INSTANCES_PER_READ = 100;
 
 /**
- * Selects the instances, with lists that have one line per row. The lists may have duplicates, because DISTINCT would create a
- * temporary table for each instance, which costs more than the rest of the query.
+ * Selects process instances with their active elements, jobs and variables, each as a text with one line per row. Duplicate lines
+ * are not removed here, because DISTINCT would create a temporary table for each instance, which costs more than the rest of the
+ * query.
  */
 const INSTANCES = `
   SELECT p.key, p.tokens,
@@ -158,8 +159,8 @@ function distinct(lines: string | null): readonly string[] {
 }
 
 /**
- * Returns a function that parses one line of the query's variable list. Most lines contain only the first character of the value,
- * so they repeat often and their results are cached.
+ * Returns a function that parses one line of the query's `variables` column. For most variables, the line has only the name and
+ * the first character of the value, which tells its type. Such lines repeat often, so their results are cached.
  */
 function variableReader(
   pathsByName: ReadonlyMap<string | undefined, InstanceStatesQuery['paths']>,

@@ -29,8 +29,8 @@ export function removeFromTable(
 }
 
 /**
- * Removes the expired rows from the next part of a table, and remembers where to continue. Expired rows are usually adjacent, so
- * the current cleanup round goes on to the following part only if this one had some.
+ * Checks the next range of a table's keys for expired rows, removes them, and remembers where to continue. Expired rows are
+ * usually adjacent, so the current cleanup goes on to the following range only if this range had some.
  */
 function removeFromNextPart(
   { statements, nextCheckedKeys }: Tables,

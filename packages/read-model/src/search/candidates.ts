@@ -11,11 +11,11 @@ import { ALWAYS, join } from './sql-conditions.js';
 
 /** How the conditions on variables and other related rows are to be built. */
 export interface Plan {
-  /** Every result is one of these rows, so a condition only has to be right for them. */
+  /** The rows that can still be results of the search. A further condition only has to be correct for these rows. */
   readonly candidates: Candidates;
   /**
-   * Whether the search should start from the index of the related rows, even if many of them match. Otherwise it does so only for
-   * a small number of matches. In both cases, it checks the candidates one by one if that is cheaper.
+   * Whether the search should start from the index of the related rows (such as variables) even if many of them match. If false,
+   * it starts there only if few match. Either way, it tests the candidate rows one by one instead if that is cheaper.
    */
   readonly isLookingUp: boolean;
 }
@@ -46,8 +46,8 @@ export class Candidates {
   }
 
   /**
-   * Returns the candidates that also meet these conditions. Conditions that check each row are ignored, because counting their
-   * matches would cost as much as the whole search.
+   * Returns the candidate rows that also meet these conditions. A condition that has to be tested row by row is ignored, because
+   * counting its matches would cost as much as the whole search.
    */
   narrowedBy(conditions: readonly Condition[]): Candidates {
     const added = conditions.filter(({ sql, triesRows }) => sql !== ALWAYS.sql && triesRows !== true);

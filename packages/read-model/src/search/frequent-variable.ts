@@ -17,14 +17,18 @@ import { listedVariables } from './variable-look-up.js';
 import { INDEXED_VALUE } from './variable-value.js';
 
 export interface FrequentVariable {
-  /** A condition on the table `variables`. It only finds candidates, because a matching variable may be an outdated copy. */
+  /**
+   * A condition on the table `variables`. The instances that it finds must still be checked against the whole filter, because the
+   * matching row may be an outdated copy of the variable.
+   */
   readonly variable: Condition;
   /** The other conditions on the process instances. */
   readonly others: Condition;
 }
 
 /**
- * Returns the filter's frequent variable, or undefined unless the index finds a variable of the filter in very many instances.
+ * Finds a variable condition in the filter that very many instances meet, and returns it together with the rest of the filter.
+ * Returns undefined if the filter has no such condition.
  */
 export function frequentVariable(
   database: Database,
@@ -45,8 +49,8 @@ export function frequentVariable(
 }
 
 /**
- * Flattens nested filters to separate their variable conditions. Field conditions stay together, because those on related rows
- * must match the same row.
+ * Splits nested AND filters into parts, so that each variable condition is a part of its own. The field conditions of one filter
+ * stay in one part, because conditions on related rows must all match the same row.
  */
 function partsOf(filter: Filter): readonly Filter[] {
   if (filter.kind !== 'all') return [filter];
@@ -140,7 +144,10 @@ function read(list: InstanceList, range: KeyRange, count: number): Part {
   return { instances, isWhole: owners.length < count };
 }
 
-/** Selects the column `instance` of the variables in a range of keys, and may leave out those after the first `count`. */
+/**
+ * Returns SQL that selects the instance keys of the matching variables within a range of instance keys. It may omit rows that
+ * would be sorted after the first `count`.
+ */
 function ownersWithin(list: InstanceList, range: KeyRange, count: number): Condition {
   const { database, variable, isDescending } = list;
   const sql = `SELECT instance FROM variables INDEXED BY variablesByValue
@@ -226,8 +233,8 @@ function newest(
       }
       const part = read(list, range, count);
       const oldestMs = Math.min(...part.instances.map(({ startedMs }) => startedMs));
-      // The unread instances have lower keys than those that were read. They can therefore have started at most `backMs` later
-      // than the oldest instance that was read.
+      // The instances that were not read have lower keys, so they normally started earlier. If the clock was set back, they can
+      // have started up to `backMs` later than the oldest instance that was read.
       return { ...part, othersUntilMs: part.isWhole ? -Infinity : oldestMs + backMs };
     });
   const found = parts

@@ -44,8 +44,8 @@ function testOf({ fields, comparison, isMasked = false }: ValueMatch): Test {
   const asksForPresence = operator === '$exists' || (operator === '$like' && operand === '*');
   const isNegation = operator === '$neq' || operator === '$notIn';
   return (json) => {
-    // A negation matches only if the field exists, or its path leads through an empty list. Otherwise a misspelled field would
-    // match everything.
+    // Whether the field exists, or its path leads through an empty list. A negation such as `$neq` matches only in these cases,
+    // because a misspelled field name would otherwise match everything.
     let isPresent = false;
     // Use an explicit stack instead of recursion, because values may be nested deeply.
     const open: (readonly [value: unknown, depth: number])[] = [[parsed(json), 0]];
@@ -84,7 +84,10 @@ function parsed(json: string): unknown {
   );
 }
 
-/** Returns the test for a single value. For a negation, it is the test that no value may pass. */
+/**
+ * Returns the test for one scalar value. For a negation such as `$neq`, it returns the positive test (`$eq`), and the caller
+ * requires that no value passes it.
+ */
 function scalarTest(comparison: Comparison): (value: unknown) => boolean {
   switch (comparison.operator) {
     case '$exists':
@@ -122,7 +125,10 @@ function equalityTest(comparison: Comparison): (value: unknown) => boolean {
   };
 }
 
-/** Returns the operands that are dates. Such an operand equals every time within its period. */
+/**
+ * Returns the operands of a comparison that are dates. A date matches every time that falls within it, so a day matches any time
+ * of that day.
+ */
 export function equalDates({ value, timeZone }: Comparison): readonly WrittenTime[] {
   if (timeZone === undefined) return [];
   return [value]

@@ -54,8 +54,8 @@ export async function serverBackups(options: ServerBackupOptions): Promise<Serve
     get partitionsCount() {
       return partitionsCount();
     },
-    // The directory is not called `backup`, because people choose that name for the store, whose subdirectories are also named by
-    // partition.
+    // The directory for temporary checkpoint copies is not called `backup`. Operators often give that name to their backup store,
+    // and both have a subdirectory for each partition, so the two could collide.
     directory: join(dataDirectory, 'checkpoint-copies.tmp'),
     space: new BackupSpace(
       dataDirectory,

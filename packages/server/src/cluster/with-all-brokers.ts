@@ -16,8 +16,9 @@ export interface StoppableCommand {
 }
 
 /**
- * Connects to the cluster and runs `work`, with a barrier at which it can wait for the other brokers.
- * @param work must end at the barrier, because a broker that leaves early breaks the majority that the others still need
+ * Connects to the cluster and runs `work`, which gets a barrier at which it can wait until all brokers have reached the same
+ * step.
+ * @param work must wait at the barrier as its last step. A broker that exits early could leave the others without a majority.
  */
 export async function withAllBrokers(
   command: string,

@@ -20,7 +20,8 @@ export async function requireConversionSpace(options: ConversionOptions): Promis
   const history = await bytesBelow(readModelDirectory(dataDirectory));
   const documents = await bytesBelow(documentsDirectory(dataDirectory));
   const streams = settings.existingNats === undefined ? partitions + history + documents : 0;
-  // Checkpoints and history are uploaded from temporary copies, of which one exists at a time.
+  // The checkpoints and the history are each uploaded from a temporary copy. Only one copy exists at a time, so only the larger
+  // needs space.
   const bytes = streams + Math.max(partitions, history);
   await requireSpace({ directory: dataDirectory, bytes, reservedBytes, purpose: 'the conversion' });
 }

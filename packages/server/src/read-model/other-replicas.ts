@@ -105,8 +105,8 @@ export class OtherReplicas {
     try {
       if (interrupted !== undefined) return await this.#receive(interrupted, stopped, report);
     } catch (error) {
-      // Any error other than these means that the other broker no longer has the copy that was being transferred, so a new
-      // transfer starts below.
+      // These errors are passed on. Any other error means that the other broker no longer has the copy whose transfer was
+      // interrupted, so a new transfer is started below.
       if (stopped.aborted || isUnreachable(error) || error instanceof InsufficientSpaceError) throw error;
     }
     this.#fetches += 1;

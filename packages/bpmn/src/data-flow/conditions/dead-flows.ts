@@ -6,8 +6,8 @@ import { CaseSearch } from './case-search.js';
 import { branchesOf, type Branch, type Condition } from './condition.js';
 
 /**
- * The conditions that decide about one flow. The flow is taken if its own condition is true and the conditions of its rivals are
- * false.
+ * The conditions that decide whether a gateway takes one sequence flow. The flow is taken if its own condition is true and the
+ * conditions of the `rivals`, the flows that take precedence over it, are false.
  */
 interface Contest {
   readonly own: Condition | undefined;

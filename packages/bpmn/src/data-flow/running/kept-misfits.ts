@@ -147,9 +147,9 @@ function* differences(
 }
 
 /**
- * Whether a value from an old form or called process has the wrong type for an operator or function in an expression that reads
- * it. The expression may be prepared for the old type, so it is not reported if the operation is conditional or the process tests
- * the variable with `instance of`.
+ * Whether an expression would fail on a result of an old form or called process, because the result has the wrong type for an
+ * operator or function. Returns false if the expression may be prepared for that type: if the operation is conditional, or if the
+ * process tests the variable with `instance of`.
  */
 function breaksOperation({ name, by, place, feel }: Need, { needs }: RunningFlow, results: Fields): boolean {
   const isTypeTested = needs.some((other) => other.name === name && other.feel?.includes('instance of'));

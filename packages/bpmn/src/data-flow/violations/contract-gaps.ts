@@ -1,4 +1,7 @@
-/** Finds the writers that the contract lacks, and the entries of the contract that no model uses. */
+/**
+ * Finds the job types and other sources of variables that the models use but the contract does not declare, and the entries of
+ * the contract that no model uses.
+ */
 import type { ContractFlow } from '../contract-flow.js';
 import { throwsEvent } from '../element-data.js';
 import type { Exchange, Exchanges } from '../exchanges.js';

@@ -53,8 +53,8 @@ export const cancelBatchOperation = handlerOf({
 });
 
 /**
- * Handles FAIL. Once the operation has started, only a FAIL from a partition is accepted. Any other FAIL is a timeout of the item
- * selection that has lost the race with START.
+ * Handles FAIL. After the operation has started, only a FAIL that a partition has sent is accepted. Any other FAIL means that
+ * selecting the items timed out, which no longer matters if START has arrived first.
  */
 export const failBatchOperation = handlerOf({
   command: 'FAIL',

@@ -71,7 +71,10 @@ export class ReadBudget implements ReadMeter {
     this.#reserve('elements', count);
   }
 
-  /** Charges lookups to the budget. It is called millions of times, so it uses fixed property names instead of `#reserve`. */
+  /**
+   * Charges lookups to the budget. This does the same as `#reserve`, but is faster because its property names are fixed, which
+   * matters as it is called millions of times.
+   */
   lookups(count: number): void {
     if (this.#spent.lookups + count > this.#ceilings.lookups) throw this.#exceeded('lookups', count);
     this.#spent.lookups += count;

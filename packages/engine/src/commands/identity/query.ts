@@ -7,7 +7,8 @@ import type { EngineState } from '../../state/engine-state.js';
 
 /**
  * Returns the next page of changed identity entries.
- * @param leadership unique to each leader, because another leader's log may use the same keys for other changes
+ * @param leadership an ID that is unique to the current leader. If the query was last answered by another leader, all entries are
+ * sent again, because that leader may have used the same keys for other changes.
  */
 export function queryIdentities(
   { identities }: EngineState,

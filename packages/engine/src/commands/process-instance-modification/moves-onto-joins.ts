@@ -79,9 +79,9 @@ function joinOf(
 }
 
 /**
- * Finds the terminated token that is in effect moved onto an inclusive join. Clients without move instructions move a token by
- * terminating it and activating the join. Treating that as a move keeps the join from firing twice. This does not apply to a
- * parallel gateway, which fires at once when it is activated, as in Zeebe 8.3.
+ * Recognizes a move onto an inclusive join that is written as two instructions: terminate a token, and activate the join. Clients
+ * without move instructions do that. Returns the terminated element instance, so that the pair counts as one move and the join
+ * does not fire twice. Parallel gateways are excluded: as in Zeebe 8.3, they fire at once when activated.
  */
 function replacedToken(join: Join, terminated: readonly ElementInstance[]): ElementInstance | undefined {
   if (join.gateway.elementType !== 'INCLUSIVE_GATEWAY') return undefined;
@@ -120,8 +120,8 @@ function flowsAhead({ root, reachable }: Join, { value }: ElementInstance): read
 function takeAbandonedFlows(join: Join): void {
   if (join.gateway.elementType !== 'PARALLEL_GATEWAY') return;
   const scope = join.root.processing.state.instanceOf(join.scopeKey);
-  // Give up if a token is on its way to an unknown element, because it might still reach the join. The targets of moving tokens
-  // are tracked only in a process with an inclusive join.
+  // Some tokens may be between two elements, with no record of where they are going: that is tracked only in processes with an
+  // inclusive join. Such a token might still reach this join, so no flow counts as abandoned.
   const tracked = countTokens(scope.takenSequenceFlows) + scope.approachedElementIds.length;
   if (scope.activeSequenceFlows > tracked) return;
   for (const flow of emptyFlows(join, join.gateway.incoming))

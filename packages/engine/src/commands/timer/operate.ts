@@ -83,7 +83,8 @@ function toOperateTimer(matching: MatchingTimers): readonly NeededPermission[] {
 }
 
 /**
- * Returns the single matching timer, or rejects the command. The rejection lists timers, so permissions must be checked first.
+ * Returns the single matching timer, or rejects the command. The caller must have checked permissions, because the rejection
+ * reveals the matching timers.
  */
 function onlyTimer(processing: Processing, { timers, expected }: MatchingTimers): Timer | undefined {
   if (timers.length === 1) return timers[0];

@@ -15,8 +15,8 @@ import { type ChangedView, type Influence, influenceOn } from './reached-variabl
 
 export interface LoopRequest {
   /**
-   * Whether the command recomputes the values that this element instance has copied: the stored items for the multi-instance
-   * body, or the local variables for an inner instance.
+   * Whether the correction recomputes what the element instance with this key has copied from other variables. For the
+   * multi-instance body, that is its stored list of items. For an iteration, it is its local variables.
    */
   refreshes(key: Key): boolean;
   /** The value that the request itself sets for the input element of this inner instance, if any. */
@@ -24,7 +24,10 @@ export interface LoopRequest {
 }
 
 export interface ChangedItem {
-  /** How the change affects the item. It is undefined if the change concerns only other entries of the collection. */
+  /**
+   * How the correction affects this iteration's item. It is undefined if the correction changes only other items of the input
+   * collection.
+   */
   readonly influence: Influence | undefined;
   readonly before: JsonText | undefined;
   /** The item after the change, or undefined if its entry was removed from the collection. */
@@ -239,8 +242,8 @@ export class ChangedLoop {
   }
 
   /**
-   * Returns the list from which an inner instance will read its item by index. Returns undefined if the instance keeps the item
-   * that it has.
+   * Returns the list from which an iteration will take its item, by its index, when it continues. Returns undefined if the
+   * iteration keeps the item that it already has.
    */
   #itemsReadBy(key: Key, items: Items, goesByPosition: boolean): Items | undefined {
     const { body, request } = this;

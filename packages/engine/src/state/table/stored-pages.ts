@@ -81,7 +81,10 @@ export class StoredPages implements IndexPart, PageStorage<number> {
     return this.#changesOf(this.#changes);
   }
 
-  /** Discards the frozen changes. After a failed checkpoint, the table writes the same pages again. */
+  /**
+   * Discards the changes that were collected for the checkpoint. They are not needed even if it has failed, because the table
+   * then writes the same pages again.
+   */
   endCheckpoint(): void {
     this.#changes = undefined;
   }

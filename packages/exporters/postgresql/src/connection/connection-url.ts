@@ -127,8 +127,8 @@ function parametersOf(query: string): (readonly [string, string])[] {
     .filter((parameter) => parameter !== '')
     .map((parameter) => {
       const [, name = '', value = ''] = /^(\w+)=(.*)$/s.exec(parameter) ?? [];
-      // The error omits the name if the query contains an @, because the "query" is then probably part of a password with a ? in
-      // it.
+      // An unescaped `?` in a password makes the rest of the password look like a query, followed by `@host`. So if the query
+      // contains an @, the error does not quote the parameter's name.
       const isNameSafe = name !== '' && !query.includes('@');
       if (name === 'ssl' && value === 'true') return ['sslmode', 'require'];
       if (PARAMETERS.includes(name)) return [name, decoded(value)];

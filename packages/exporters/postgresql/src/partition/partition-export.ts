@@ -145,7 +145,8 @@ export class PartitionExport {
 
   /**
    * On a follower, reads from PostgreSQL how far the leader has exported, and acknowledges the local change feed up to there.
-   * Under load, the follower always lags behind the newest status, so it remembers an older status until it has reached that one.
+   * That requires the local read model to have reached that position. Under load it is always behind the leader's newest
+   * position, so an earlier position is remembered and acknowledged once it is reached.
    */
   async #follow(store: StatusStore): Promise<false> {
     const { installation, status } = await store.read();

@@ -40,7 +40,8 @@ export function foldResource(
     global.partitionsOfResources.delete(key);
     resources.delete(key);
   }
-  // The key is remembered for the partitions that have not been read yet.
+  // The deleted resource's key is remembered, because the records of other partitions, which are read later, may still mention
+  // it.
   resources.data.deleting.add(key);
 }
 
@@ -149,8 +150,8 @@ export function foldBatchOperation(
 }
 
 /**
- * Tracks signals that are still being distributed, because a signal that has reached only some partitions would be lost.
- * Resources need no tracking, since the import sends them to all partitions.
+ * Tracks the signals whose distribution to all partitions has not finished, because the import would lose them on the remaining
+ * partitions. Deployments need no such tracking, since the import itself sends resources to all partitions.
  */
 export function foldDistribution(
   { global }: FoldedState,

@@ -28,7 +28,10 @@ const PART_PATTERNS: Readonly<Record<PartKind, string>> = {
 /** One row of a state dump. On unexpected content, every method throws an error that says what was expected. */
 export class DumpRow {
   readonly #key: string;
-  /** The row's value as canonical JSON. zdb prints 0 for a plain number or text, because those are not stored as MessagePack. */
+  /**
+   * The row's value as canonical JSON. zdb can print only values that are stored as MessagePack, so it prints 0 for a plain
+   * number or string.
+   */
   readonly json: string;
 
   constructor(text: string) {
@@ -57,8 +60,8 @@ export class DumpRow {
   }
 
   /**
-   * Checks a key from the row's value against the row's own key. That key is a string, so it survives a tool that rounds large
-   * numbers.
+   * Checks that a key in the row's value equals the row's own key. A tool that has processed the dump may have rounded large
+   * numbers in the value, whereas the row's own key is a string and stays exact.
    */
   checkedKey(key: Key): Key {
     if (/^\d+$/.test(this.#key) && key !== this.entityKey)

@@ -20,8 +20,8 @@ import { findingsOfPlan, findingsOfState, findingsOfStores, findingsOfTenants } 
 export interface CheckOptions {
   readonly nowMs: number;
   /**
-   * The kinds of findings that the user accepts, so that they do not stop the import. Only findings with the verdict `derived`
-   * can be accepted.
+   * The kinds of findings that the user accepts, so that they do not stop the import. Only findings about inferred values (the
+   * verdict `derived`) can be accepted.
    */
   readonly accept?: readonly string[] | undefined;
   /** Keys of process instances, resources and messages that are left out. */
@@ -214,8 +214,8 @@ class BundleCheck {
   }
 
   /**
-   * Returns the findings about the source. If the user has given the number of running instances for this check, it is compared
-   * with the bundle, and the reader's own findings about that number are dropped.
+   * Returns the findings about the source system. If the user has told this check how many instances run in the source, that
+   * number is compared with the bundle. The result replaces any findings about that number from when the bundle was written.
    */
   #sourceFindings(): readonly Finding[] {
     const { findings } = this.bundle.source;
@@ -301,8 +301,9 @@ const REPEATED_HIERARCHY: Finding = {
 };
 
 /**
- * Combines the findings about missing data with those of the engine. If the source hides some state, an element may only seem to
- * be in progress. `not-at-rest` then becomes `incomplete`, because letting the source run on would not help.
+ * Combines the findings about missing source data with the engine's findings. Missing data can make an element seem to be in
+ * mid-transition, which the engine reports as `not-at-rest`. That finding is then changed to `incomplete`, because its remedy,
+ * letting the source run on, would not help.
  */
 function withCause(missing: readonly Finding[], ofEngine: readonly Finding[]): readonly Finding[] {
   const isUnseen = missing.some(({ kind }) => kind === 'unseen-state' || kind === 'incomplete-source');

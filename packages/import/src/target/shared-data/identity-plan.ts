@@ -51,9 +51,9 @@ export function isBuiltIn({ type, value }: IdentityEntity): boolean {
 }
 
 /**
- * Plans the identity data to add.
- * @param isFromGrevy whether the source is Grevy, which exports only added authorizations. Camunda also stores those of its
- * default roles.
+ * Plans which identity data to add to the server.
+ * @param isFromGrevy whether the source is Grevy. A Grevy source lists only the authorizations that users have added, whereas a
+ * Camunda source also lists those of its default roles.
  * @param target the server's identity data, or undefined if no server is known
  */
 export function planIdentity(

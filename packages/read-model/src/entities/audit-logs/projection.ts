@@ -36,7 +36,7 @@ interface OpenEntry {
   readonly row: AuditRow;
   /** The position of the command that the entry's next records follow from. */
   position: number;
-  /** The entries that replace this entry, one for each resource or variable that the command has changed. */
+  /** If the command changes several resources or variables, one audit entry for each of them. They replace the entry in `row`. */
   readonly parts: AuditRow[];
   /** The command itself. It is undefined if the projection has restarted between the command and its result. */
   readonly command?: AnyRecord;

@@ -14,7 +14,7 @@ export interface DocumentReferenceRow {
   readonly holder: number;
   /** The digest of the document's id, or `UPLOADED_FOR_HOLDER`. */
   readonly document: string;
-  /** The digest of the content hash; empty if the reference has none. */
+  /** A digest of the `contentHash` in the document reference; empty if the reference has none. */
   readonly proof: string;
   readonly tenantId: string;
   readonly isMessage: number;

@@ -10,7 +10,8 @@ export const IS_DRAINING = '(definitions.key IN (SELECT definition FROM draining
 export const PROCESS_DEFINITION_FIELDS = searchableOf('process-definitions', {
   table: 'definitions',
   tenantId: TENANT_ID,
-  // Hide a definition that was deleted with its history, which is recognized by its missing file (ADR 125).
+  // Hides a definition that was deleted together with its history (ADR 125). Such a definition is marked as deleted, and no
+  // longer has a row in `resources`.
   only: '(isDeleted = 0 OR EXISTS (SELECT 1 FROM resources WHERE resources.key = definitions.key))',
   permission: { name: READ_DEFINITIONS, resourceId: PROCESS_ID },
   keyField: 'processDefinitionKey',

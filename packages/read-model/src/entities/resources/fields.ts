@@ -1,4 +1,4 @@
-/** The searchable fields of RPA scripts. The search for resources does not include processes, decisions or forms. */
+/** The searchable fields of resources such as RPA scripts. Processes, decisions and forms are not part of this search. */
 import { integer, key, text } from '../../search/field.js';
 import { searchableOf } from '../../search/searchable-of.js';
 

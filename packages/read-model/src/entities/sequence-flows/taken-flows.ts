@@ -45,7 +45,10 @@ export class TakenFlows {
     this.#taken.push({ instance, element, taken: change, since: position });
   }
 
-  /** Adds how often the flow was taken before the instance was imported, unless the file has that already. */
+  /**
+   * Records how often an instance took a sequence flow before it was imported. It does nothing if the database already has that
+   * count.
+   */
   addPast(instance: number, element: number, count: number, order: number): void {
     if ((this.#since.get(instance, element)?.since ?? 0) < 0) return;
     this.#totals.add(count, element);

@@ -58,7 +58,10 @@ function valuesOfSource(database: Pick<Database, 'prepare'>, instance: number): 
   return JSON.parse(row?.writtenValues ?? '[]') as WrittenValue[];
 }
 
-/** Returns the values that were kept when a running instance was trimmed; see `retention/trimmed-values.ts`. */
+/**
+ * Returns the old variable values of a running instance that retention has removed from the history, but has saved so that their
+ * repetitions can still be masked (see `retention/trimmed-values.ts`).
+ */
 export function keptValuesOf(database: Pick<Database, 'prepare'>, instance: number): readonly WrittenValue[] {
   const row = database
     .prepare<TrimmedInstanceRow>('SELECT * FROM trimmedInstances WHERE instance = ?')

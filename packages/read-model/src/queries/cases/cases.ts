@@ -61,7 +61,8 @@ export const CASES: QueryDefinition<CasesQuery, Cases> = {
   run: cases,
   merge: async (query, shards) => {
     const results = await shards.askAll(query);
-    // The results of the shards are interleaved, so that the limit keeps the first matches of each shard.
+    // The shards' results are interleaved (all first matches, then all second ones), so that cutting the list at the limit treats
+    // all shards alike.
     const items = results
       .flatMap((result) => result.items.map((item, rank) => ({ item, rank })))
       .sort((one, other) => one.rank - other.rank)
@@ -115,9 +116,9 @@ export function cases(database: Database, query: CasesQuery, access: Access): Ca
 }
 
 /**
- * Returns a function that reads the root instances of rows, which give the cases their names. For a user task, no further
- * permission is needed, because clerks have no permissions on instances. For a called instance, the caller must be permitted to
- * read the root.
+ * Returns a function that reads the root process instance of each row, from which the row's case name is taken. For a called
+ * instance, the caller must be permitted to read the root. For a user task that is not required, because people who work on tasks
+ * usually have no permissions on instances.
  */
 function rootReader(
   database: Database,

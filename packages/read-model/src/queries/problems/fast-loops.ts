@@ -29,8 +29,9 @@ const typesOf = (...types: readonly (typeof BPMN_ELEMENT_TYPES)[number][]) =>
   types.map((type) => BPMN_ELEMENT_TYPES.indexOf(type)).join();
 
 /**
- * Selects the candidates among the newest active elements, which always include the current element of a fast loop. An element
- * with an incident is skipped, because the incident stops the loop.
+ * Selects the element instances that may be part of a fast loop. Only the most recently started active elements are examined,
+ * because a fast loop starts new ones all the time. An element with an incident is skipped, because the incident has stopped the
+ * loop.
  */
 const CANDIDATES = `SELECT DISTINCT instance, scope, element FROM (
     SELECT instance, scope, element, type, incidents FROM elementInstances INDEXED BY runningElementInstancesByStart

@@ -11,7 +11,10 @@ export interface ProblemGroupsQuery extends PeriodicQuery {
   readonly limit: number;
 }
 
-/** Incidents, jobs or instances of one version of a process in one shard. The caller adds up the groups. */
+/**
+ * A count of the incidents, jobs or instances that have one problem, for one process version in one shard of the read model. The
+ * caller adds up the counts of all versions and shards.
+ */
 export interface ProblemGroup {
   readonly tenantId: string;
   readonly processDefinitionId: string;

@@ -56,8 +56,8 @@ class ActorCheck {
   }
 
   /**
-   * Determines who started each instance. Messages and signals that follow a throw event in the same batch come from a process,
-   * not from the caller.
+   * Determines which user started each process instance. Within a batch, a message or signal after a throw event was sent by a
+   * process, so the instances that it starts are not attributed to the command's sender.
    */
   #findStarters(events: readonly AnyRecord[]): void {
     const publishers = new Map<Key, Person>();

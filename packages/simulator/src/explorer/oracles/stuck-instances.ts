@@ -20,8 +20,8 @@ export function stuckInstancesOracle(product: Product, random: () => number): Or
     (await product.call(ADMINISTRATOR, { api: 'rest', operation, path, ...(body !== undefined && { body }) }))
       .body;
   /**
-   * The flows that the product has reported as unreachable, by instance. Only top-level flows are checked later, because a
-   * sub-process may run again.
+   * The sequence flows that Grevy has reported as unreachable, by instance. The oracle later checks that they were never taken.
+   * It skips flows inside a sub-process, because another run of the sub-process may take them.
    */
   const claims: { readonly instance: Key; readonly flowIds: readonly string[]; readonly since: number }[] =
     [];

@@ -1,6 +1,7 @@
 /**
- * Checks bundles that were read from incomplete sources (ADR 217). An instance that such a bundle reports as exact must have the
- * same entries as in the complete bundle, and must not later use a resource or a message that its bundle lacks.
+ * Checks import bundles that were read from deliberately incomplete sources (ADR 217). If such a bundle claims to have an
+ * instance exactly, that instance must equal the one in the complete bundle. It must also not need, later on, a resource or a
+ * message that the incomplete bundle lacks.
  */
 import { keyOfResource } from '@grevy/engine';
 import {

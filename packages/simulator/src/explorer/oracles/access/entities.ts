@@ -22,7 +22,10 @@ export type EntityKind =
 export interface Entity {
   readonly kind: EntityKind;
   readonly tenantId: string;
-  /** The ID that an authorization names. For an instance and everything in it, this is the ID of its present process. */
+  /**
+   * The resource ID on which a caller needs a permission. For a process instance and everything in it, this is the ID of the
+   * process that the instance has at present.
+   */
   readonly resourceId: string;
   /**
    * Whether the instance has been migrated to another process since the entity's last event. The permissions of either process

@@ -23,7 +23,8 @@ const ITEM_RULES: readonly (readonly [field: string, ItemRule])[] = [
   ['decisionEvaluationKey', byId('DECISION_DEFINITION', 'READ_DECISION_INSTANCE', 'decisionDefinitionId')],
   ['decisionDefinitionKey', byId('DECISION_DEFINITION', 'READ_DECISION_DEFINITION', 'decisionDefinitionId')],
   ['decisionRequirementsKey', byId('DECISION_REQUIREMENTS_DEFINITION', 'READ', 'decisionRequirementsId')],
-  // A response with waiting reasons has an item for each requested key, even for an unknown key.
+  // A response with waiting reasons has an item for every requested key. The item of an unknown key is empty (`place` is null),
+  // so it needs no permission.
   [
     'moreReasons',
     (item, ...rest) => item['place'] === null || readsPartOfInstance('processInstanceKey')(item, ...rest),
@@ -68,8 +69,8 @@ function readsPartOfInstance(field: string): ItemRule {
   return (item, rights, entities) => {
     const entity = entities.get(textOf(item['processInstanceKey'])) ?? entities.get(textOf(item[field]));
     if (entity !== undefined && !rights.hasTenant(entity.tenantId)) return false;
-    // An item that was looked up by key names no process. As in searches, it belongs to the instance's former process if it ended
-    // before a migration.
+    // The result of a lookup by key does not say which process the item belongs to. If the item ended before its instance was
+    // migrated, the permission on the former process applies, as it does in searches.
     const former = 'kind' in item ? entities.formerProcessOf(textOf(item['key'])) : undefined;
     return rights.onProcess(READ, textOf(item['processDefinitionId'] ?? former ?? entity?.resourceId));
   };

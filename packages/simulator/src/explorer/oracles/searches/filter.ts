@@ -36,8 +36,9 @@ export function meetsEach(field: string): Condition {
 }
 
 /**
- * Returns the conditions for filter fields that refer to the entities in an item's list `related`. An item matches if one entity
- * meets all of these fields. If every comparison is a negation, all entities must meet them (spec 20 §5).
+ * Returns the conditions for filter fields that refer to related entities, such as the elements of an instance. An item matches
+ * if one entity in its list `related` meets all of these fields. If every comparison is a negation, all its entities must meet
+ * them (spec 20 §5).
  * @param qualifier a field whose comparisons never count as negations
  */
 export function onOneOf(
