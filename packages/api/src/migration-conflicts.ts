@@ -35,8 +35,8 @@ export function idOfProperty({ property, elementId, name }: KeptProperty): strin
 }
 
 /**
- * Returns the conflict ID for a form or called process that a migration keeps. If it belongs to an element of the target process
- * itself, `idOfProperty` returns the same ID for it.
+ * Returns the conflict ID for an old form or called process that instances keep after a migration. For an element of the target
+ * process itself, this equals the ID from `idOfProperty`, so accepting one ID covers both findings.
  */
 export function idOfModel({ kind, calledProcessId, elementId }: KeptModel): string {
   return idOf(kind === 'form' ? 'FORM' : 'CALLED_PROCESS', calledProcessId ?? '', elementId);

@@ -56,8 +56,8 @@ export async function joinAsGateway(
     waiting.onWaiting(reason);
   });
   const channel = natsChannel(nats.connection, channelPrefix(settings.clusterName));
-  // A gateway only logs an error about a broker that is too old, because it starts without waiting for brokers and has no data to
-  // protect.
+  // If a broker's version is too old, a gateway only logs an error and keeps running. It starts without waiting for brokers, and
+  // has no data of its own that could be harmed.
   new UpgradeWindow(channel, runtime, logger);
   const gateway = clusteredGateway({ member, channel, runtime, logger, refusal: () => refusal });
   // The reason why the brokers once refused this gateway is forgotten when a broker is reached, so that it is not blamed for a

@@ -75,7 +75,8 @@ export async function startConnectors(options: ConnectorsOptions = {}): Promise<
   setMaxListeners(0, stopping.signal);
   const own = [...(options.ownEndpoints ?? [])];
   const services = servicesOf(options, own, stopping.signal);
-  // The connectors' own ports are protected too, because they may rely on being reachable only from this machine.
+  // The ports that the connector runtime opens are added to the addresses that connectors must not call, because those ports may
+  // trust any request from this machine.
   const onListening = (endpoint: Endpoint): void =>
     void own.push(endpoint, { ...endpoint, host: '127.0.0.1' });
   let management: ManagementServer | undefined;

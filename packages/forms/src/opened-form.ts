@@ -1,7 +1,7 @@
 /**
- * The form in the state in which it was opened. This state decides which fields a person could have edited. The submitted values
- * cannot decide that, because a field may be filled in before it becomes read-only, and a forged value must not unlock its own
- * field.
+ * Models a form as it was when the user opened it, to decide which fields the user could have edited. The submitted values cannot
+ * decide that. A field may have been filled in before it became read-only, and a forged value must not make its own field
+ * editable.
  */
 import type { FeelValue } from '@grevy/feel';
 import { hasComputedOptions } from './field-types.js';
@@ -71,8 +71,9 @@ export class OpenedForm implements FormState {
   }
 
   /**
-   * Returns the value of a visible field that the person has not touched. If the field's options are computed, and input in other
-   * fields has removed the selected option, the selection is dropped. An initial value that was never among the options is kept.
+   * Returns the value of a visible field that the user has not touched. That is normally its initial value. If the field's
+   * options are computed from other fields, and the user's input has removed the selected option, the selection is dropped. An
+   * initial value that was never among the options is kept.
    */
   untouchedValue(old: FieldInstance, instance: FieldInstance, shown = old.shown): FeelValue {
     if (!hasComputedOptions(old.field) || isEmpty(shown) || shown instanceof Masked || instance.isReadOnly())
@@ -96,7 +97,8 @@ export class OpenedForm implements FormState {
   }
 
   #canChange(instance: FieldInstance): boolean {
-    // A nested property also changes when its field is hidden or shown, because expressions cannot see hidden fields.
+    // For a field with a nested path such as `a.b`, expressions also see a change when the field is hidden or shown, because a
+    // hidden field is left out of the object `a`.
     const isPart = instance.scope.list === undefined && instance.binding.path.length > 1;
     if (isPart && this.#canAnyChange(this.#filter(instance).inputs)) return true;
     if (instance.field.type === 'expression') return this.#canAnyChange(this.#compute(instance).inputs);

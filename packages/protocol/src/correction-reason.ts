@@ -9,7 +9,9 @@ export interface OutdatedCopy extends CorrectionScope {
   readonly name: string;
   /** Whether the sender may request that the outdated copy of the variable is recomputed. */
   readonly isRefreshable: boolean;
-  /** Whether the copy is a loop item whose row is no longer in its list. */
+  /**
+   * Whether the outdated copy is the input element of a multi-instance iteration whose item is no longer in the input collection.
+   */
   readonly isMovedItem?: boolean;
 }
 
@@ -58,7 +60,7 @@ export interface NamedRows {
   readonly count: number;
 }
 
-/** Why a placeholder cannot stand for a stored value. */
+/** Why the placeholder of a masked value in a request cannot be replaced by the stored value. */
 export type PlaceholderProblem = 'NO_STORED_VALUE' | 'MOVED_ROWS' | 'UNRECOGNIZED_ROW' | 'TOO_LARGE';
 
 /** The reasons why a correction would not reach the step with the ID `stepId`. */
@@ -94,7 +96,10 @@ export type CorrectionReason =
       readonly kind: 'AMBIGUOUS_NAME';
       readonly name: string;
       readonly scopes: readonly CorrectionScope[];
-      /** Whether the ambiguous variables belong to different incidents, rather than to the nested scopes of one incident. */
+      /**
+       * Whether the variables with this name belong to different incidents. If false, they are in the nested scopes around one
+       * incident.
+       */
       readonly isAcrossIncidents: boolean;
     }
   | {

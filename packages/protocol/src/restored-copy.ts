@@ -4,8 +4,8 @@
 export const COPY_TRAILER = 'grevy-copy';
 
 /**
- * The gRPC trailer of `Topology`, and the header of `GET /v2/topology`, whose value distinguishes a restored copy from other
- * servers.
+ * The name of the gRPC trailer of `Topology`, and of the header of `GET /v2/topology`, that identifies the installation. Its
+ * value tells a copy that was restored from a backup apart from other servers.
  */
 export const INSTALLATION_HEADER = 'grevy-installation';
 

@@ -10,8 +10,9 @@ const FLAGS = [
 ];
 
 /**
- * Makes V8 collect the young generation earlier. From Node.js 24 on, that generation is up to four times as large in a large
- * heap. A running process cannot shrink it, but the pages that early collections leave untouched take no memory.
+ * Makes V8 collect the young generation before it is full. From Node.js 24 on, that generation is up to four times as large if
+ * the heap limit is high. A running process cannot make it smaller, but with early collections most of it is never used, and so
+ * takes no physical memory.
  */
 const EARLY_SCAVENGES = { setting: '--minor-gc-task-trigger=25', unless: /minor-gc-task|semi-space-size/ };
 const LARGE_HEAP_BYTES = 2 ** 31;

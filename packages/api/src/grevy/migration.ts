@@ -16,7 +16,10 @@ import { batchOperationCreatedFields } from '../types/batch-operations.js';
 
 const planFields = {
   targetProcessDefinitionKey: key,
-  /** Maps the elements whose ids differ. An instruction without a target leaves its element unmapped although the id is equal. */
+  /**
+   * Elements with equal IDs are mapped automatically, so instructions are needed only for the others. An instruction without a
+   * target turns off the automatic mapping for its element.
+   */
   mappingInstructions: optional(
     listOf(object({ sourceElementId: text, targetElementId: optional(text, '') })),
     [],
@@ -102,11 +105,13 @@ const missingVariable = object({
 
 /** The instances in which an open task keeps another form, or a called instance another version, than the target would use. */
 const keptModel = object({
-  /** The called process that has the element; null for an element of the target itself. */
+  /**
+   * The ID of the called process that contains the element, or null if the element is in the migration's target process itself.
+   */
   calledProcessId: nullable(text),
   elementId: text,
   kind: choice('process', 'form'),
-  /** The ID of the kept form or process. */
+  /** The ID of the old form or called process that the instances keep using after the migration. */
   id: text,
   /** One sentence for each result of the kept form or process that the target would misinterpret. */
   misfits: listOf(text),
@@ -117,16 +122,17 @@ const keptModel = object({
 const tokenConflict = object({
   kind: choice(...TOKEN_CONFLICTS),
   /**
-   * Depending on `kind`, this is the join, one of the unjoined tokens, the repeated or skipped step, or the process that is too
-   * large to check.
+   * The element at which the conflict occurs. Depending on `kind`, it is the join that would wait for ever, the element of the
+   * first of two tokens that are never joined, the step that would be repeated or skipped, or the process that is too large to
+   * check.
    */
   elementId: text,
   /**
-   * Depending on `kind`, this is the last element of the branch that gets no token, or the element of the second token that is
-   * never joined.
+   * For a join that would wait for ever, the last element of the branch that gets no token. For two tokens that would never be
+   * joined, the element of the second token.
    */
   otherElementId: text,
-  /** The first steps that both of the unjoined tokens would run. */
+  /** The first elements that would run twice, once for each of two tokens that are never joined. */
   repeatedIds: listOf(text),
   /**
    * The elements to activate after the migration to resolve all token conflicts. This list and `terminateIds` are empty if no
@@ -165,7 +171,10 @@ const reportFields = {
 
 export const migrationResult = object(reportFields);
 
-/** The result of starting a batch migration. Its kept properties come from a dry run of the first instances. */
+/**
+ * The result of starting a batch migration. Its findings, such as `keptProperties`, come from a dry run of only the first
+ * instances.
+ */
 export const batchMigrationResult = object({
   ...batchOperationCreatedFields,
   ...reportFields,

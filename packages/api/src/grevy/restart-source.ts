@@ -18,7 +18,10 @@ export interface RestartSource {
   readonly isMigrated: boolean;
   readonly wasSuspended: boolean;
   readonly hasRuntimeInstructions: boolean;
-  /** Set only if the source instance was itself restarted from the cancellation of another instance. */
+  /**
+   * Set only if the instance that is being restarted was itself created by a restart, which continued a canceled instance where
+   * it had stopped.
+   */
   readonly continuation: { readonly hasFirstVariables: boolean } | null;
   readonly firstVariables: SourceVariables;
   /**
@@ -157,7 +160,10 @@ export interface ElementRuns {
   /** The key of the scope, or null if the scope was not active when the instance was canceled. */
   readonly scopeKey: number | null;
   readonly elementId: string;
-  /** Whether the element instances belong to the instance's last version. It is false for those that ended before a migration. */
+  /**
+   * Whether these element instances ran in the process version that the instance had last. It is false if they ended before a
+   * migration.
+   */
   readonly isOfVersion: boolean;
   readonly activated: number;
   readonly completed: number;

@@ -8,7 +8,7 @@ import { isTaskProperty } from './permission-words.js';
 export interface Grant {
   readonly owner: Identity<OwnerType>;
   readonly resourceType: string;
-  /** An id, `*`, or a property of user tasks. */
+  /** What the permissions apply to: a resource ID, `*` for all resources of the type, or the name of a user task property. */
   readonly resource: string;
   readonly permissions: readonly string[];
 }

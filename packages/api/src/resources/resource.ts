@@ -46,12 +46,15 @@ export interface Resource<F extends ResourceFields = ResourceFields> {
   readonly getResult: Schema<ResultOf<F, 'get'>>;
 }
 
-/** The names of the fields whose description has these properties. */
+/** The names of those fields of the resource `F` whose definitions have the given `Properties`. */
 export type FieldsWith<F, Properties> = {
   [Name in keyof F]: F[Name] extends Properties ? Name : never;
 }[keyof F];
 
-/** The fields that filters compare with a value of the row. Others, such as `variables`, become a condition of their own. */
+/**
+ * The filter fields that are compared directly with the row's field of the same name. Other filter fields, such as `variables`,
+ * are translated into conditions of their own.
+ */
 export type ComparedFields<F> = Exclude<
   FieldsWith<F, { readonly filter: unknown }>,
   FieldsWith<F, { readonly filter: Schema<FilterCondition> }>

@@ -68,7 +68,7 @@ export interface PlacedRead {
   readonly text?: ModelText | undefined;
 }
 
-/** An assignment with the shape of its source. */
+/** An assignment to a variable or to one of its fields. `infer` returns the type of the assigned expression. */
 interface Part extends Assignment {
   readonly infer: () => Shape;
 }

@@ -1,6 +1,6 @@
 /**
  * Finds the elements that can be active at the same time as a given element, because they are on different branches of one fork.
- * `ControlFlow.mayRace` is too coarse for that, because it cannot rule out a race after a join.
+ * `ControlFlow.mayRace` answers a similar question, but is too coarse: it does not recognize that a join ends the concurrency.
  */
 import type {
   ExecutableProcess,

@@ -15,7 +15,10 @@ export interface MappedTarget {
   readonly source: string;
   /** The entries, if the source is a context. The targets `a.b` and `a.c` are the same as a target `a` with `{b: …, c: …}`. */
   readonly fields: readonly MappedTarget[];
-  /** The reads that reach outside the source. A read from one of the source's fields to another is not included. */
+  /**
+   * The variables and earlier targets that the source expression reads. If the source is a context, reads between its own entries
+   * are not included.
+   */
   readonly reads: readonly MappedRead[];
   /**
    * Set if the source expression is just a variable path, such as `order.id`. The target then gets the value of this read

@@ -28,8 +28,8 @@ interface Expectation {
   readonly words: string;
   readonly isMet: (value: FeelValue) => boolean;
   /**
-   * Whether a static value, which is not an expression, is checked too. It is set for attributes whose static values the
-   * deployment does not validate. A value that looks like a number is then read as a number.
+   * Whether an attribute's value is checked even if it is plain text and not an expression. This is set for attributes whose
+   * plain values the deployment does not validate. Text that looks like a number is checked as a number.
    */
   readonly judgesStaticText?: true;
 }
@@ -111,8 +111,9 @@ function constantValueOf(expression: string): FeelValue | undefined {
   };
   const evaluation = compiled.expression.evaluate(() => undefined, runtime);
   if (!evaluation.ok || asked.has('random')) return undefined;
-  // A result that depends on the clock may be valid at another time: an `if` or a filter may choose differently, and a number may
-  // be in range.
+  // An expression that reads the clock was evaluated at an arbitrary time, so an invalid result may be valid at another time.
+  // That is possible if it has an `if` or a filter, which may choose differently, or gives a number, which may then be in range.
+  // Such a result is not judged.
   const mayChange = /\bif\b|\[/.test(expression) || isNumber(evaluation.value);
   return asked.has('clock') && mayChange ? undefined : evaluation.value;
 }

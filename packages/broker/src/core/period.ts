@@ -1,8 +1,11 @@
-/** A recurring pause of fixed length, for periodic work. */
+/** A recurring period of fixed length, which tells when periodic work is due. */
 import { passedMs, type Moment } from './moment.js';
 
 export class Period {
-  /** @param since the beginning of the first pause */
+  /**
+   * Creates the first period.
+   * @param since the time at which the first period begins
+   */
   constructor(
     private readonly lengthMs: number,
     private since: Moment,

@@ -1,10 +1,11 @@
 /**
  * Tracks the backlog of records that the leader's read model has yet to write (spec 15 §7). The partition counts as congested if
  * this backlog is large and keeps growing.
+ *
  * Invariants:
- * 1. A shrinking backlog never starts congestion, however large it is. Neither does a read model that has stopped.
- * 2. While the read model can be written, congestion lasts until the backlog is down to its target size, where no command is
- * delayed.
+ *  1. A shrinking backlog never starts congestion, however large it is. Neither does a read model that has stopped.
+ *  2. While the read model can be written, congestion lasts until the backlog is down to its target size, where no command is
+ *     delayed.
  */
 import { invariant, MIN_SKIPPED_POSITIONS } from '@grevy/protocol';
 import { BURST, GUARANTEED_STARTS, HISTORY_LAG } from '../limits.js';
@@ -23,8 +24,8 @@ export interface HistoryReading {
 
 export class HistoryBacklog {
   /**
-   * Tracks the backlog's growth while it is above its target: its lowest size, and the peak size, elapsed time and number of
-   * starts since then.
+   * Describes the backlog's growth while it is above its target size. `lowest` is its lowest size, and the other fields describe
+   * the time since then: the peak size, the duration and the number of started instances.
    */
   #growth: { readonly lowest: number; peak: number; durationMs: number; starts: number } | undefined;
   /**

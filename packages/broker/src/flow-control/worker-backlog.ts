@@ -1,9 +1,9 @@
 /**
  * Tracks the jobs that pile up because their workers wait for a congested partition (spec 15 §7). Workers send only as many
- * commands as they have jobs, while new starts are unlimited. A limit on commands alone would let the starts crowd them out, and
- * few instances would finish.
- * Only quick job types count, whose handling time consists mostly of round trips to the partition. Shedding starts would not help
- * a slow or absent worker, so its backlog may grow freely.
+ * commands as they hold jobs, whereas clients can start any number of instances. With only a limit on commands, the starts would
+ * crowd out the workers' commands, and few instances would finish.
+ * Only "quick" job types count, whose handling time is mostly round trips to the partition. Delaying starts would not help a slow
+ * or absent worker, so the backlog of such a worker may grow freely.
  */
 import type { Key, ValueOf } from '@grevy/protocol';
 import {
@@ -39,7 +39,8 @@ export class WorkerBacklog {
   #latencies = { sumMs: 0, count: 0 };
   #meanLatencyMs = 0;
   /**
-   * The mean number of job handlers of quick job types that were recently waiting for a response, estimated with Little's law.
+   * The mean number of job handlers that were recently waiting for the partition's response to a command, estimated with Little's
+   * law. Only job types whose handlers are otherwise quick are counted.
    */
   #waitingHandlers = 0;
   /** The number of jobs that may pile up beyond `TOLERATED_BACKLOG`; infinite while the backlog is not limited. */

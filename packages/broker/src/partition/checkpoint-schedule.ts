@@ -139,7 +139,8 @@ export class CheckpointSchedule {
 
   /**
    * Whether the state uses so much memory that a checkpoint is due, after which entities can be evicted. If the last checkpoint
-   * failed or freed little memory, the state must first grow by half its budget.
+   * failed or freed little memory, the state must first grow by half its memory budget, so that checkpoints do not follow each
+   * other without pause.
    */
   #outgrowsBudget(): boolean {
     const { hotBytes, budgetBytes } = this.options.core.engine.state.tables;
@@ -234,9 +235,9 @@ export class CheckpointSchedule {
   }
 
   /**
-   * Schedules the next automatic checkpoint.
-   * @param nextDelayMs the delay from that checkpoint to the following one. By default it differs between replicas, which spreads
-   * their checkpoints out again after all have taken an unscheduled one at the same time.
+   * Schedules the next automatic checkpoint after `delayMs`.
+   * @param nextDelayMs the delay from that checkpoint to the one after it. The default differs between replicas, so that replicas
+   * that have just taken a checkpoint at the same time do not keep doing so.
    */
   #takeAfter(delayMs: number, nextDelayMs = this.#staggered(this.#periodMs)): void {
     this.#timer = this.options.runtime.after(delayMs, () => {

@@ -1,10 +1,11 @@
 /**
  * Delays the append of a small batch while its new jobs are offered to gateways with waiting long polls. The activations of those
  * jobs can then be written in the same batch (ADR 28).
+ *
  * Invariants:
- * 1. An offer locks no job; only the gateway's ordinary activation does. Jobs that nobody activates are announced after the
- * commit.
- * 2. A batch waits for at most `JOB_OFFERS.maxWaitMs` in all.
+ *  1. An offer locks no job; only the gateway's ordinary activation does. Jobs that nobody activates are announced after the
+ *     commit.
+ *  2. A batch waits for at most `JOB_OFFERS.maxWaitMs` in all.
  */
 import { nextJobFor } from '@grevy/engine';
 import { VALUE_TYPES, type Key, type Runtime, type Timer } from '@grevy/protocol';

@@ -18,8 +18,8 @@ export function outageSentences(topology: TopologyResponse): readonly string[] {
   const { brokers, clusterSize, downBrokerIds = [] } = topology;
   if (brokers.length === 0)
     return [`The gateway reaches no broker. Either ${NO_BROKER_CAUSES}. ${LOG_ADVICE}`];
-  // Only the gRPC topology of Grevy 1.7 or later lists the brokers that are down. Otherwise only their number is reported,
-  // because broker IDs may have gaps after scaling.
+  // Only the gRPC topology of Grevy 1.7 or later lists the brokers that are down. Without that list, only a count is reported.
+  // The missing IDs cannot be deduced, because broker IDs may have gaps after scaling.
   const isUnnamed = downBrokerIds.length === 0 && brokers.length < clusterSize;
   return [
     ...(isUnnamed ? [`The gateway reaches only ${brokers.length} of ${clusterSize} brokers.`] : []),
@@ -51,8 +51,8 @@ export function outageBehind(error: GatewayError): string | undefined {
 }
 
 /**
- * Returns advice if a rejected sign-in indicates an outage. In that state the gateway does not return its topology either, so the
- * rejection is the only evidence.
+ * Returns advice if a sign-in was rejected because partition 1, which has the identity data, is unavailable. The gateway then
+ * refuses the topology request too, so this rejection is the only sign of the outage.
  */
 export function signInOutageAdvice(rejection: string): string | undefined {
   if (!/permissions from partition 1 |because partition 1 does not respond/.test(rejection)) return undefined;

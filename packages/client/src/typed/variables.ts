@@ -102,8 +102,9 @@ export type Nothing = void;
 type NamesOf<V> = KeysOf<Exclude<V, string>>;
 
 /**
- * Checks a callback's inferred `Result` for excess properties, which the compiler does not do for return values. It is `unknown`
- * if `Result` is valid, and otherwise the expected type. A callback may pass on the variables of its `Input`.
+ * Rejects unknown variables in a callback's return type `Result`, since the compiler does not check return values for excess
+ * properties. The callback may return the variables of `Output` and of `Input`. The type is `unknown` if `Result` is valid, and
+ * otherwise one that makes the compiler report the mistake.
  */
 export type ExpectedResult<
   Result,

@@ -61,8 +61,9 @@ async function fingerprintOf(path: string): Promise<number | string> {
 }
 
 /**
- * Computes the manifest's checksum, which includes the time of the server's last start. Version 1.0.0 does not remove the
- * manifest when it starts the server, so the checksum has to invalidate it in that case.
+ * Computes the manifest's checksum, which also covers the time of the `nats-server`'s last start. A manifest thus becomes invalid
+ * when the server starts again. That is needed after a rollback to Grevy 1.0.0, which starts the server without removing the
+ * manifest.
  */
 async function checksumOf(directory: string, text: string): Promise<string> {
   const pidFile = await stat(join(directory, 'server.pid')).catch(() => undefined);

@@ -225,8 +225,8 @@ export class StreamReplica implements Replica {
     await eraseCheckpoint();
     const seal = (await erasure?.seal()) ?? 0;
     const paddedPosition = await mark(STREAM_BLOCK_BYTES);
-    // Two more compaction points are written after the padded one. A compaction always keeps the batch of the last processed
-    // command and the batch before it, so without them it could not remove the padded batch.
+    // A compaction always keeps the batch of the last processed command and the batch before it. So two more compaction points
+    // are written after the filler records, which lets the compaction remove the batch with the filler.
     await mark();
     return {
       position: await mark(),
@@ -313,7 +313,8 @@ export class StreamReplica implements Replica {
           await this.#options.disk.quarantine?.(error);
           continue;
         }
-        // The load is retried only if the log has been compacted beyond the checkpoint meanwhile.
+        // Loading the state is retried only if it failed because the log was meanwhile compacted beyond this replica's
+        // checkpoint.
         if (this.#closed.signal.aborted || (await this.#state.isWithinLog())) throw error;
       }
     }

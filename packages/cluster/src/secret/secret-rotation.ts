@@ -1,7 +1,7 @@
 /**
- * Switches the `nats-server` of one process to a new cluster secret (ADR 163). A server accepts only one password, but a route
- * works if either side can dial the other. So while the servers switch one by one, every process dials each broker with the
- * password that this broker accepts.
+ * Switches the `nats-server` of one process to a new cluster secret (ADR 163). A server accepts only one password at a time, and
+ * the servers switch one by one. They stay connected meanwhile, because every process dials each broker with the password that
+ * this broker currently accepts, and a route works if either side can dial the other.
  */
 import type { Runtime } from '@grevy/protocol';
 import type { NatsConnection } from '@nats-io/transport-node';
@@ -202,8 +202,8 @@ export class SecretRotation {
   }
 
   /**
-   * Loads the current passwords and routes into the `nats-server`. It does nothing before the rotation has begun, because brokers
-   * that are bootstrapping count their routes, and an added route would change that count.
+   * Loads the current passwords and routes into the `nats-server`. It does nothing before the password rotation has begun. A
+   * cluster that is still bootstrapping relies on the number of configured routes, which loading could change.
    */
   async #load({ server, system, connection }: RotatedServer): Promise<void> {
     if (!this.#hasBegun || this.#ended.signal.aborted) return;

@@ -32,8 +32,8 @@ export class ReplicaThreads {
     cancelled: AbortSignal | undefined,
   ): Promise<readonly PartitionPort[]> {
     const { cluster, mayJoin, stopped } = this.options;
-    // Reading the partitions' metadata waits until the other brokers are reachable. Opening the logs would show that too, but
-    // could create a log, and only the replica knows whether that is allowed.
+    // The metadata is read only to wait until the other brokers are reachable. Opening the logs would wait for that too, but it
+    // creates a missing log, and only the replica can decide whether that is allowed.
     await untilCancelled(Promise.all(partitionIds.map((id) => cluster.metadata(id))), cancelled);
     await mayJoin();
     stopped?.throwIfAborted();

@@ -137,8 +137,8 @@ export function duration<Field extends string = never>(
 }
 
 /**
- * Declares a period after which data is deleted, in milliseconds. The value is undefined for `unlimited`, and also if the unit is
- * doubtful, which `doubtfulPeriods` reports.
+ * Declares a setting for a period after which data is deleted, in milliseconds. Its value is undefined (nothing is deleted) for
+ * `unlimited`, and also if the unit may be a mistake, which `doubtfulPeriods` reports.
  */
 export function retention<Field extends string = never>(
   entry: Entry<Field> & Bounds & { readonly default: string | number },

@@ -61,8 +61,8 @@ export async function credentialOfJob(
   const urlPath = JOB_TYPES_WITH_CREDENTIAL.get(job.type);
   const reference = credentialReferenceOf(sourceOf(CREDENTIAL_INPUT));
   if (urlPath === undefined || reference === undefined) return undefined;
-  // A process variable named `camunda` is rejected, because anybody can set it, and it could supply both the element's URL and
-  // the credential.
+  // Input mappings read cluster variables through the name `camunda`, so a process variable of that name would hide them. It is
+  // rejected, because whoever has set it could supply both the element's URL and the credential.
   if (Object.hasOwn(variables, CAMUNDA_VARIABLE)) {
     throw unusableCredential(
       reference,

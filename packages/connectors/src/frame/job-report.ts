@@ -205,7 +205,8 @@ function failed(
     retryBackoffMs,
     variables: { error },
   } as const;
-  // If the report is too large, its details are dropped, so that a large error page does not cost the job its retries.
+  // If the report is too large, for example because of a large error page, the error's details are dropped. An oversized report
+  // would otherwise fail the job without its remaining retries.
   return sizeOf(report) <= MAX_RESULT_BYTES
     ? report
     : { ...report, variables: { error: { ...error, variables: null } } };

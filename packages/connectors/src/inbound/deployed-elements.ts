@@ -52,7 +52,8 @@ export class DeployedElements {
    * @throws GatewayError
    */
   async active(): Promise<ActiveElements> {
-    // Nothing stays cached after a failure, because a server that restarts empty reuses the same keys for other models.
+    // The caches are emptied here and refilled only if this call succeeds. A failure may mean that the server was restarted
+    // without its data, and it would then give the cached keys to other models.
     const known = this.#known;
     const knownRunning = this.#rounds++ % OLDER_VERSIONS_ROUNDS === 0 ? undefined : this.#running;
     this.#known = new Map();

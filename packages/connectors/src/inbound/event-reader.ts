@@ -29,8 +29,8 @@ export interface EventOptions {
   /** The message's time to live if the element has no `messageTtl`. */
   readonly defaultTimeToLiveMs?: number;
   /**
-   * Set if the source may deliver the same event twice. The event is then always published as a message, so that its ID detects
-   * the duplicate. `messageId` is used unless the element defines its own.
+   * Set if the source may deliver the same event twice. The event is then always published as a message, so that the engine
+   * rejects a duplicate by its message ID. `messageId` is that ID, unless the element defines its own.
    */
   readonly repetition?: { readonly messageId: string; readonly timeToLiveOfStartMs: number };
   /** Set if the event has draft documents. It stores the documents, and returns the event with their real references. */

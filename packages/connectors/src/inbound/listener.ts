@@ -84,8 +84,8 @@ export class Listener {
   }
 
   /**
-   * Updates the listener's elements. Its settings stay the same, but it restarts if a new version may have fixed a mistake or has
-   * made one.
+   * Gives the listener an updated set of BPMN elements with the same connector settings. If they include a new process version,
+   * the listener restarts if it is down (the version may fix that) or if the version has a configuration mistake.
    */
   serve(group: ElementGroup): void {
     const isNewVersion = group[0].definition.version !== this.#group[0].definition.version;
@@ -114,8 +114,8 @@ export class Listener {
       this.#report(problem);
       const lastedMs = performance.now() - startedAt;
       if (lastedMs > MAX_LISTENER_RETRY_MS) retries = 0;
-      // The next attempt is reported as recovered only after it has run twice as long as this one did. A consumer can take
-      // seconds to get back to the message that makes it fail.
+      // The next attempt is reported as recovered only after it has run twice as long as this failed one. A queue consumer may
+      // need that long to reach the message that made it fail, and fail again.
       recoveryMs = Math.max(FIRST_LISTENER_RETRY_MS, retries === 0 ? 0 : 2 * lastedMs);
       const pauseMs = backoffMs(retries++, FIRST_LISTENER_RETRY_MS, MAX_LISTENER_RETRY_MS);
       await pause(pauseMs, undefined, { signal }).catch(() => undefined);
@@ -235,8 +235,9 @@ export class Listener {
     try {
       const delivery = await discovery.withLatestVersions(async (latestKeyOf) => {
         const group = this.#group;
-        // A listener that is being replaced claims its own process version as the latest, so the engine rejects the event if a
-        // newer version exists. The source then delivers the event again, to the new listener.
+        // The engine rejects the event unless `latestDefinitionKey` is the latest version of the process. A listener that is
+        // being replaced passes its own version, so its events are rejected once a newer version exists. The source then delivers
+        // them again, to the new listener.
         const latestDefinitionKey = this.#retiring.signal.aborted
           ? group[0].definition.processDefinitionKey
           : latestKeyOf(group[0].definition);

@@ -27,7 +27,10 @@ function firstOf(names: readonly string[]): string {
   return names.slice(0, MAX_NAMED_LOOP_ELEMENTS).join(', ') + (omitted > 0 ? ` and ${omitted} more` : '');
 }
 
-/** Creates the failure for a stopped loop. Its type is UNKNOWN, which clients and exporters of every version understand. */
+/**
+ * Creates the failure for a loop that the engine has stopped as endless. Its error type is UNKNOWN and not a new type, so that
+ * clients and exporters of every version understand it.
+ */
 export function loopFailure(errorMessage: string): Failure {
   return new Failure('UNKNOWN', errorMessage);
 }

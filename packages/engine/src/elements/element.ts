@@ -76,8 +76,8 @@ export interface ElementProcessor<E extends ExecutableElement = ExecutableElemen
 }
 
 /**
- * The next step of a scope in which a path of execution has ended. The step is decided before the ELEMENT_COMPLETED of the path's
- * last element, so that a failure still finds that element.
+ * What a scope does next when one of its paths has ended. This is decided before the path's last element writes
+ * ELEMENT_COMPLETED, so that a failure can still raise an incident on that element.
  */
 export type PathEnd =
   /** Complete the scope, unless something else is active in it. */

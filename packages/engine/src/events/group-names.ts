@@ -11,8 +11,8 @@ export const groupNamesCopied: Applier<'GROUP_NAMES'> = (state, _key, { groups }
 };
 
 /**
- * Replaces group names by IDs in both the task and its pending change, so that the IDs stay whether listeners allow or deny the
- * change.
+ * Replaces the names of a user task's candidate groups by their IDs, while a change of the task waits for listeners. Both the
+ * task and the pending change are updated, so that the task has IDs whether the listeners allow or deny the change.
  */
 export const changingTaskResolved: Applier<'GROUP_NAMES'> = ({ userTasks }, key, { groups }) => {
   const task = userTasks.native.getOrThrow(key);

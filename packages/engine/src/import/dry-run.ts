@@ -51,8 +51,9 @@ export interface DryRunTarget {
 }
 
 /**
- * Validates entries; an empty list of findings means an exact import. Only resources stay in memory, so the dry run misses two
- * errors that the server rejects: a key that two hierarchies share, and a start lock without its instance.
+ * Validates the entries of an import. An empty list of findings means that the entry can be imported exactly. The dry run forgets
+ * each instance after checking it, so it misses two errors that the server would reject: a key that two call hierarchies share,
+ * and a message start lock whose instance is missing.
  */
 export interface ImportDryRun {
   /** Validates a resource. All resources must be passed before the first hierarchy. */

@@ -23,7 +23,8 @@ export function backoffOfFailure({ state, environment }: Processing, key: Key, f
   const { initialBackoffMs, backoffFactorPercent, maxBackoffMs } = backoff;
   const factor = backoffFactorPercent / 100;
   const jitterShare = ((key % 2 ** 31) * GOLDEN_RATIO) % 1;
-  // Without a policy, failures are not counted. The backoff then grows from the job's previous backoff, with its jitter removed.
+  // A job's failures are counted only if a job policy applies. Otherwise the next backoff is computed from the job's previous
+  // backoff, after removing the jitter from it.
   const nominalMs =
     policy === undefined
       ? Math.max(initialBackoffMs, (factor * value.retryBackoff) / (1 + (JITTER - 1) * jitterShare))

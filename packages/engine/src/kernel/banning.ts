@@ -37,7 +37,8 @@ function passesBan(state: EngineState, { valueType, intent, value }: AnyRecord):
   switch (valueType) {
     case 'PROCESS_INSTANCE':
       if (intent === 'CONTINUE_TERMINATING_ELEMENT') return !state.hasLostDefinition(value);
-      // An older follower could not apply the termination without the process definition.
+      // The instance's definition has been deleted. A follower older than 1.1 could not replay the termination without the
+      // definition, so it is allowed only once all brokers are upgraded.
       if (state.hasLostDefinition(value) && !state.featureLevel.has('GREVY_1_1')) return false;
       return intent === 'TERMINATE_ELEMENT' && value.bpmnElementType === 'PROCESS';
     case 'PROCESS_INSTANCE_BATCH':

@@ -422,7 +422,7 @@ export class EngineState {
     return keys.map((key) => this.decisions.getOrThrow(key));
   }
 
-  // Batches
+  // Transactions: the changes of one batch are committed or rolled back together
 
   mark(): void {
     this.keys.mark();

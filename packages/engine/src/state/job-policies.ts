@@ -73,7 +73,7 @@ export function unusedPermits({ granted, settled }: PermitBalance): number {
   return granted - settled;
 }
 
-/** Returns `balance`, with each running total raised to that of `other` if that is higher. */
+/** Merges two permit balances: returns `balance` with the higher value of each of `granted`, `settled` and `used`. */
 export function withHigherTotals(balance: PermitBalance, other: PermitBalance): PermitBalance {
   return {
     ...balance,

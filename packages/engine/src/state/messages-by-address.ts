@@ -37,7 +37,10 @@ export class MessagesByAddress extends GroupHeadsIndex<BufferedMessage> {
     this.#groupOf = groupOf;
   }
 
-  /** Returns the oldest unexpired, wanted message in the subgroup of `message`, if it is older than `youngerKey`. */
+  /**
+   * Returns the key of the oldest message in the same subgroup of the index as `message` that has not expired and passes
+   * `isWanted`. Messages with a higher key than `youngerKey` are not considered.
+   */
   firstAlive(
     message: BufferedMessage,
     now: number,

@@ -164,7 +164,8 @@ function collectEntries(entries: ContextNode['entries'], outer: ReadonlySet<stri
   for (const { key, value } of entries) {
     const firstCall = free.calls.length;
     collect(value, bound, free);
-    // The functions of a context may call themselves and each other.
+    // A call from one function of a context to another, or to itself, is resolved within the context, so it is removed from the
+    // free calls.
     if (value.kind === 'function') {
       for (const call of free.calls.splice(firstCall)) if (!functions.has(call.name)) free.calls.push(call);
     }

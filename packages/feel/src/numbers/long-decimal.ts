@@ -11,7 +11,8 @@ export function isLongDecimal(text: string): boolean {
   if (size === 0 || size === Infinity || text.length > MAX_LITERAL_DIGITS) return false;
   const digits = significantDigits(text);
   if (digits === significantDigits(String(size))) return false;
-  // C prints a double with up to 17 digits, and Java prints a large one with up to 18.
+  // Other programs print a double with more digits than JavaScript does: C with up to 17, and Java with up to 18 for large
+  // numbers. Such a text still counts as a double.
   const mayBeDouble = digits.length <= (size < 1e17 ? 17 : 18);
   return !(mayBeDouble && digits === significantDigits(size.toPrecision(digits.length)));
 }

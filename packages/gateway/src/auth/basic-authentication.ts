@@ -56,8 +56,9 @@ export class BasicAuthentication implements PasswordSignIn {
       this.callers.isCurrent(last.user)
     )
       return this.identify(last.user);
-    // Forget the connection's cached credentials. A proxy shares its connections among clients, so an attacker could otherwise
-    // compare unlimited guesses with another user's cached password.
+    // The credentials differ from the cached ones, so the cache entry is dropped. Comparing with the cache is not rate-limited,
+    // and a proxy shares its connections among clients. If the entry stayed, an attacker could try unlimited guesses against
+    // another user's cached password.
     this.#lastCalls.delete(connection);
     const admit = (user: User): Identified => {
       this.#lastCalls.set(connection, { authorization, address, user });

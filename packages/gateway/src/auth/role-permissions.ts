@@ -67,8 +67,8 @@ const OPERATOR: ReadonlySet<Permission> = new Set<Permission>([
 ]);
 
 /**
- * Returns the least role that has all the permissions that an operation lists, even if a user needs only one of them. Only
- * `admin` has the permissions that are in neither set above.
+ * Returns the lowest role that may run an operation. The role must have every permission that the operation lists, even if a user
+ * needs only one of them. A permission that is in neither `VIEWER` nor `OPERATOR` requires `admin`.
  * @param writes whether the operation is known to change something, which rules out `viewer`
  */
 export function leastRoleFor({ permission, leastRole }: RequiredAccess, writes = false): Role {

@@ -19,7 +19,10 @@ export interface ClaimWebhook {
   readonly isMove: boolean;
 }
 
-/** The permission to claim a webhook. A claim affects only the caller who makes it, so a job worker's permission is enough. */
+/**
+ * The permission to claim a webhook path for a tenant. A claim is stored per caller and affects no other caller, so the
+ * permission of a job worker is enough.
+ */
 const WORKS_ON_JOBS = 'PROCESS_DEFINITION.UPDATE_PROCESS_INSTANCE';
 
 export const claimWebhook: UnaryCommand<ClaimWebhook, { readonly tenantId: string | null }> = {

@@ -49,8 +49,8 @@ interface HistoryDeletion extends CreatedBatchOperation {
 }
 
 /**
- * For each kind of resource, the permission to delete it, and the read permissions that the read model checks against the same
- * ID.
+ * For each kind of resource: the permission to delete it, and the permissions to read it and its history. All of them are granted
+ * on the same resource ID.
  */
 const PERMISSIONS_ON_RESOURCE = {
   process: [
@@ -94,7 +94,7 @@ async function deleteWithHistory(
   try {
     await sendDeletion(request, caller, services);
   } catch (error) {
-    // The history of a resource that was deleted earlier can still be deleted.
+    // A resource that was deleted earlier is not found. That is not an error here, because its history can still be deleted.
     const isGone = error instanceof GrpcError && error.code === StatusCode.NOT_FOUND;
     if (!isGone || kind === 'unknown') throw error;
     await authorizeForDeleted(resourceKey, kind, caller.access, services);
@@ -124,8 +124,9 @@ async function deleteWithHistory(
 }
 
 /**
- * Checks the permission to delete a resource that is already deleted. The engine no longer knows its ID, so this queries the read
- * model as a reader who can see exactly the resources that the caller may delete.
+ * Checks whether the caller may delete the history of a resource that is already deleted. Permissions refer to the resource's ID,
+ * which only the read model still knows. So the resource is looked up there, with read access to exactly those resources that the
+ * caller may delete.
  */
 async function authorizeForDeleted(
   resourceKey: string,

@@ -42,7 +42,10 @@ export const importHistory = administratorCommand(
   },
 );
 
-/** Removes the timestamps that need feature level 6. They stay unknown until the history is imported again after the upgrade. */
+/**
+ * Removes the timestamps that cannot be stored until a rolling upgrade has reached feature level 6. Importing the history again
+ * after the upgrade adds them.
+ */
 function withoutNewTimes(entry: HistoryEntry): readonly HistoryEntry[] {
   if (entry.type === 'START') return [];
   return [entry.type === 'INCIDENT' ? { ...entry, value: { ...entry.value, resolvedMs: 0 } } : entry];

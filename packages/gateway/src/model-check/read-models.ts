@@ -38,7 +38,8 @@ export function readModels(files: readonly LocalFile[], runtime: FeelRuntime): r
     );
   const results = read(files);
   return files.map((file, index) => {
-    // If there are too many files, the results end early, and the last one has that error.
+    // If there are too many files, reading stops early, and the last result has the error that says so. The files that were not
+    // read get that error too.
     const { resource, rejection } = results[index] ?? results.at(-1) ?? {};
     if (resource !== undefined) return { ...file, resource, problems: [], isOverBudget: false };
     const isOverBudget = rejection instanceof ResourceOverBudget;

@@ -13,8 +13,9 @@ import type { ModelFile } from './model-warnings.js';
 export const PLACES_HEADING = 'Where the errors are:';
 
 /**
- * The options for parsing the rejected files again. Their clock and cluster variables differ from the engine's, so an error is
- * reported only if the engine's rejection reason mentions it too.
+ * The options for parsing the rejected files again, to locate their errors. The gateway lacks the engine's clock and cluster
+ * variables, so it may find errors that the engine did not. An error is therefore reported only if the engine's rejection
+ * mentions it too.
  */
 const OPTIONS = {
   evaluation: { runtime: { nowMs: 0, zone: 'UTC', random: () => 0 }, variables: () => undefined },

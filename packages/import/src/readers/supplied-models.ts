@@ -92,8 +92,8 @@ export class SuppliedModels {
   }
 
   /**
-   * Returns the possible targets of a reference. An expression may select any supplied file, but processes are not added on that
-   * guess, because their start events would become active.
+   * Returns the resources that a reference in a model may point to. If the target ID is an expression, that is any supplied file
+   * of the right kind. Processes are excepted, because importing a process on such a guess would activate its start events.
    */
   #candidates(reference: Reference): readonly Reference[] {
     if (reference.targetId !== undefined) return [reference];

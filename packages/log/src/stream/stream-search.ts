@@ -49,8 +49,8 @@ async function cursorBehindLast(
 }
 
 /**
- * Returns the last valid log entry up to `last`. The stream may also contain late writes of a deposed leader. They are skipped,
- * and are recognized by an earlier entry with a higher epoch.
+ * Returns the last valid log entry up to `last`. The stream may also contain late writes of a deposed leader, which are skipped.
+ * A write is late if an entry before it has a higher epoch.
  * @param first an entry that is known to belong to the log
  * @returns undefined if the entries near `last` have been compacted
  */

@@ -100,7 +100,7 @@ function canRest(node: globalThis.Element): boolean {
   return !/^(startEvent|boundaryEvent|(exclusive|inclusive|parallel)Gateway)$/.test(node.localName);
 }
 
-/** Whether a child of an ad-hoc sub-process can be activated if no flow leads to it. */
+/** Whether this kind of node can be activated directly in an ad-hoc sub-process, provided that it has no incoming flow. */
 function startsFlow(node: globalThis.Element): boolean {
   return (
     /(task|subProcess|callActivity|gateway|intermediate\w+Event)$/i.test(node.localName) &&

@@ -24,7 +24,7 @@ export class FormEntries {
 
   constructor(readonly form: FilledForm) {}
 
-  /** The value that form-js draws. */
+  /** Returns the field's value in the form that the form-js library needs to display it. */
   valueOf(field: FilledField): unknown {
     const value = hasOptions(field) ? drawnChoiceOf(field) : drawnValueOf(field.visibleValue);
     const invalid = this.#invalid.get(field);

@@ -21,8 +21,8 @@ export const person = object((field) => ({
   /** The IDs from the token's groups claim. */
   groupIds: field.identifiers(),
   /**
-   * The person's tenants. They are only stored in the authentication mode `identity`, and for a person who has left. Otherwise
-   * they follow from the stored memberships.
+   * The person's tenants. They are stored only in the authentication mode `identity`, or once the person has been marked as
+   * having left the organization. Otherwise they are derived from the stored memberships.
    */
   tenantIds: field.identifiers(),
   /** The claims that have matched a mapping rule. */
@@ -51,8 +51,8 @@ export const personIntents = {
  */
 export const peopleQuery = object((field) => ({
   /**
-   * Identifies the data's generation, which changes with each new leader and each deletion. A result of a different generation
-   * replaces the gateway's whole copy.
+   * An ID that changes whenever partition 1 gets a new leader or a person is deleted. If the response has a different ID than the
+   * query, the gateway replaces its whole cached list instead of updating it.
    */
   generation: field.string(''),
   /** The key of the newest change that the gateway already has in its cached list of people. */

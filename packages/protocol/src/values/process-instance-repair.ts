@@ -39,6 +39,6 @@ export const processInstanceRepairIntents = {
   UPDATED: event(0),
   CONTINUE: command(1),
   ENDED: event(2),
-  /** The scope with the key of the event has one more token whose activation is deferred. */
+  /** Adds one token to the count of the scope that the event's key names, for an element whose activation is deferred. */
   TOKEN_COUNTED: event(3),
 } as const;

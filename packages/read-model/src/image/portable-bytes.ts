@@ -26,16 +26,16 @@ export function portableBytes(pages: ImagePages, offset: number, maxLength: numb
     // The header is switched from write-ahead logging to a rollback journal, so that reading the copy creates no further files
     // beside it.
     bytes.writeUInt16BE(ROLLBACK_JOURNAL, HEADER.journalVersions);
-    // This has the effect of `forgetIdentity`: the new file's exporter must not continue at the positions of this file's
-    // exporter.
+    // The copy's identity is cleared, as `forgetIdentity` does, so that it gets a new one. Otherwise the exporter that fills the
+    // copy would resume at the positions that were stored for the original file.
     bytes.writeUInt32BE(0, HEADER.applicationId);
   }
   return bytes;
 }
 
 /**
- * Whether the file has a pointer map. A file of version 7 or older lacks it until it is converted, so its pages cannot be checked
- * one by one.
+ * Whether the database file has SQLite's pointer map, which tells the kind of each page. Without it, pages cannot be checked one
+ * by one. A file of schema version 7 or older lacks the map until it is converted.
  */
 export function hasPointerMap(pages: ImagePages): boolean {
   return pages.read(1, 1).readUInt32BE(HEADER.largestRootPage) !== 0;

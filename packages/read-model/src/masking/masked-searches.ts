@@ -35,8 +35,8 @@ interface SearchedTexts {
 }
 
 /**
- * Changes a filter so that a text is found only by its visible part.
- * @param required conditions that every result meets, so that no other row has to be checked
+ * Changes a filter so that it does not find a row by the masked part of a text.
+ * @param required other conditions that every result has to meet. Only the rows that meet them are checked for masked matches.
  * @throws QueryError for a condition on a masked variable
  */
 export async function maskedFilter(
@@ -49,7 +49,7 @@ export async function maskedFilter(
     case 'all':
     case 'any': {
       const narrowed = [...required, ...conditionsWithoutTexts(kind, filter)];
-      // Each condition may read a page of texts, so the conditions are checked one after the other.
+      // The conditions are checked one after the other, and not in parallel, because each check may load a page of texts.
       const filters: Filter[] = [];
       for (const each of filter.filters) filters.push(await maskedFilter(kind, each, masking, narrowed));
       return { ...filter, filters };
@@ -57,8 +57,8 @@ export async function maskedFilter(
     case 'variable': {
       const { name, comparison } = filter;
       if (masking.names.has(name)) throw maskedVariable(name);
-      // For an ended user task, the filter matches the values that the variables had back then. The check below sees only current
-      // values, so the filter is given the masked names too.
+      // For an ended user task, the filter matches the values that the variables had when the task ended. The check for masked
+      // matches below sees only current values. So the filter also gets the masked names, and applies them itself.
       const checked =
         kind === 'user-tasks' ? { ...filter, maskedNames: masking.names.pattern.source } : filter;
       const within = {

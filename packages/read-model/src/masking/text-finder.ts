@@ -79,8 +79,8 @@ export class TextFinder {
   }
 
   /**
-   * For each indexed prefix that occurs in the text, yields the longest match at that position with the beginning of an indexed
-   * string.
+   * At each position of the text where the prefix of an indexed string occurs, yields as much of the text as matches the
+   * beginning of such a string.
    */
   *matchesIn(text: string): Generator<string> {
     for (let at = 0; at < text.length; at += 1) {

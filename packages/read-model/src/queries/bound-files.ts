@@ -39,8 +39,9 @@ const DEPLOYMENT = '(SELECT coalesce(min(f.deployment), ?2) FROM deployedFiles f
 const ORDERS = {
   latest: 'version DESC LIMIT 1',
   versionTag: 'version DESC',
-  // Picks the file that was deployed together with the process, which is the one whose key is nearest to the deployment's key on
-  // the same side. File keys directly precede that key, or follow it in an imported deployment.
+  // Picks the version that was deployed together with the process (`?2`). The files of a deployment get keys just below the
+  // deployment's key, or just above it if they were imported. So the right file has the nearest key on the same side as the
+  // process's key.
   deployment: `(key < ${DEPLOYMENT}) = (?2 < ${DEPLOYMENT}) OR ?2 = ${DEPLOYMENT} DESC, abs(key - ${DEPLOYMENT}) LIMIT 1`,
 };
 

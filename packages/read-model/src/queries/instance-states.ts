@@ -29,8 +29,8 @@ interface InstanceRow {
 }
 
 /**
- * A variable as it is read. `element` is null in the root scope. `text` is the value's first character, unless fields of the
- * value are requested.
+ * A variable as the query returns it. `element` is the element of its scope, or null for the process instance. `text` is only the
+ * first character of the JSON value, which tells its type, unless the query asks about the value's fields.
  */
 type StoredVariable = readonly [name: string, element: number | null, text: string];
 type Value = InstanceGroup['values'][number];

@@ -151,8 +151,8 @@ async function maskRequests(
     ...found.flatMap((request) => request.steps),
     ...found.flatMap(({ history }) => history?.timeline ?? []),
   ];
-  // All parts are masked in one call, so the values of each instance are read only once. Masking keeps the order and the type of
-  // the parts.
+  // The requests, their steps and their timeline entries are masked in one call, so that the values of each instance are read
+  // only once. The result has the same order as `parts`.
   const masked = await masking.ofEach(parts, ({ processInstanceKey }) => processInstanceKey);
   const shownParts = new Map(parts.map((part, index) => [part, masked[index]]));
   const shown = <Part extends (typeof parts)[number]>(part: Part) => shownParts.get(part) as Part;

@@ -46,14 +46,14 @@ export const TASK_WORKLOAD: QueryDefinition<TaskWorkloadQuery, WorkloadCounts> =
       tasks: combinedTasks(counts.map(({ tasks }) => tasks)),
     };
   },
-  // The shares are masked, because a candidate group or an assignee may come from a masked variable.
+  // The counts by candidate group and assignee are masked, because those names may come from a masked variable.
   mask: async ({ shares, tasks }, _query, masking) => ({
     shares: await masking.ofEach(shares, ({ processInstanceKey }) => processInstanceKey),
     tasks,
   }),
 };
 
-/** Adds up two shares, and keeps the older of their oldest tasks. */
+/** Adds up two task counts for the same candidate group and assignee. The result refers to the oldest task of both. */
 export function joinShares(one: WorkloadShare, other: WorkloadShare): WorkloadShare {
   const isOlder = compareTexts(other.oldestCreationDate, one.oldestCreationDate) < 0;
   return { ...(isOlder ? other : one), open: one.open + other.open, overdue: one.overdue + other.overdue };

@@ -52,8 +52,8 @@ export function repeatedTrimmedValues(tables: Tables, instance: number, beforeMs
     for (const written of page) {
       const parts = scalarsIn(written.value).map((scalar) => repeated.commonStart(scalar));
       if (parts.every((part) => part === '')) continue;
-      // Values that would mask the same text in the remaining history are interchangeable, so only one of them is kept.
-      // Otherwise, values with a common prefix, such as access tokens, would pile up.
+      // Several old values may match the same text in the remaining history, as access tokens with a common prefix do. One of
+      // them is enough to mask that text, so only one is saved, and they do not pile up.
       const likeness = JSON.stringify({ ...written, value: keepScalars(written.value, () => false), parts });
       const rest = JSON.stringify({
         ...written,

@@ -119,7 +119,7 @@ interface Instance {
 
 interface Part {
   readonly instances: readonly Instance[];
-  /** Whether this part contains all matching instances of its key range. */
+  /** Whether `instances` has all matching instances of the key range that was read, and was not cut off by the limit. */
   readonly isWhole: boolean;
 }
 
@@ -213,7 +213,8 @@ function newest(
   count: number,
 ): readonly Instance[] | undefined {
   const { database } = list;
-  // Instances from before the kept history sort as the oldest regardless of their keys, so the key order cannot be used.
+  // An instance whose start is missing from the history has the start time 0, and sorts as the oldest whatever its key. If there
+  // is such an instance, key order does not approximate start order, so this search cannot be used.
   if (database.prepare('SELECT 1 FROM processInstances WHERE startedMs = 0 LIMIT 1').get() !== undefined) {
     return undefined;
   }

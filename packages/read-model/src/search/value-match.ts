@@ -1,4 +1,7 @@
-/** Whether the JSON text of a variable has a business value, as `ValueFilter` defines it. SQLite calls this for each candidate. */
+/**
+ * The SQL function that tests whether a variable's JSON text contains a value that matches a `ValueFilter`. SQLite calls it for
+ * each candidate row.
+ */
 import type { ValueFilter } from '@grevy/api';
 import { isDate, positionIn, type WrittenTime, writtenTimeOf } from '@grevy/api/written-time';
 import { MAX_KEPT_VALUE_MATCHES } from '../limits.js';
@@ -13,7 +16,7 @@ export interface ValueMatch {
   readonly fields: readonly string[] | null;
   readonly comparison: ValueFilter['comparison'];
   /**
-   * Whether the searched text has masked values. If so, a string with a hidden part never matches a range comparison or a
+   * Whether the searched JSON has been masked. If so, a string with a hidden part never matches, not even a range comparison or a
    * negation.
    */
   readonly isMasked?: boolean;

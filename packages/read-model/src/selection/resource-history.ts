@@ -29,7 +29,8 @@ export function resourceHistoryOf(
       // Instances are checked too, because they outlive a deleted definition if their batch operation was canceled.
       if ((await has('process-definitions', ofProcess)) || (await has('process-instances', ofProcess)))
         return 'process';
-      // A search does not find a deleted decision graph, so it is recognized by its remaining file or evaluations.
+      // A search does not find a deleted decision requirements graph. The key is recognized as that of a graph if its DMN file or
+      // its evaluations are still in the history.
       const file = { kind: 'decision-requirements', key: resourceKey } as const;
       const isGraph =
         (await readModel.ask('definition-resource', file, access)) !== undefined ||

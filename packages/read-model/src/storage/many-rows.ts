@@ -19,8 +19,8 @@ export function manyRows<Row>(
 }
 
 /**
- * Reads one page of rows. An outer query applies the OFFSET, because SQLite 3.53 turns EXISTS into a join and then counts a row
- * once for each of its matches.
+ * Reads one page of rows. The OFFSET is applied in an outer query to avoid a fault of SQLite 3.53: it turns EXISTS into a join,
+ * and OFFSET then counts a row once for each of its matches.
  */
 export function pageOfRows<Row>(
   database: Database,

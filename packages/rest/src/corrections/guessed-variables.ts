@@ -32,7 +32,10 @@ export function guessedVariables(
   });
 }
 
-/** Returns whether the given value repeats the placeholder of each masked part, so that the stored parts are kept. */
+/**
+ * Whether the value in a request (`given`) leaves all masked parts of a variable untouched, by repeating their placeholders.
+ * `shown` is the masked value that the caller sees, and `real` is the stored value.
+ */
 function keepsMaskedParts(
   given: JsonTree | undefined,
   shown: JsonTree | undefined,

@@ -60,8 +60,8 @@ function rejectRoundedKeys(name: string, json: JsonText | undefined): void {
 }
 
 /**
- * Rejects the placeholder of a masked value. A language model may copy it from a result into a new instance, which has no stored
- * value to keep.
+ * Rejects the variables of a new instance if they contain the placeholder of a masked value. A language model may have copied it
+ * from an earlier result. The placeholder means "keep the stored value", and a new instance has none.
  */
 export function rejectPlaceholder(variables: string, { maskedVariables }: Access): void {
   if (maskedVariables.length > 0 && mayHaveHiddenPart(variables))

@@ -11,7 +11,7 @@ export interface RouteGuard {
   lookupFor(target: Endpoint): Promise<LookupFunction>;
   /** Returns the name or address to request from a proxy, and the advice to show if the proxy rejects that host. */
   hostForProxy(target: Endpoint): Promise<{ readonly host: string; readonly advice?: string }>;
-  /** Whether a proxy may be given the host as the URL has it. */
+  /** Whether the target's host name may be sent to a proxy unchanged, as it is written in the URL. */
   mayForward(target: Endpoint): boolean;
 }
 

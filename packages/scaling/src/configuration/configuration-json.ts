@@ -7,8 +7,9 @@ const FIRST_FORMAT = 1;
 /** The format of a restored copy. An older release must reject it, because it would run the copy as if it were production. */
 const FORMAT_OF_COPY = 2;
 /**
- * The format number of a configuration after an isolated restore. An older release must reject it, because it would keep using
- * the original cluster's NATS route password, and so could join that cluster.
+ * The format number of the configuration after a restore that is isolated from the original cluster. The new number makes older
+ * releases refuse to start. They would ignore the isolation, keep using the original cluster's NATS route password, and so could
+ * join that cluster.
  */
 const FORMAT_OF_ISOLATED = 3;
 

@@ -7,7 +7,7 @@ import type { Finding } from './problem-check.js';
 /** The value of the search term `state` that selects running instances. */
 export const RUNNING = 'active,suspended';
 
-/** The number of instance keys that a problem's search lists if no search term can find its instances. */
+/** Each problem links to a search for its instances. If no search term selects them, the search lists this many of their keys. */
 export const SEARCHED_KEYS = 20;
 
 /** The groups of one problem, from all partitions and versions. */

@@ -49,8 +49,8 @@ export function completenessOf({ completeSinceMs = 0, gaps = [] }: Progress): Co
 }
 
 /**
- * Returns a negative number if the first read model is more complete. The number of missing records counts more than the end of
- * the last gap, because a gap that a backup has partly filled still has the same end.
+ * Compares two read models, and returns a negative number if the first is more complete. The number of missing records decides
+ * first, and the end of the last gap only breaks ties. That end alone would not show that a backup has partly filled a gap.
  */
 export function compareCompleteness(one: Completeness, other: Completeness): number {
   return one.missingRecords - other.missingRecords || one.completeSinceMs - other.completeSinceMs;

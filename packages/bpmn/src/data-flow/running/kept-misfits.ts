@@ -21,8 +21,8 @@ export interface KeptMisfit {
   /** A sentence that describes the mismatch. It begins with the word "It", which stands for the old form or called instance. */
   readonly message: string;
   /**
-   * Whether an element that reads the value is certain to need a different one. If false, the value merely differs from what the
-   * current version of the form or process would give.
+   * Whether the old form's or called process's result is certainly wrong for an element that reads it. If false, the result
+   * merely differs from what the current version would give.
    */
   readonly isProven: boolean;
 }
@@ -60,7 +60,8 @@ export function keptMisfits(
     const copes = need.isOptional && (readsOldName || (need.input !== undefined && !isRenamed));
     const isPresent = state.variables.includes(need.name);
     const missing = unwritten(need.name, need, isRenamed);
-    // If the instance already has the variable, the mismatch is unproven, because the existing value may be the intended one.
+    // The old form or process does not write this variable. If the instance already has it, that is not certainly a mistake,
+    // because the existing value may be the intended one.
     if (!copes && (isRenamed || !isPresent))
       found.push({ ...missing, isProven: missing.isProven && !isPresent });
   }

@@ -16,7 +16,8 @@ export function* contractGaps(flow: ContractFlow, exchanges: Exchanges): Generat
     const uses = all.filter((exchange) => exchange.section === section);
     for (const use of uses) if (use.isUndeclared) yield undeclared(use, noun, contract[section]);
     const used = new Set(uses.flatMap(({ name }) => name ?? []));
-    // An entry is certainly unused only if no name is an expression, because an expression may give any name.
+    // An entry of the contract is certainly unused only if the models give all names of this kind (such as job types) literally.
+    // An expression could evaluate to the entry's name.
     const isCertain = uses.every(({ name }) => name !== undefined);
     const verb = section === 'processes' ? 'a none start event or a call of ' : '';
     for (const [name, { line }] of contract[section]) {

@@ -79,7 +79,8 @@ function problemOf(
   const { read } = placed;
   switch (read.kind) {
     case 'variable':
-      // An equality test tolerates a skipped write: `verdict = "deny"` is simply false on a path that skips the review.
+      // An equality test may read a variable that some paths never write. For example, `verdict = "deny"` is simply false on a
+      // path that skips the review.
       if (read.value?.presence === 'skipped' && testsEquality(next, read.name)) return undefined;
       return unquotedOption(read, next) ?? variableProblem(read, placed, position, flow);
     case 'missing-field':
@@ -181,7 +182,7 @@ export function toleratesNull(
   if (text === undefined) {
     const table = xml?.localName === 'inputExpression' ? xml.parent?.parent : undefined;
     const column = table && inputColumnsOf(table).find(({ expression }) => expression === xml);
-    // Null is tolerated in a rule's cell, because the rule's other cells may make that cell irrelevant.
+    // A cell of a decision rule may read null without a finding, because the rule's other cells may make that cell irrelevant.
     return column?.cells.some((cell) => /\bnull\b/.test(textIn(cell))) ?? xml?.parent?.localName === 'rule';
   }
   if ('innerInstance' in by.element && text.xml.localName !== 'input') return true;

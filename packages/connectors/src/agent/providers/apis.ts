@@ -50,8 +50,8 @@ export const CHAT_COMPLETIONS: Api = {
   normalized(response) {
     const choice = at(response, 'choices', 0);
     if (!isJsonObject(choice) || !isJsonObject(choice.message)) return response;
-    // The field `reasoning` is dropped, because servers that use this name reject it when the library sends it back as
-    // `reasoning_content`.
+    // Some servers return a field `reasoning`. The AI SDK would send it back in the next request as `reasoning_content`, which
+    // those servers reject, so the field is dropped.
     const message = {
       ...choice.message,
       reasoning: null,

@@ -99,8 +99,9 @@ export function propagateOutputCollection(
 }
 
 /**
- * Removes the enclosing output collections from the result of a called process. The process started with copies of them, and
- * propagating those copies would undo the items that other instances have added since (spec 30 §4.4).
+ * Removes the output collections of enclosing loops from the variables that a called process returns. The called process got
+ * copies of them when it started. Propagating those outdated copies would erase the results that other iterations have added
+ * since (spec 30 §4.4).
  */
 export function withoutOutputCollections(
   state: EngineState,

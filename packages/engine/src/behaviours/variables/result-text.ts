@@ -7,7 +7,10 @@ import { Failure } from '../../failure.js';
 /** Serializers that format strings and floats like the variables that clients send, so that equal values have equal texts. */
 export const VARIABLE_TEXTS = { writeString: jsonString, writeDouble: javaDoubleText };
 
-/** Formats a date, time or duration for storage. Definitions that an earlier release deployed omit zero seconds (ADR 119). */
+/**
+ * Formats a date, time or duration as it is stored in a variable. For definitions that an earlier release deployed, the seconds
+ * are still omitted if they are zero (ADR 119).
+ */
 export function storedText(
   value: Temporal,
   definition: { readonly keepsZeroSeconds: boolean } | undefined,

@@ -1,6 +1,7 @@
 /**
- * HISTORY_DELETION DELETE_DEFINITION: a gateway has deleted a definition with its history, and the read models of this partition
- * are to forget the definition itself (ADR 125). The deletion of the resource may still be on its way to this partition.
+ * HISTORY_DELETION DELETE_DEFINITION: tells the read models of this partition to remove a definition that a client has deleted
+ * together with its history (ADR 125). This command may arrive before the deletion of the definition itself has reached this
+ * partition.
  */
 import type { CommandHandler } from '../handler.js';
 

@@ -48,8 +48,9 @@ const fromClient = contentHandler((processing, value, hash) => {
     return answer(processing, 'REJECTED', { findings: [conflictingContent(entryName(entry))] });
   if (isSame === true) {
     processing.event('IMPORT', 'REPEATED', NO_KEY, importValue.create({}));
-    // The resource was imported before, but may still be on its way to the other partitions. An empty distribution arrives there
-    // after it, so the response is sent only when both have arrived.
+    // The resource was imported before, but may still be on its way to the other partitions. So an empty command is distributed
+    // after it. Distributions arrive in order, so when that command is acknowledged and the client gets its response, all
+    // partitions have the resource.
     return distributeAndRespond(processing, 'REPEATED', [], hash);
   }
   const checked = checkResource(processing, entry);

@@ -46,8 +46,8 @@ export function planCompensations(
     );
   }
 
-  // The handlers of the subscriptions that this throw event has triggered are active elements. So these subscriptions get their
-  // new element ids from the mapping instructions.
+  // This throw event has already triggered some compensation subscriptions, whose handlers are running. Running elements are
+  // covered by the mapping instructions, so these subscriptions take their new element IDs from there.
   const inTarget = (id: string) => targetIdOf(migration, id) ?? id;
   for (const { key, value } of subscriptions.takenBy(elementInstanceKey)) {
     changes.set(
@@ -106,8 +106,8 @@ function boundaryEventOf(
 }
 
 /**
- * Returns the target id of the scope in which an activity completed. For a multi-instance activity that is its body, with the
- * same id.
+ * Returns the element ID, in the target process, of the scope in which an activity completed. For an iteration of a
+ * multi-instance activity, that scope is the multi-instance body, which has the activity's ID.
  */
 function scopeIdOf(
   { processing, target }: Migration,

@@ -96,7 +96,8 @@ function differentType(id: string, type: string, target: { id: string; elementTy
 }
 
 /**
- * Rejects a change of the event type. A throw event that has not thrown yet may change, so that an uncaught error can be fixed.
+ * Rejects a migration that maps a BPMN event to one of another event type. A throw event that has not thrown yet is exempt, so
+ * that a migration can fix an uncaught error.
  */
 function changedEvent({ instance, source, target }: MappedInstance): Violation | undefined {
   const isActivating = instance.state === 'ELEMENT_ACTIVATING';

@@ -16,8 +16,8 @@ export function migrateCompletions(migration: Migration, { processing, key, valu
 }
 
 /**
- * Returns the target id of a completed task. Clients rarely map such a task, so it keeps its id, unless it is excluded or another
- * element is mapped to that id.
+ * Returns the element ID that a completed user task has after the migration. Clients rarely map completed tasks, so an unmapped
+ * one keeps its ID. Returns undefined if the task is explicitly left unmapped, or if another element is mapped to its ID.
  */
 function successorOf(migration: Migration, elementId: string): string | undefined {
   const { targetIds } = migration;

@@ -36,8 +36,8 @@ export const releaseSuspendedWork: CommandHandler<'PROCESS_INSTANCE_SUSPENSION'>
     // The instance is being canceled, or has been suspended again.
     if (state.suspensions.has(processInstanceKey)) return;
     for (const [key, command] of state.suspensions.commandsOf(processInstanceKey)) {
-      // A released command may be deferred again because of a new incident. Without this upper bound, the release would never
-      // end.
+      // `commandKey` is the last command that was deferred when this release began. A released command may be deferred again
+      // under a higher key, because of a new incident. Without this bound, it would be released again and again.
       if (value.commandKey > 0 && key > value.commandKey) return;
       // This command belongs to an event that the instance has missed. The catch-up on missed events releases it, in order with
       // the missed timers.

@@ -9,9 +9,9 @@ import type { ChangePlan } from '../plan/change-plan.js';
 import type { ChangedScope } from '../plan/changed-scope.js';
 
 /**
- * Finds copies (mapped inputs and loop items) around the failed steps that would keep an old value. Only the sender can decide
- * whether a step may continue with them.
- * @param checksAll whether to also report outdated copies that the request does not affect
+ * Finds local copies of variables (mapped inputs and multi-instance items) that would still have their old value when the failed
+ * steps are retried. They are reported as an obstacle, because only the client can decide whether that is acceptable.
+ * @param checksAll whether to also report outdated copies of variables that the request does not change
  */
 export function findOutdatedCopies(plan: ChangePlan, checksAll: boolean): CorrectionObstacle | undefined {
   for (const { context, callers, scopes } of plan.request.steps) {

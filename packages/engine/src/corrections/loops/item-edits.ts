@@ -47,8 +47,8 @@ function editOfRow(
   const scopes = scopesOf(item).slice(0, -1);
   const path = rowPathOf(scopes.at(-1), item.key);
   if (path === undefined) return undefined;
-  // The edit goes to the original list if the loop's list is a copy. If a mapping has computed the loop's list, the item exists
-  // only in that list, so its scope is tried last.
+  // If the loop's input collection was copied from an outer variable, the item is edited in that original. The variable that the
+  // loop itself reads is tried last, for the case that a mapping has computed the collection and the item exists only there.
   const owner = scopes.findLast((scope) => localValue(scope, path[0]) !== undefined) ?? item;
   for (const { scope, path: at } of [...originsOf(scopes, path), { scope: owner, path }]) {
     const variable = { scope, previous: localValue(scope, at[0]) };

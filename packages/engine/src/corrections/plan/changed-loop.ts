@@ -165,8 +165,9 @@ export class ChangedLoop {
   }
 
   /**
-   * Chooses how a multi-instance activity continues after its collection was edited. Each running inner instance normally keeps
-   * its entry. If that causes a problem and the list's length is unchanged, an instance may instead take the entry at its index.
+   * Chooses how a multi-instance activity continues after its input collection was edited. Each running iteration normally keeps
+   * its item, even if that has moved. If an item would then be skipped or processed wrongly, and the collection's length is
+   * unchanged, iterations may instead take the item that is now at their index.
    */
   #bestCourse(): Course {
     const { body, request, influence } = this;
@@ -184,8 +185,9 @@ export class ChangedLoop {
   }
 
   /**
-   * Returns the item lists that the multi-instance body could store after the edit. The stored items keep their order unless the
-   * request reorders them. Simply evaluating the collection again would also pick up the changes that workers have made.
+   * Returns the lists of items that the multi-instance body could store after the correction, the preferred one first. The
+   * correction is applied to the stored items, which keep their order unless it reorders them. The input collection is not simply
+   * evaluated again, because that would also pick up changes that workers have made to it.
    */
   #storable(): readonly Items[] {
     const [present, collection] = [this.#present, this.#collection];

@@ -16,8 +16,8 @@ export const throwSignal: ElementProcessor<ThrowEvent<SignalEventDefinition>, st
   /** The signal carries the variables that are local to the event: the results of its input mappings. */
   beforeActivated({ processing, key, value }, signalName) {
     const variables = localDocument(processing.state, key);
-    // The signal starts all subscribed processes in one later batch. If they would not fit into that batch, this throw event gets
-    // an incident now.
+    // All processes that the signal starts are started in a single later batch. If their records would not fit into one batch,
+    // this throw event gets an incident now, before the signal is sent.
     const starts = processing.state.signalSubscriptions
       .ofSignal(signalName, value.tenantId)
       .filter((each) => each.value.catchEventInstanceKey === NO_KEY);

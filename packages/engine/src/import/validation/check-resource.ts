@@ -107,7 +107,7 @@ function completedFile(processing: Processing, entry: FileEntry): FileEntry {
 
 /**
  * Checks that a resource's key and deployment key belong to partition 1, and that the resource's key is unused. Partitions that
- * are added later copy the resources in the order of these keys (ADR 165).
+ * are added later rely on that, because they copy the resources from partition 1 in key order (ADR 165).
  */
 function checkKey(state: EngineState, key: Key, deploymentKey: Key): void {
   for (const each of deploymentKey === NO_KEY ? [key] : [key, deploymentKey]) {
@@ -133,8 +133,8 @@ function readFile({ state, environment, feelRuntime }: Processing, entry: FileEn
   // because the file is read without the rest of its deployment.
   if (read?.resource !== undefined) return read.resource;
   const problem = read?.rejection?.block.trim();
-  // Read the file again without cluster variables, which skips the expressions that use them. If that succeeds, a variable is
-  // missing.
+  // To find the cause, the file is read again with the expressions that use cluster variables skipped. If that succeeds, the
+  // cause is a missing cluster variable.
   throw readWith({})?.resource === undefined
     ? new ResourceViolation('rejected-model', `cannot be deployed: ${problem}`)
     : new ResourceViolation(

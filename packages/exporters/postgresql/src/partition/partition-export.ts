@@ -96,8 +96,8 @@ export class PartitionExport {
     const local = this.feed.state();
     if (this.#isTooFarBehind(local)) this.#giveUpBacklog();
     else if (local !== undefined && !this.#isDue(local, role)) return 'idle';
-    // If connecting fails, the delay before the change feed's restart is cleared, so that the feed restarts as soon as PostgreSQL
-    // is reachable again. The delay is meant only for other failures.
+    // A stopped change feed normally restarts only after a delay. If PostgreSQL is unreachable, that delay is cleared, so that
+    // the feed restarts as soon as a connection succeeds.
     const connection = await connect().catch((error: unknown) => {
       this.#due.feed = 0;
       throw error;

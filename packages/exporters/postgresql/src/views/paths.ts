@@ -16,7 +16,8 @@ export const PATHS: Report = {
     mean_time: 'interval',
     example_instance_key: 'bigint',
   },
-  // The query sorts the flows once for each distinct order and not for each instance, because most instances share a few orders.
+  // A path is the sorted list of the flows that an instance took. The instances are first grouped by their unsorted lists, of
+  // which there are few, so that each list is sorted only once.
   query: (isInPeriod) => `
     SELECT p.tenant_id, p.process_id, p.sequence_flows,
       (SELECT string_agg(steps.activity, ' > ' ORDER BY steps.first_key) FROM (

@@ -83,8 +83,8 @@ export class DumpRow {
 }
 
 /**
- * Parses a row's members. zdb does not escape the names and correlation keys in a row's key, whereas a tool that has rewritten
- * the dump does.
+ * Parses the JSON members of a row. The row's key may not be valid JSON, because zdb does not escape the names and correlation
+ * keys in it. A tool that has rewritten the dump does escape them, so both forms are accepted.
  */
 function membersOfRow(text: string): Members | undefined {
   const start = /^\{"cf":"\w+","key":"/.exec(text)?.[0].length;

@@ -105,8 +105,8 @@ export function planIdentity(
 }
 
 /**
- * Returns a mapping rule's id if the server already has a rule with that id but another claim. The imported rule is then skipped
- * with its memberships and permissions, because the server's rule would give them to other people.
+ * Returns a mapping rule's ID if the server already has a rule with that ID but another claim. The imported rule's memberships
+ * and permissions must then be skipped too. They would be attached to the server's rule, which matches other people.
  */
 function ruleWithOtherClaim(
   { type, value }: IdentityEntity,

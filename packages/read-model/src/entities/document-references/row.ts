@@ -6,8 +6,8 @@ export interface DocumentReferenceTables {
 }
 
 /**
- * A reference from a process instance or message (its holder) to a document. The row outlives its holder, so that the document
- * can be deleted afterwards, and therefore contains digests instead of values.
+ * A reference to a document from a process instance or a message (the holder). The row outlives the holder, so that the document
+ * can be deleted afterwards. It contains only digests, so that none of the holder's data is kept.
  */
 export interface DocumentReferenceRow {
   /** The key of the process instance or the message. */

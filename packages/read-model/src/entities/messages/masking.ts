@@ -1,7 +1,7 @@
 /**
- * Masks the correlation keys and ids of messages. A message belongs to no instance, so it is unknown whether they repeat a masked
- * variable. They are shown only if the message matched or almost matched a subscription of an instance in which neither is
- * masked. A key that the caller has typed is shown too.
+ * Masks the correlation keys and IDs of messages. A message belongs to no process instance, so it is unknown whether these repeat
+ * a masked variable, and they are hidden by default. They are shown if the message matched or almost matched a subscription, and
+ * neither is masked in that subscription's instance. A key that the caller has typed is shown too.
  */
 import type { ListedMessage, MessageOverview } from '@grevy/api';
 import type { NearMiss, Subscription } from '@grevy/api/near-misses';

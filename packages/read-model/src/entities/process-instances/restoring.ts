@@ -31,7 +31,10 @@ const START_ORDER = `UPDATE main.partitions SET startsBackMs = coalesce((
     SELECT startedMs, max(startedMs) OVER (ORDER BY key) AS latestMs FROM main.processInstances
     WHERE key / ${KEYS_PER_PARTITION} = partitions.id AND startedMs > 0)), 0)`;
 
-/** Updates the start times in `instanceStarters`, because an instance may have received its start time from the older file. */
+/**
+ * Copies the instances' start times to `instanceStarters` again, because merging an older database file may have supplied start
+ * times that were missing.
+ */
 const STARTS_OF_STARTERS = `UPDATE main.instanceStarters AS s SET startedMs = i.startedMs
   FROM main.processInstances i WHERE i.key = s.instance AND i.startedMs <> s.startedMs`;
 
@@ -113,7 +116,7 @@ function restoreInstance(restoration: Restoration, element: RunningElement): voi
   if (row.businessId === null) assignBusinessId(tables, row, element.value);
   if (row.startedMs !== 0) return;
   changeInstance(tables, row, { startedMs: element.startedMs });
-  // Updates do not write the start time column, so the whole row is written again.
+  // `changeInstance` does not store the start time, which normally never changes, so the whole row is written again.
   tables.processInstances.put(row);
   keepStarter(tables, row, element.value.startedBy);
 }

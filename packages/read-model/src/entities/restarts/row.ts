@@ -21,7 +21,10 @@ export interface InstanceRestartRow {
   /** The log position of the restart. Variable values that were written before it are copies from the original instance. */
   readonly since: number;
   readonly hasFirstVariables: number;
-  /** A JSON list of `WrittenValue`; see `queries/restarts/repeated-values.ts`. */
+  /**
+   * Old variable values of the original instance that the copied variables repeat, as a JSON list of `WrittenValue`. Masking
+   * needs them to recognize the repetitions (see `queries/restarts/repeated-values.ts`).
+   */
   readonly writtenValues: string;
   /**
    * This field and the next two come from the RESTARTED event, with the lists as JSON. They are null or empty for a restart
@@ -32,7 +35,10 @@ export interface InstanceRestartRow {
   readonly notice: string | null;
 }
 
-/** Records the beginning of a termination, for root instances, user tasks, and scopes with tokens at joins. */
+/**
+ * Records the log position at which an element instance began to terminate, which a restart needs. Such a row is written only for
+ * root process instances, user tasks, and scopes with tokens waiting at joins.
+ */
 export interface TerminatingElementRow {
   readonly key: number;
   readonly instance: number;

@@ -16,7 +16,7 @@ export interface UsageCountRow {
   readonly n: number;
 }
 
-/** The first and the last assignment of a person within one hour. */
+/** The times at which a person was first and last assigned to a user task within one hour. */
 export interface UsageAssigneeRow {
   readonly hour: number;
   readonly tenantId: string;

@@ -100,7 +100,8 @@ export function cases(database: Database, query: CasesQuery, access: Access): Ca
   for (let from = 0; from < Math.min(keys.length, maxSearched); from += CASES_PER_READ) {
     const batch = rows.of(keys.slice(from, Math.min(from + CASES_PER_READ, maxSearched)));
     const roots = rootsOf(batch);
-    // Most rows are ruled out here, before the masked values of their instances have to be read.
+    // A first check on the unmasked texts rules out most rows cheaply. Only for the remaining rows are the masked values of their
+    // instances read.
     const candidates = batch.filter((row) => {
       const root = roots.get(row.root);
       return root === undefined ? matches(everyTextOf(row)) : matches(everyTextOf(row), everyTextOf(root));

@@ -65,8 +65,9 @@ export const CASE_ADDRESSES = internalQuery((database, { keys }: KeysQuery) =>
 );
 
 /**
- * Finds the received messages, and the unreceived messages to the same addresses. An empty correlation key does not identify the
- * case, so a message with such a key counts only if it has the id of a received message.
+ * Finds the messages of a case: those that its instances have received, and unreceived ones with the same name and correlation
+ * key. An empty correlation key does not identify the case, so an unreceived message with such a key counts only if it has the ID
+ * of a received message.
  */
 export const CASE_MESSAGES = internalQuery((database, { addresses }: AddressesQuery) => {
   const distinct = new Set(

@@ -1,6 +1,6 @@
 /**
- * Finds the instances that repeat an activity quickly, without waiting for a timer, a message or a person. The engine stops only
- * loops without a wait state (ADR 266), and a job counts as a wait state.
+ * Finds process instances that repeat an activity quickly, without waiting for a timer, a message or a person. The engine itself
+ * stops an endless loop only if it never waits (ADR 266), so it does not stop a loop that waits for a job in each round.
  */
 import { BPMN_ELEMENT_TYPES } from '@grevy/protocol';
 import { SUSPENDED_KEYS } from '../../entities/process-instances/suspension.js';

@@ -59,8 +59,9 @@ export function updateFromOlder(database: Database, table: string, changes: stri
 export const LACKS_START = 'n.since = 0 AND o.since > 0';
 
 /**
- * Sets the real element of the rows that have the placeholder `NO_CATCH_EVENT_FOUND`. The record of an uncaught error has this
- * placeholder, and it could not be resolved if the element instance had begun during the gap in the history.
+ * Replaces the placeholder element ID `NO_CATCH_EVENT_FOUND` in a table by the element of each row's element instance. The
+ * records of an uncaught BPMN error have this placeholder. It stayed in the row if the element instance was unknown because of a
+ * gap in the history.
  * @returns the keys of the changed rows
  */
 export function nameUnknownElements(

@@ -196,8 +196,8 @@ function attachBoundaryEvent(drawing: Drawing): void {
 }
 
 /**
- * Adds a compensation handler to an activity, and usually a throw event after it. Otherwise only another edit's throw event can
- * trigger the handler.
+ * Adds a compensation handler to an activity, and usually a compensation throw event after the activity. Without that event, the
+ * handler runs only if another edit adds a throw event.
  */
 function addCompensation(drawing: Drawing, activity: ModelElement): void {
   const { dice, graph } = drawing;

@@ -44,8 +44,8 @@ class ActorCheck {
   readonly #completers = new Map<Key, Person>();
   readonly #completions: Completion[] = [];
   /**
-   * The process instances whose completions are not checked after a migration. The migration may have renamed their tasks, or who
-   * completed a task may not have been recorded before it.
+   * The migrated process instances for which `completed by()` is not checked. The migration may have changed the IDs of their
+   * tasks, or the old version may not have recorded who completed a task.
    */
   readonly #unjudged = new Set<Key>();
   #lastElementEvent: RecordOf<'PROCESS_INSTANCE'> | undefined;

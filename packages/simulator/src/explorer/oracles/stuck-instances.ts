@@ -74,7 +74,8 @@ export function stuckInstancesOracle(product: Product, random: () => number): Or
   return {
     async conclude() {
       await checkList();
-      // Half of the scenarios without waiting joins stop here, so that the dead-end oracle still finds running instances.
+      // The loop below drives instances to their end. It is skipped for half of the scenarios in which no deadlock was reported,
+      // so that some running instances are left for the dead-end oracle to check.
       if (claims.length === 0 && random() < 0.5) return;
       const served = new Set<string>();
       while (served.size < MAX_REQUESTS) {
@@ -91,7 +92,7 @@ export function stuckInstancesOracle(product: Product, random: () => number): Or
   };
 }
 
-/** The requests that would end a wait. */
+/** Returns a request for each job, task, timer or subscription that an instance waits for. Sending the request ends that wait. */
 function servicesOf(product: Product): readonly Service[] {
   return [
     ...rowsOf(product, (state) => state.jobs).map(({ key }): Service => [

@@ -171,8 +171,8 @@ function keyOfShared(entry: ImportEntry): readonly Key[] {
 }
 
 /**
- * Yields each later use of a lost resource or message by an exact instance. Uses after a modification, a migration, a deployment
- * or a deletion are ignored, because the import cannot foresee them.
+ * Yields each case in which an instance that the bundle claims to have exactly later uses a resource or message that the bundle
+ * lacks. Uses after a modification, a migration, a deployment or a deletion are ignored, because the import cannot foresee them.
  */
 function* usesOf(
   lostKeys: ReadonlySet<unknown>,
