@@ -45,7 +45,7 @@ const PROPERTY_NAMES: Readonly<Record<KeptProperty['property'], string>> = {
   ACTIVE_ELEMENTS: 'active elements',
 };
 
-/** Stands for a text that the caller may not read, or that may have a password in it. */
+/** The placeholder that is shown instead of a value that the caller is not allowed to read, or that might contain a password. */
 export const WITHHELD_TEXT = '…';
 
 export function formatKeptProperty({ elementId, property, name, kept, target }: KeptProperty): string {
@@ -66,7 +66,10 @@ export function formatImmediateEvent({ elementId, isTimer }: ImmediateEvent): st
 
 export type Remedy = KeptProperty['remedy'];
 
-/** The remedies that a migration applies itself, each with its field of a request and its option of the command line. */
+/**
+ * The remedies that a migration can apply when an element would keep a property of its old version. Each is requested with a
+ * field in the REST request, or with a command-line flag.
+ */
 export const REMEDY_OPTIONS = {
   RESUBSCRIBE: { field: 'resubscribeElementIds', flag: '--resubscribe' },
   RECREATE_JOB: { field: 'recreateJobElementIds', flag: '--recreate-job' },
@@ -93,7 +96,10 @@ export const REMEDY_WARNINGS = {
   NONE: 'If the difference matters, set the variables that it affects, or leave these instances on their version.',
 } as const satisfies Readonly<Record<Remedy, string>>;
 
-/** Returns the kept properties, except for the forms and called processes that `keptModels` describes in more detail. */
+/**
+ * Returns the properties that instances keep from their old version after a migration. Forms and called processes are left out if
+ * `keptModels` reports them separately.
+ */
 export function listedProperties({
   keptProperties,
   keptModels,
@@ -140,8 +146,9 @@ export const MISSING_VARIABLE_ADVICE =
   'A missing variable is read as null. Set it, unless it is optional or a worker still provides it.';
 
 /**
- * The command that sets the missing variables. Undefined if only fields are missing, which need a value for the whole object.
- * @param selection the words that select the instances, quoted for a shell
+ * Returns the CLI command that sets the missing variables. Returns undefined if only fields of variables are missing, because
+ * that command can set only whole variables.
+ * @param selection the command's arguments that select the instances, quoted for a shell
  */
 export function commandToSet(
   variables: readonly Pick<MissingVariable, 'name'>[],

@@ -7,13 +7,16 @@
 export const STEPS_PER_POSTPONED_STEP = 3;
 
 /**
- * After a long chain of follow-up commands has filled a turn of the partition's loop, the postponed commands pause for this share
- * of that turn's duration, and at most for `MAX_POSTPONED_REST_MS`.
+ * The follow-up commands of a long-running loop are postponed in favour of other commands. After they have filled a whole
+ * processing turn of the partition, they pause for this share of the turn's duration, but at most for `MAX_POSTPONED_REST_MS`.
  */
 export const POSTPONED_REST_SHARE = 1 / 2;
 export const MAX_POSTPONED_REST_MS = 250;
 
-/** If a partition has more postponed commands than this, each loop that has multiplied its tokens is stopped early. */
+/**
+ * The commands of long-running loops are postponed so that other commands can overtake them. If more than this many are waiting,
+ * the partition stops each loop that keeps multiplying its tokens, even before its step limit.
+ */
 export const MAX_POSTPONED_COMMANDS = 100_000;
 
 /**
@@ -46,7 +49,10 @@ export const KEPT_WRITER_BYTES = 1024 * 1024;
  */
 export const TURN_MS = 10;
 
-/** Pause between two slices of the search for definitions of older releases; a slice takes about as long as a turn. */
+/**
+ * A partition scans its definitions in short slices, to find those that older releases have deployed. This is the pause between
+ * two slices.
+ */
 export const DEFINITION_SCAN_PAUSE_MS = 40;
 
 /**
@@ -62,10 +68,14 @@ export const JOB_OFFERS = {
   /** The longest time that a batch waits for activations. It allows for several round trips between the zones of a region. */
   maxWaitMs: 10,
   /**
-   * A batch with this many commands does not wait for activations, because a separate append for them costs little in comparison.
+   * A batch with at least this many commands is appended without waiting for job activations. Compared with so much work, a
+   * separate append for the activations costs little.
    */
   maxCommands: 16,
-  /** The maximum number of jobs that are examined to find one whose process the polls have permission for. */
+  /**
+   * A long poll may be allowed to get the jobs of only some processes. At most this many jobs are examined to find one that it
+   * may get.
+   */
   maxExaminedJobs: 100,
   /**
    * After a gateway has declined this many job offers in a row, or answered them too late, its subscription gets only one offer
@@ -97,8 +107,8 @@ export const RELIEVED_SHARE = 0.1;
 export const QUICK_JOB_LATENCIES = 4;
 
 /**
- * During congestion, a job of a normally quick type counts as slow only if it takes more than this multiple of a command's
- * latency. The multiple is high because jobs then also wait in gateways and streams.
+ * During congestion, a job of a normally quick type counts as slow only if it takes this many times as long as a command. The
+ * factor is high because congestion alone delays jobs, which then wait in gateways and job streams.
  */
 export const SLOW_JOB_LATENCIES = 50;
 
@@ -122,7 +132,10 @@ export const BURST = { durationMs: 5_000, starts: 5_000 } as const;
 
 /** The thresholds at which the read model's lag counts as congestion (spec 15 §7). */
 export const HISTORY_LAG = {
-  /** The lag to which a bulk load is throttled. A read model that makes no progress for this long counts as stalled. */
+  /**
+   * Under a bulk load, new process starts are throttled so that the read model lags about this far behind the log. A read model
+   * that makes no progress for this long counts as stalled.
+   */
   targetMs: 1_000,
   /**
    * While the lag exceeds `targetMs`, the partition may write records only at this share of the read model's rate, so that the
@@ -152,7 +165,10 @@ export const HEAVY_SHARE = 0.5;
  */
 export const MAX_START_PAUSE_MS = 200;
 
-/** When the shedding of a process's starts is reported, and when it counts as ended (`shed-starts.ts`). */
+/**
+ * The timing for reporting that starts of a process are rejected under load: when such a report begins, and when it ends
+ * (`shed-starts.ts`).
+ */
 export const SHEDDING = {
   reportedAfterMs: 2_000,
   /** Starts that are shed (rejected under load) less than this many ms apart belong to one wave. */
@@ -164,8 +180,8 @@ export const SHEDDING = {
   leastShare: 0.25,
   maxPauseMs: 30_000,
   /**
-   * Once starts have been shed (rejected under load) for this long, the problem is also reported during pauses in the shedding,
-   * so that its alert does not flap.
+   * Under overload, a partition rejects process starts in waves. Once that has lasted this long, the overload is also reported
+   * between the waves, so that its alert does not flap.
    */
   lastingMs: 60_000,
 } as const;
@@ -243,8 +259,8 @@ export const MAX_RETRANSMISSION_TIMEOUT_MS = 4000;
 export const DISTRIBUTION_TIMEOUT_MS = MAX_RETRANSMISSION_TIMEOUT_MS + 1_000;
 
 /**
- * After a successful check for missed deployments, a partition accepts process starts, decision evaluations and messages for this
- * long without another check.
+ * A partition checks with partition 1 that it has not missed any deployment. After a successful check, it accepts process starts,
+ * decision evaluations and messages for this long without checking again.
  */
 export const CATCH_UP_LEASE_MS = DISTRIBUTION_TIMEOUT_MS - 1_000;
 
@@ -252,8 +268,8 @@ export const CATCH_UP_LEASE_MS = DISTRIBUTION_TIMEOUT_MS - 1_000;
 export const CATCH_UP_RENEWAL_MS = 1_000;
 
 /**
- * The interval between the probes for missed deployments. Requests wait at most `CATCH_UP_SILENCE_MS` for a response from
- * partition 1.
+ * The interval at which a partition asks partition 1 whether it has missed a deployment. Client requests wait at most
+ * `CATCH_UP_SILENCE_MS` for that response.
  */
 export const CATCH_UP_PROBE_MS = 100;
 export const CATCH_UP_SILENCE_MS = 2_000;
@@ -292,13 +308,14 @@ export const TIMER_SLACK_MS = 100;
 export const DUE_WORK_RETRY_MS = 10_000;
 
 /**
- * The maximum number of due timers, jobs or messages that one check may have on the log at a time, so that other commands run in
- * between.
+ * The maximum number of unprocessed commands that one check for due timers, jobs or messages may have in the log. The limit lets
+ * other commands run in between.
  */
 export const COMMANDS_PER_CHECK = 200;
 
 /**
- * The release of expired idempotency keys pauses for `KEY_RELEASE_PAUSE_MS` whenever their table has shrunk by this many keys.
+ * Expired idempotency keys are deleted gradually. The deletion pauses for `KEY_RELEASE_PAUSE_MS` whenever the number of stored
+ * keys has fallen by this much.
  */
 export const KEYS_RELEASED_BETWEEN_PAUSES = 1_000;
 export const KEY_RELEASE_PAUSE_MS = 1_000;
@@ -337,7 +354,7 @@ export const MAX_ADAPTIVE_LIMIT = 1_000;
 /** The number of latency samples after which back-pressure measures the shortest latency anew. */
 export const SHORTEST_LATENCY_SAMPLES = 5_000;
 
-/** The interval of back-pressure: latencies and the time in the queue are measured anew in each. */
+/** The length of the window over which back-pressure measures latencies and queueing times. */
 export const FLOW_WINDOW_MS = 1_000;
 
 /** The minimum number of samples in a back-pressure window. */
@@ -353,8 +370,8 @@ export const RECORDS_PER_EXPORTING_TURN = 1_000;
 export const SPARSE_SHARE = 1 / 8;
 
 /**
- * The size of V8's young generation for each partition of a thread, which is V8's default for a whole thread. Objects in flight
- * should die young, and each partition adds more of them. Only a busy thread uses this memory.
+ * The size of V8's young generation per partition, in MB. It equals V8's default for a whole thread. A thread with more
+ * partitions has more short-lived objects, and needs more space so that they are collected before they reach the old generation.
  */
 export const YOUNG_MB_PER_PARTITION = 48;
 
@@ -409,7 +426,10 @@ export const BACKUP_BARRIER_TIMEOUT_MS = 5_000;
 export const APPENDS_OF_RESTORE = 64;
 export const APPENDED_BYTES_OF_RESTORE = 16 * 1024 * 1024;
 
-/** The minimum that a restore adds to the highest known key counter or position (ADR 76). */
+/**
+ * After a restore, a partition's key counter and log position jump ahead so that none is used twice. They jump at least this far
+ * beyond the highest known value (ADR 76).
+ */
 export const SKIP_MARGIN = 2 ** 32;
 
 /**

@@ -45,8 +45,8 @@ export async function joinCluster(settings: ClusterSettings, broker: JoiningBrok
   logMembership(cluster.configuration, settings, logger);
   const partitionIds = partitionsToOpen(cluster.configuration.current, nodeId);
   const nodeIds = new NodeIds({ nodeId, member, channel: cluster.channel, runtime });
-  // A broker normally has its settings and node ID checked when it opens a log. One without active partitions is checked here,
-  // because it may never open a log: its joining replica can be cancelled first.
+  // A broker's settings and node ID are normally checked when it opens a log. A broker without active partitions might never open
+  // one, for example if the move of a replica to it is cancelled. It is therefore checked here.
   if (activePartitionsOf(cluster.configuration.current, nodeId).length === 0) {
     try {
       await cluster.refuseOtherSettings();

@@ -9,15 +9,15 @@ export interface GivenValue {
   readonly raw: RawValue;
   readonly origin: Origin;
   /**
-   * Set if the value was given under the setting's newer, unified name. `name` is that name with its origin, and `older` is the
-   * value that was also given under the older name, if any.
+   * Present if the value was given under the setting's name in Camunda's newer unified configuration. `name` describes that name
+   * and where it was used. `older` is the value that was also given under the setting's older name, if any.
    */
   readonly unified?: { readonly name: string; readonly older: GivenValue | undefined } | undefined;
 }
 
 export interface GivenTree {
   readonly content: SettingTree;
-  /** The origin of each leaf, keyed by its dotted path in lower case. */
+  /** Where each value of the nested setting was configured, keyed by the value's dotted path in lower case. */
   readonly origins: ReadonlyMap<string, Origin>;
   readonly written: readonly GivenLeaf[];
 }
@@ -47,8 +47,9 @@ export class Configuration {
   }
 
   /**
-   * Returns the leaves of a tree setting with their names as the user wrote them, except for those that a later source overrides.
-   * Unlike `givenLeaves`, it does not merge similar names of one file, such as `a-b` and `aB`, or `a` and `a.b`.
+   * Returns the values below a nested setting, under their names as the user wrote them. Values that a later source overrides are
+   * left out. Unlike `givenLeaves`, this keeps two names of one file apart even if they differ only in spelling, such as `a-b`
+   * and `aB`, or if one is a prefix of the other, such as `a` and `a.b`.
    */
   writtenLeaves(setting: TreeSetting): readonly GivenLeaf[] {
     return this.trees.get(setting)?.written ?? [];

@@ -23,11 +23,14 @@ export interface EngineLimits {
    */
   readonly largeChainSteps?: number;
   /**
-   * The number of conditional triggers of one process instance that may be queued ahead of those of a new variable change. Beyond
-   * it, triggers multiply faster than they are processed, and the instance gets an incident (ADR 129).
+   * The maximum number of unprocessed triggers of conditional events that a process instance may have when a variable changes. A
+   * longer queue means that triggers multiply faster than they are processed, so the instance gets an incident (ADR 129).
    */
   readonly maxQueuedTriggers?: number;
-  /** The budget of all expressions and decisions of one command. It is counted in steps, and no clock is read (ADR 20). */
+  /**
+   * The time limit for all expressions and decisions of one command. It is converted to a number of evaluation steps, so that the
+   * outcome does not depend on a clock (ADR 20).
+   */
   readonly expressionTimeoutMs?: number;
 }
 
@@ -56,7 +59,10 @@ export const READ_BUDGET = {
   errorCharacters: 2_000_000,
 };
 
-/** The default maximum message size. `READ_BUDGET` grows in proportion for deployments that are larger than this. */
+/**
+ * `READ_BUDGET` applies to deployments of up to this size, which is the default maximum message size. A larger deployment gets a
+ * proportionally larger budget.
+ */
 export const BYTES_PER_READ_BUDGET = 4 * 1024 * 1024;
 
 /** This many characters of a FEEL text count as one more token, so that long words and whitespace are charged too. */
@@ -128,8 +134,9 @@ export const DEFAULT_MAX_LOOP_BYTES = 2 * 1024 ** 3;
 export const DEFAULT_LARGE_CHAIN_STEPS = 2_000;
 
 /**
- * The thresholds for a batch of a loop that multiplies its tokens. Such a batch leaves at least `leftCommands` commands on the
- * log, and more than `repeatedShare` of its activations repeat an element. Other commands may then overtake the loop at once.
+ * The thresholds for recognizing a loop that multiplies its tokens. A record batch is suspect if it leaves at least
+ * `leftCommands` unprocessed commands, and more than `repeatedShare` of its activations repeat an element. Other commands may
+ * then overtake the loop's commands at once.
  */
 export const MULTIPLYING_BATCH = { leftCommands: 4, repeatedShare: 1 / 2 };
 
@@ -140,14 +147,14 @@ export const MULTIPLYING_BATCH = { leftCommands: 4, repeatedShare: 1 / 2 };
 export const STEP_COSTS = { bytesPerStep: 4096, stepsPerExpressionMs: 25, stepsPerDelivery: 50 };
 
 /**
- * A loop may take only a limited number of steps without waiting. Each element counts as this many steps: once for the command
- * that activates it, and once for the activation.
+ * A loop may take only a limited number of steps without waiting. Each element that it passes costs `command` steps for the
+ * command that activates the element, plus `activation` steps for the activation itself.
  */
 export const LOOP_STEPS = { command: 0.5, activation: 2 };
 
 /**
- * Loop detection starts to count repeated elements in a call hierarchy only after the hierarchy has taken this many steps. It
- * tracks at most `MAX_OBSERVED_HIERARCHIES` hierarchies for one external command, and an evicted hierarchy starts from zero.
+ * Loop detection ignores a call hierarchy until it has taken `UNOBSERVED_HIERARCHY_STEPS` steps. For one external command, it
+ * tracks at most `MAX_OBSERVED_HIERARCHIES` hierarchies. If it has to forget one, that hierarchy's count starts again at zero.
  */
 export const UNOBSERVED_HIERARCHY_STEPS = 25;
 export const MAX_OBSERVED_HIERARCHIES = 200_000;
@@ -165,14 +172,14 @@ export const MAX_REMEMBERED_ROOTS = 2_000;
 export const MAX_START_EDGES = 200;
 
 /**
- * The threshold for a loop that multiplies its tokens. A loop counts as such when its waiting commands outnumber, by more than
- * this, the steps that it has spent on work that does not repeat.
+ * The threshold for recognizing a loop that multiplies its tokens. The number of the loop's waiting commands must exceed the
+ * number of its non-repeating steps by more than this.
  */
 export const MULTIPLYING_LOOP_COMMANDS = 200;
 
 /**
- * A loop may repeat only a limited number of steps without waiting. That budget grows by this many steps for each step of work
- * that is not a repetition.
+ * A loop may repeat only a limited number of steps without waiting. Each step of new work, which repeats nothing, raises that
+ * limit by this many steps.
  */
 export const REPEATED_STEPS_PER_FINITE_STEP = 20;
 
@@ -180,14 +187,15 @@ export const REPEATED_STEPS_PER_FINITE_STEP = 20;
 export const MAX_BATCH_EXPRESSION_MS = 50;
 
 /**
- * Loop detection counts repeated elements in this many of a call hierarchy's oldest scopes, and in as many of its newest. For any
- * other scope, the count starts again.
+ * Loop detection counts how often elements repeat in each scope of a call hierarchy. It remembers the counts only for this many
+ * of the oldest scopes and this many of the newest. The counts of the scopes in between are forgotten.
  */
 export const MAX_OBSERVED_SCOPES = 2_000;
 
 /**
- * A chain is the work that one external command causes without waiting. These are the numbers of chains that a leader remembers
- * by id, by due timer and by incident. A forgotten chain starts again with a full budget.
+ * A chain is all the work that one external command causes without waiting. Each chain has a budget of steps, by which endless
+ * loops are detected. These are the numbers of chains that a leader remembers by id, by due timer and by incident. A forgotten
+ * chain starts again with a full budget.
  */
 export const MAX_REMEMBERED_CHAINS = 2_000;
 export const MAX_REMEMBERED_DUE_TIMERS = 200_000;
@@ -239,8 +247,8 @@ export const MAX_TAGS = 10;
 export const MAX_TAG_CHARACTERS = 100;
 
 /**
- * The share of a batch that the items of an input collection may fill. For a larger collection, the variables that it is computed
- * from are stored instead (ADR 271).
+ * The share of a record batch that a multi-instance activity may use to store its input collection. If the collection is larger,
+ * the engine instead stores the variables from which the collection is computed (ADR 271).
  */
 export const MAX_INPUT_COLLECTION_SHARE = 0.25;
 
@@ -250,7 +258,10 @@ export const MIN_ITEMWISE_LIST_LENGTH = 512;
 /** Lists of fewer items are evaluated anew instead of being remembered (kernel/loop-caches.ts). */
 export const MIN_REMEMBERED_ITEMS = 32;
 
-/** The list cache compares variables up to this length by their text, and longer variables by identity. */
+/**
+ * A cached input collection is reused while the variables that it reads are unchanged. Variables up to this length are compared
+ * by their text, and longer ones by identity.
+ */
 export const MAX_COMPARED_VARIABLE_LENGTH = 16_384;
 
 /**
@@ -273,9 +284,9 @@ export const MAX_PASSED_PLACES = 1_000;
 export const MAX_REMEMBERED_SUBSCRIPTIONS = 10_000;
 
 /**
- * A message subscription that may have been opened after its end is checked this many times. Each check acknowledges the opening
- * again, which makes the process instance's partition close an obsolete subscription. Several checks are needed because an
- * acknowledgement may be lost.
+ * A race may open a message subscription whose element has already ended. The engine checks such a suspect subscription by
+ * acknowledging its opening again, and the instance's partition then closes it if it is obsolete. The check is made this many
+ * times, because an acknowledgement may be lost.
  */
 export const MAX_CHECKS_OF_DOUBTED = 12;
 
@@ -330,8 +341,9 @@ export const COPY_PAGE_KEYS = 500;
 export const COPY_PAGE_BATCH_SHARE = 1 / 4;
 
 /**
- * After an upgrade, group names are sent to all partitions and then resolved in the open tasks, both page by page. A page covers
- * at most this many groups or keys, and ends when it has filled this share of a batch.
+ * After an upgrade, the names of user groups are sent to all partitions, which then resolve them in their open user tasks. Both
+ * steps work in pages. A page has at most `GROUP_NAMES_PAGE_KEYS` groups or keys, and ends once it fills the given share of a
+ * batch.
  */
 export const GROUP_NAMES_PAGE_KEYS = 1_000;
 export const GROUP_NAMES_PAGE_BATCH_SHARE = 1 / 4;
@@ -351,8 +363,8 @@ export const MAX_IMPORT_FINDINGS = 20;
 export const MAX_IMPORTED_TOKENS = 1_000_000;
 
 /**
- * The share of a batch that one page may fill. It applies to the subscriptions that releasing an import opens, and to the state that
- * is read back.
+ * An import opens its subscriptions in pages, and imported state is read back in pages. This is the share of a record batch that
+ * one such page may fill.
  */
 export const IMPORT_PAGE_BATCH_SHARE = 1 / 8;
 
@@ -382,12 +394,12 @@ export const MAX_JOB_POLICIES_PER_PROCESS = 100;
 /** The number of jobs that one command examines while it fills a new job queue. */
 export const JOB_QUEUE_PAGE_KEYS = 500;
 
-/** The number of jobs that one step of a bulk retry or release examines, and the number that it may change. */
+/** A bulk operation on jobs runs in steps. These are the maximum numbers of jobs that one step examines and changes. */
 export const JOB_RECOVERY_STEP = { examinedJobs: 2_000, changedJobs: 500 } as const;
 
 /**
- * The maximum number of unused permits that a partition holds per policy. It also caps the limited jobs that one poll gets from a
- * partition.
+ * Under a job policy with a limit, a partition needs a permit for each job that it activates. This is the maximum number of
+ * unused permits that a partition holds per policy, and therefore also the most such jobs that one poll gets from it.
  */
 export const MAX_UNUSED_PERMITS = 256;
 
@@ -398,14 +410,14 @@ export const MAX_UNUSED_PERMITS = 256;
 export const RATE_BUCKETS = 32;
 
 /**
- * The number of rate-limited activations that a leader remembers for a refund. An older one still counts, even if it was not
- * delivered.
+ * A job activation that never reaches its worker is refunded, so that it does not count against a rate limit. A leader can refund
+ * only this many of the latest activations.
  */
 export const MAX_REFUNDABLE_ACTIVATIONS = 10_000;
 
 /**
- * After a poll, a partition assumes for this long that a worker is waiting for permits to activate limited jobs. That covers the
- * 10 s after which a gateway repeats a long poll.
+ * For this long after a poll, a partition assumes that the worker is still waiting for jobs that a job policy holds back. This
+ * must exceed the 10 s after which a gateway repeats a long poll, so that a waiting worker is not forgotten.
  */
 export const POLL_MEMORY_MS = 20_000;
 
@@ -443,25 +455,32 @@ export const KEPT_PROPERTY_REPORT = { properties: 500, characters: 160 } as cons
 export const TOKEN_CONFLICT_REPORT = { conflicts: 100, repeatedSteps: 5 } as const;
 
 /**
- * A migration's tokens are checked only if the analysis of each process needs at most this many entries, such as pairs of
- * concurrent nodes. That is about 230 parallel branches of one task each. A definition is analysed once.
+ * Before a migration, each process is analysed to check that the instance's tokens fit the target. The check is skipped if that
+ * analysis needs more than this many entries, such as pairs of concurrent nodes. The limit allows about 230 parallel branches of
+ * one task each.
  */
 export const MAX_TOKEN_GRAPH_ENTRIES = 500_000;
 
 /** The maximum number of multi-instance items that a correction's rejection or warning lists. Further items are only counted. */
 export const MAX_NAMED_ROWS = 10;
 
-/** The maximum number of changed variables in the response to a correction, and of lost fields for each variable. */
+/**
+ * The maximum number of changed variables that the response to a correction lists, and the maximum number of fields that it lists
+ * as removed from each of them.
+ */
 export const MAX_REPORTED_CHANGES = 1_000;
 export const MAX_REPORTED_LOST_FIELDS = 50;
 
 /**
- * The limits of a correction's report: its steps, the inputs, fields and copies per step, and its characters as a share of a
- * batch.
+ * The size limits of the report on a variable correction. `steps` limits the failed steps that it lists, and `partsOfStep` the
+ * details per step. `share` limits the report's length, as a share of the maximum batch size.
  */
 export const CORRECTION_REPORT = { steps: 100, partsOfStep: 500, share: 0.25 } as const;
 
-/** The maximum number of paths that are followed to trace one input back to the variables of its case. */
+/**
+ * A correction's report traces each input of a step back to the process variables that it comes from. This is the maximum number
+ * of variable paths that are followed for one input.
+ */
 export const MAX_TRACED_PATHS = 10_000;
 
 /** How long an idempotency key stays taken after its start, unless a setting says otherwise (ADR 120). */

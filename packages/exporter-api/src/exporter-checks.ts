@@ -102,8 +102,9 @@ export class ExporterChecks {
   }
 
   /**
-   * Validates an acknowledgement, and returns the position to store. Before it has received a record, an exporter may acknowledge
-   * the position that its target system already has. After that, the position is capped at the last record that it has received.
+   * Validates a position that the exporter has acknowledged, and returns the position to store. Once the exporter has received
+   * records, that is at most the position of the last one. Before then, it may acknowledge a higher position that its target
+   * system already has.
    */
   acknowledgement(value: unknown, bytes: unknown, lastAcknowledged: number): ExportedPosition {
     const metadata = bytes === undefined || bytes === null ? undefined : this.metadata(UPDATE, bytes);

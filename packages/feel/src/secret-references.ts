@@ -39,8 +39,9 @@ export function secretNamesOf(expression: string): readonly string[] {
 }
 
 /**
- * Yields the uses of secrets in a node. If constructs such as lists and function calls are nested around a secret, the outermost
- * one that does not pass it through unchanged decides the kind of use.
+ * Yields the references to secrets in a node of the syntax tree, each with its kind of use. If a reference is nested in several
+ * constructs, such as a list inside a function call, the outermost construct decides the kind. Constructs that pass the value on
+ * unchanged do not count.
  */
 function* usesIn(node: Node, kind: SecretUseKind, isInBranch: boolean): Generator<SecretUse> {
   const within = (inner: SecretUseKind): SecretUseKind => (kind === 'passed' ? inner : kind);

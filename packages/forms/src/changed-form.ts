@@ -9,7 +9,8 @@ export class ChangedForm implements FormState {
   #computing: { readonly old: FieldInstance; readonly instance: FieldInstance } | undefined;
 
   readonly isFilteredOut: FormState['isFilteredOut'] = memoized((instance) => {
-    // `#computing` is unset during this check, because the result is cached and must not depend on which field is being computed.
+    // The result is cached for all fields, so it must not depend on which field is being computed at the moment. `#computing`
+    // names that field, and is therefore unset while the result is determined.
     const computing = this.#computing;
     this.#computing = undefined;
     const isHidden = instance.isHidden(instance.scope.unfilteredLookup);

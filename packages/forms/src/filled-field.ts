@@ -114,7 +114,7 @@ export class FilledField {
     return (itemsOf(visible)?.length ?? 1) < (itemsOf(variable)?.length ?? 1);
   }
 
-  /** Whether some combination of entries can make the field editable. */
+  /** Whether the field is editable, or can become editable depending on what the person enters in other fields. */
   get isReachable(): boolean {
     return this.context.openedForm.isReachable(this.opened);
   }
@@ -168,8 +168,8 @@ export class FilledField {
       const value = openedForm.untouchedValue(opened, instance);
       return areEqual(value, opened.shown, form.feel.budget) ? undefined : value;
     }
-    // A computed field that was read-only from the start is not computed. One that became read-only later still is, because it
-    // would otherwise be sent with an outdated result.
+    // A computed field is skipped only if it was read-only when the form opened and still is. A field that became read-only later
+    // must still be computed, or the form would submit an outdated result for it.
     if (!this.isReachable || (instance.isReadOnly() && openedForm.isReadOnly(opened))) return undefined;
     let count = 0;
     const runtime = { random: () => (this.#draws[count++] ??= random()) };

@@ -21,8 +21,8 @@ import {
 
 const DEFAULT_TENANTS: readonly string[] = [DEFAULT_TENANT_ID];
 /**
- * Stands for the tenants of a caller for whom authentication determined none. It is a distinct object, because that case has its
- * own error message.
+ * The tenant list of a caller whose tenants authentication could not determine. It is empty, but is a distinct object so that
+ * this case can be recognized and get its own error message.
  */
 const UNKNOWN_TENANTS = listedTenants([]);
 const NO_MASKED_VARIABLES: readonly string[] = [];
@@ -98,7 +98,8 @@ export class Tenants {
 
 function checked(rpc: string, tenantId: string, access: Access, areStored: boolean): string {
   if (isBlank(tenantId)) throw tenantMissing(rpc, tenantId);
-  // A stored tenant may have a longer id, and more kinds of characters, than 8.3 allows (spec 32 §1).
+  // The checks below apply the rules of Zeebe 8.3 for tenant ids. A tenant in Grevy's own identity store skips them, because its
+  // id may be longer and contain more kinds of characters (spec 32 §1).
   if (areStored && hasAccessToTenant(access, tenantId)) return tenantId;
   if (tenantId.length > MAX_TENANT_ID_LENGTH) throw tenantTooLong(rpc, tenantId);
   if (tenantId !== DEFAULT_TENANT_ID && !LEGAL_TENANT_ID.test(tenantId)) throw tenantIllegal(rpc, tenantId);

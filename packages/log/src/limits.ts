@@ -31,7 +31,10 @@ export const SEARCH_READ_BYTES = 64 * 1024;
 /** The size of each read while recovery scans the bytes after the end of the log. */
 export const SCAN_BYTES = 4 * 1024 * 1024;
 
-/** The minimum time between two writes of the durable note. After a crash, the note may lag by this period (durable-note.ts). */
+/**
+ * The minimum time between two writes of the file that notes how much of the log is durable (durable-note.ts). After a crash,
+ * that file may be out of date by this period.
+ */
 export const DURABLE_NOTE_PERIOD_MS = 100;
 
 /** The default capacity of an in-memory log, in bytes of records. */

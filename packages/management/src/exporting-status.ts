@@ -28,7 +28,10 @@ export interface ExporterStatus {
   readonly acknowledgedPosition: number;
   /** The last acknowledged position that is stored durably; -1 if none. */
   readonly storedPosition: number;
-  /** An earlier position from which a restart needs the log, to rebuild output collections (ADR 244). */
+  /**
+   * The position from which the log must be read after a restart, if that is before `storedPosition`. The exporter needs those
+   * earlier records to rebuild output collections, which the log stores item by item (ADR 244).
+   */
   readonly basePosition?: number | undefined;
   readonly blocked: BlockedExport | undefined;
   /** The number of records that the target has permanently refused since the start. They are in the file of refused records. */

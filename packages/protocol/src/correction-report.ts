@@ -61,7 +61,10 @@ export interface ReportedEdit {
 }
 
 export interface ReportedField extends ReportedPart {
-  /** The path of the step's input that reads the field. It is empty if the step reads the field itself. */
+  /**
+   * The path of the input mapping through which the failed step reads this field. It is empty if the step reads the field
+   * directly.
+   */
   readonly input: readonly PathStep[];
   /**
    * How many leading segments of the path are written in the model. The remaining segments are field names from the data, which

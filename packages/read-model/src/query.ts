@@ -18,8 +18,8 @@ export interface Query {
   /** The number at which counting stops, for callers that do not need the exact total. */
   readonly maxTotal?: number;
   /**
-   * If set, the caller only displays the total. It is then never counted in the background, and a search that would have to read
-   * the whole history to count it stops when its page is full.
+   * Whether the caller accepts an incomplete total count, because it only displays the count. A search then stops when its page
+   * is full if counting would read the whole history, and it does not continue counting in the background.
    */
   readonly isTotalOptional?: true;
   /**

@@ -129,13 +129,19 @@ export const MAX_BEGUN_SIGN_INS_LENGTH = 3_000;
 /** How long before its expiry a token is renewed, in ms, so that it stays valid throughout the current request. */
 export const TOKEN_RENEWAL_MS = 10_000;
 
-/** A browser reopens an event stream this soon after its token has expired, so that its page does not look offline. */
+/**
+ * How soon a browser reconnects after its event stream was closed because the token expired. The delay is short, so that the page
+ * does not appear to be offline.
+ */
 export const EVENT_RECONNECT_MS = 500;
 
 /** The maximum number of instances that one dry run of a migration checks. Its result says if there are more. */
 export const MAX_DRY_RUN_INSTANCES = 10_000;
 
-/** The number of instances that are checked before a batch migration starts, so that its response can list changed events. */
+/**
+ * The number of instances for which a batch migration is tried out before it starts. The response uses this sample to list the
+ * catch events that the migration will change.
+ */
 export const SAMPLED_INSTANCES_OF_MIGRATION = 200;
 
 /** The maximum number of concurrent commands of one migration dry run. */
@@ -281,7 +287,8 @@ export const MAX_DOCUMENTS_READ_PER_PAGE = 2_000;
 export const DOCUMENT_READS_IN_FLIGHT = 16;
 
 /**
- * How long a request waits for its erasure to end, and how many documents the request deletes itself. The sweep deletes the rest.
+ * How long a request waits for its erasure to end, and how many documents it deletes itself. A background task deletes the
+ * remaining documents.
  */
 export const ERASURE_WAIT_MS = 5_000;
 export const MAX_DOCUMENTS_ERASED_IN_REQUEST = 200;

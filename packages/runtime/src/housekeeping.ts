@@ -16,7 +16,7 @@ export type Work = { readonly [Unit in keyof typeof HOUSEKEEPING_COSTS_MS]?: num
 /** A task awaits this function after each slice. @throws once the task has been stopped */
 export type Pace = (done: Work) => Promise<void>;
 
-/** Charges a slice to a task, and returns the milliseconds for which the task has to pause. */
+/** Takes the amount of work that a background task has just done, and returns for how many milliseconds the task must pause. */
 export type Budget = (done: Work) => number;
 
 const SCHEDULERS = new WeakMap<Runtime, Housekeeping>();
@@ -34,7 +34,10 @@ export class Housekeeping {
 
   private constructor(private readonly runtime: Runtime) {}
 
-  /** Starts a task, and returns the function that the task awaits after each slice. */
+  /**
+   * Starts a background task. Returns a function that the task awaits after each slice of its work, and that pauses the task to
+   * keep it within its time budget.
+   */
   pace(kind: HousekeepingKind, stopped: AbortSignal = new AbortController().signal): Pace {
     const charge = this.budget(kind);
     return async (done) => {

@@ -45,10 +45,13 @@ export const AWS_CREDENTIALS_TIMEOUT_MS = 5_000;
 export const SIMILAR_LINES_PER_PERIOD = 10;
 export const LOG_PERIOD_MS = 60_000;
 
-/** The maximum kinds of log lines that are distinguished in one period. Further kinds share one limit. */
+/**
+ * Similar log lines are rate-limited as a group. This is the maximum number of groups per period; all further lines share one
+ * limit.
+ */
 export const MAX_KINDS_OF_LINES = 500;
 
-/** Characters at the beginning of a log line that decide its kind. */
+/** For rate limiting, two log lines count as similar if this many characters at their beginning are equal. */
 export const MAX_LINE_KIND_LENGTH = 1_000;
 
 /** The maximum total length of the keys of one `BoundedMap`. Clients choose many of these keys, such as the names of workers. */
@@ -75,7 +78,7 @@ export const CLOSED_SOCKET_GRACE_MS = 1_000;
 
 /** The share of one core that a housekeeping task may use, and how much work it may do before its first pause. */
 export const HOUSEKEEPING_BUDGETS = {
-  /** The log is not compacted during a backup, so a backup gets the largest share. */
+  /** A backup gets the largest share so that it finishes soon, because the log cannot be compacted while it runs. */
   backup: { share: 0.5, burstMs: 100 },
   /** For snapshots, this share amounts to 25 MB/s, which leaves most of the replicas' network and disk capacity to the log. */
   snapshot: { share: 0.1, burstMs: 4 },
@@ -116,7 +119,7 @@ export const AWS_KEYS_MAX_AGE_MS = 60_000;
 /** How long a server is asked to hold one request of a long poll, in ms. Proxies commonly end a silent request after 30 or 60 seconds. */
 export const MAX_LONG_POLL_HOLD_MS = 25_000;
 
-/** How long after the hold time a long poll's response may still arrive, in ms. */
+/** How long to wait for a long poll's response beyond the time for which the server was asked to hold the request, in ms. */
 export const LONG_POLL_GRACE_MS = 10_000;
 
 /** The average pause after a request of a long poll has failed, in ms. */

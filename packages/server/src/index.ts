@@ -14,19 +14,22 @@ export type { RestoredHistory } from './backup/restore-history.js';
 export type { Server, ServerOptions } from './server-options.js';
 export { startServer } from './start-server.js';
 
-/** See `standalone-gateway.ts`, which is loaded when it is needed: a server with a broker starts without it. */
+/** Starts a gateway without a broker. Its code is loaded on first use, so that other servers need not load it. */
 export const startStandaloneGateway: typeof StartStandaloneGateway = async (...options) =>
   (await import('./standalone-gateway.js')).startStandaloneGateway(...options);
 
-/** See `cluster/accept-loss.ts`. */
+/**
+ * Lets a partition continue after its log has lost acknowledged records. The code in `cluster/accept-loss.ts` is loaded on first
+ * use.
+ */
 export const acceptLoss: typeof AcceptLoss = async (options) =>
   (await import('./cluster/accept-loss.js')).acceptLoss(options);
 
-/** See `backup/restore.ts`. */
+/** Restores a backup into an empty data directory. The code in `backup/restore.ts` is loaded on first use. */
 export const restoreBackup: typeof RestoreBackup = async (options) =>
   (await import('./backup/restore.js')).restoreBackup(options);
 
-/** See `backup/restore-history.ts`. */
+/** Fills the gaps in a stopped broker's history from a backup. The code in `backup/restore-history.ts` is loaded on first use. */
 export const restoreHistory: typeof RestoreHistory = async (options) =>
   (await import('./backup/restore-history.js')).restoreHistory(options);
 

@@ -7,8 +7,8 @@ import { keyToText, type AnyRecord } from '@grevy/protocol';
 import { openDatabase, Projection, type Database } from '@grevy/read-model';
 
 /**
- * The tables that may legitimately differ between replicas. In `actors`, a variable's author is lost if the projection is
- * interrupted between a command and its event. Each replica fills the two sweep tables on its own schedule.
+ * The tables that may legitimately differ between replicas. `actors` lacks a variable's author if a replica was interrupted
+ * between the command and its event. The sweep tables belong to the cleanup, which each replica runs on its own schedule.
  */
 const UNCOMPARED_TABLES = ['actors', 'partitions', 'sweepMarks', 'sweepReferences'];
 const UNCOMPARED_COLUMNS = ['releasedMs', 'actor', 'job'];

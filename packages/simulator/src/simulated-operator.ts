@@ -64,7 +64,8 @@ export class SimulatedOperator {
       const cancellation = await this.#create('CANCEL_PROCESS_INSTANCE', keys);
       if (cancellation !== undefined) await this.#interfere(cancellation);
       await this.process.sleep(this.process.random() * LONGEST_PAUSE_MS);
-      // The deletion of an instance that is still running fails, which also counts as an outcome of its item.
+      // The deletion fails for instances that are still running. That is tolerated, because a failure is a valid outcome for an
+      // item of a batch operation.
       await Promise.allSettled([
         this.#create('DELETE_PROCESS_INSTANCE', keys.slice(1)),
         ...keys.slice(0, 2).map((resourceKey) => this.#delete(resourceKey)),

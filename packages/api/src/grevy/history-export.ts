@@ -11,7 +11,7 @@ export const historyExportRequest = object(
   {
     /** Selects process instances, also for an export of their user tasks or their events. */
     filter: optional(processInstanceResource.filter, EVERYTHING),
-    /** Words that the name of the case contains. */
+    /** Words that the instance's display name must contain. */
     caseName: optional(searchText, ''),
     /** Words that the values of the instance contain. */
     contains: optional(searchText, ''),

@@ -21,8 +21,8 @@ import { userTaskResource } from './user-tasks.js';
 import { variableResource } from './variables.js';
 
 /**
- * The names of the searchable resources. They are spelled out, because a derived type would pull every resource description into
- * the public types of `grevy`.
+ * The names of the searchable resources. They are listed by hand, because deriving the type from the resource descriptions would
+ * make all those descriptions part of the public types of `grevy`.
  */
 export type ResourceKind =
   | 'process-definitions'

@@ -6,7 +6,10 @@ import { JsonList, type JsonText } from '@grevy/protocol';
 import { propertiesOf } from './composites.js';
 import type { Place, Schema } from './schema.js';
 
-/** Rejects an empty value at any depth of the named properties. A property that is `{}` as a whole is left to its schema. */
+/**
+ * Wraps a request's schema so that it rejects empty values, such as `null` or `[]`, at any depth of the named properties. If such
+ * a property is itself `{}`, the property's own schema decides whether that is valid.
+ */
 export function withCompleteValues<T>(
   request: Schema<T>,
   ...names: readonly (keyof T & string)[]

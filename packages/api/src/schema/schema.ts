@@ -8,8 +8,8 @@ import type { JsonText } from '@grevy/protocol';
 import { MAX_REQUEST_ITEMS, MAX_VALIDATION_ERRORS } from '../limits.js';
 
 /**
- * The schema key for a maximum length that applies only to requests. It is a symbol, which JSON omits, so the OpenAPI document
- * does not promise that maximum for responses.
+ * The key under which a schema stores a maximum length that applies only to requests. It is a symbol, so that `JSON.stringify`
+ * leaves it out of the OpenAPI document, where the limit would seem to apply to responses too.
  */
 export const REQUEST_MAXIMUM = Symbol('request maximum');
 
@@ -66,7 +66,7 @@ export class Place {
     private readonly toleratedPaths: readonly string[] = [],
     /** Whether this place lies in a filter that selects the entities which the operation will change. */
     readonly selectsTargets = false,
-    /** All places of one request share this count. */
+    /** The number of list and map items that were read so far. One counter is shared by all parts of a request. */
     private readonly request = { itemCount: 0 },
   ) {}
 

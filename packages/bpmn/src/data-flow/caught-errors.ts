@@ -36,8 +36,9 @@ interface Catcher {
 }
 
 /**
- * Returns the nearest event that catches the thrown code, for each chain of callers. If `thrown` is undefined, returns all such
- * catch events around the elements.
+ * Returns the events that catch an error or escalation which the elements throw with the code `thrown`. The search continues into
+ * the calling processes, and finds the nearest catch event on each path. If the code is undefined, all enclosing catch events of
+ * the type are returned.
  */
 export function catchersOf(
   elements: readonly ProcessElement[],

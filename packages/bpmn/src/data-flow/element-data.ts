@@ -38,7 +38,10 @@ export interface ModelText {
 }
 
 export interface Assignment {
-  /** An `item` is the input element of a multi-instance activity, and a `collection` is an output collection. */
+  /**
+   * What assigns the variable. `item` is the input element of a multi-instance activity, and `collection` is an output
+   * collection.
+   */
   readonly kind: 'item' | 'input' | 'script' | 'decision' | 'output' | 'collection';
   readonly variable: string;
   /** The field names that follow the variable name in the target of a mapping. */

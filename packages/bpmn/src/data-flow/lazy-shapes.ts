@@ -6,8 +6,9 @@ export class LazyShapes {
   readonly #inferring: object[] = [];
 
   /**
-   * Returns a function that infers the shape of a written value on its first call, and caches it. If the write reads its own
-   * result, as in `x = x + 1`, that read adds nothing to the shape. In a cycle of several writes, the shape is unknown.
+   * Returns a function that infers the shape (the static type) of a value that is written to a variable, and caches it. If the
+   * write reads its own result, as in `x = x + 1`, that read is ignored. If several writes depend on each other in a cycle, the
+   * shape is unknown.
    */
   lazy(write: object, infer: () => Shape): () => Shape {
     let shape: Shape | undefined;

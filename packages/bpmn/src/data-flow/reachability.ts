@@ -29,8 +29,8 @@ export function reachabilityOf(process: ExecutableProcess, budget = new Budget()
   const first = others.filter((node) => isFirstBehind(node, (other) => reachable.has(other)));
   const unreachable = first.map((node) => ({ node, reason: whyUnreachable(node, budget) }));
   const explained = new Set([...first, ...followers(first, undefined, startedWithoutFlow)]);
-  // The check above misses an unreachable loop, because every element of a loop has an incoming flow. So one of its elements is
-  // reported.
+  // The code above reports the element at which each unreachable part of the model begins. An unreachable loop has no such
+  // beginning, because all its elements have an incoming flow. One of its elements is reported instead.
   for (const node of others) {
     if (explained.has(node) || node.incoming.length === 0 || node.outgoing.length === 0) continue;
     unreachable.push({ node, reason: 'no start event leads to it' });

@@ -295,8 +295,8 @@ export interface AdHocOutput {
 /** The scope of one activation in an ad-hoc sub-process. Its id is that of the sub-process with `#innerInstance`. */
 export interface AdHocInnerInstance extends FlowNodeBase<'AD_HOC_SUB_PROCESS_INNER_INSTANCE'> {
   /**
-   * Always empty. The inner instance has no handler, but the elements that ran inside are compensated through it, as through a
-   * sub-process (spec 30 §1.2).
+   * Always empty, because an inner instance has no compensation handler of its own. The activities that ran inside it can still
+   * be compensated, as in a sub-process (spec 30 §1.2).
    */
   readonly compensations: readonly [];
 }

@@ -1,4 +1,7 @@
-/** Encodes the records of a leader's turns, usually one batch for each. From feature level 5 on, it stores each long value once. */
+/**
+ * Encodes the records that a leader produces in one processing turn into a log batch. From feature level 5 on, a long value is
+ * stored only once, and repetitions refer to it.
+ */
 import { scopeOfVariable, type Engine } from '@grevy/engine';
 import { BatchWriter, encodeRecord, JobVariableWriter, type AnyRecord } from '@grevy/protocol';
 import { KEPT_WRITER_BYTES, TURN_BYTES, TURN_WHOLE_BYTES } from '../limits.js';
@@ -24,7 +27,7 @@ export class TurnWriter {
     return length >= TURN_BYTES || length + sharedBytes + omittedLength >= TURN_WHOLE_BYTES;
   }
 
-  /** Whether more records may be added to the batch after `end` has returned its bytes, which requires that it is not full. */
+  /** Whether the next turn may add its records to the current batch, which is the case if the batch is neither empty nor full. */
   get canContinue(): boolean {
     return this.#batch.length > 0 && !this.isFull;
   }

@@ -45,12 +45,13 @@ export class ExporterProgress {
   }
 
   /**
-   * Adjusts the count of unresolved records. It stops at zero, because a file may contain a record twice, so that more records
-   * are resolved than were counted.
+   * Adjusts the count of refused records that have not been retried or discarded yet. The count stops at zero, because the file
+   * of refused records may contain a record twice, which is then subtracted twice.
    */
   countUnresolved(change: number): void {
     this.#unresolvedRecords = Math.max(0, this.#unresolvedRecords + change);
-    // The store writes a position only if it gets a different object. Passing a copy therefore makes it write the new count.
+    // The store saves the count together with the position, but only if the position is a different object than before. Passing a
+    // copy makes it save the new count.
     this.#count({ ...this.#effective });
   }
 

@@ -33,9 +33,9 @@ export class RecordTally {
   }
 
   /**
-   * Counts the records that all exporters have passed and that are not counted yet.
-   * @param records the records that one exporter has just passed
-   * @param slowestPosition the position that all exporters have passed
+   * Updates the counts of exported and skipped records. A record is counted once, when the slowest exporter has moved past it.
+   * @param records the records that one exporter has just moved past
+   * @param slowestPosition the position of the slowest exporter
    */
   passed(records: readonly SelectableRecord[], slowestPosition: number): void {
     if (slowestPosition <= this.#countedPosition) return;

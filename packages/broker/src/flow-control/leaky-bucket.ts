@@ -1,6 +1,7 @@
 /**
- * A leaky bucket that measures whether a rate is exceeded. The rate counts as exceeded when the bucket holds more than leaks out
- * in `MAX_START_PAUSE_MS`. The bucket never holds more than leaks out during one burst.
+ * A leaky bucket that measures whether a rate is exceeded. Its level rises with each added amount and falls at the allowed rate.
+ * The rate is exceeded while the bucket would need longer than `MAX_START_PAUSE_MS` to drain. The level is capped, so that the
+ * bucket always drains within `BURST.durationMs`.
  */
 import { BURST, MAX_START_PAUSE_MS } from '../limits.js';
 

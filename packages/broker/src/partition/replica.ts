@@ -31,7 +31,8 @@ export type OpenReplica = (environment: ReplicaEnvironment) => Promise<Replica>;
 
 export interface SealingSteps {
   /**
-   * Writes `paddingBytes` of padding and then a compaction point. Resolves to the compaction point's position once it is durable.
+   * Appends `paddingBytes` of filler data to the log, followed by a compaction point record. Resolves to that record's position
+   * once it is durable.
    */
   readonly mark: (paddingBytes?: number) => Promise<number>;
   readonly eraseCheckpoint: () => Promise<void>;

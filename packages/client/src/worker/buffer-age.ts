@@ -1,6 +1,7 @@
 /**
- * Estimates how long a job has waited in its stream's buffers. Deadlines use the broker's clock, so a deadline is compared only
- * with those of other jobs. That clock can be set or pinned, so the age is capped by the time since the buffers were last empty.
+ * Estimates how long a job has waited in its stream's buffers. A job whose deadline is closer than that of a fresh job has waited
+ * for the difference. Deadlines use the broker's clock, which can be changed, so the estimate is capped by the time since the
+ * buffers were last empty.
  */
 import type { Runtime, Timer } from '@grevy/protocol';
 import type { ActivatedJob } from '@grevy/protocol/gateway-messages/client';

@@ -19,8 +19,8 @@ export interface AdmissionRecord {
 export async function readAdmissionRecord(directory: string): Promise<AdmissionRecord> {
   const file = join(directory, RECORD_FILE);
   if (!existsSync(join(directory, VOTERS_FILE))) {
-    // The record is removed because the JetStream data is gone. Otherwise it would admit the broker to any cluster that it joins
-    // next.
+    // The JetStream data is gone, so the admission record is outdated and is removed. A leftover record would let the broker skip
+    // the admission to the next cluster that it joins.
     await rm(file, { force: true });
     return { hasData: false, createdWith: undefined };
   }

@@ -1,6 +1,6 @@
 /**
- * Determines the installation, the original or a restored one, in which a broker starts its `nats-server`. The broker's data
- * decides this, whatever its settings say (ADR 76).
+ * Determines whether a broker belongs to the original cluster or to a cluster that was restored from a backup. If the broker
+ * already has data, the data decides this and the settings do not (ADR 76).
  */
 import { existsSync } from 'node:fs';
 import { readFile, rm } from 'node:fs/promises';
@@ -17,15 +17,16 @@ import { refuseOriginalOfOlderCopy } from './older-copy.js';
 import { isUnfinished } from './restore-id.js';
 
 /**
- * The file that stores the restore ID. It is needed because the first brokers of a converted cluster start JetStream before they
- * have a configuration with that ID.
+ * The file that stores the restore ID, which identifies a restored cluster. The cluster configuration has this ID too, but when a
+ * single broker is converted to a cluster, the first brokers start JetStream before that configuration exists.
  */
 const FILE = 'restore-id';
 
 export interface BrokerInstallation {
   readonly restoreId: string | undefined;
   /**
-   * Whether the broker's data ties it to the installation. A broker without data follows its contact points until it is admitted.
+   * Whether the broker already has data of this cluster. A broker without data is not committed to it yet, and joins whichever
+   * cluster its contact points belong to.
    */
   readonly isBound: boolean;
 }

@@ -40,7 +40,10 @@ export interface NatsOfBroker {
   readonly connection: NatsConnection;
   /** The limit that the server reported at the start. It is cached because a connection does not know it while reconnecting. */
   readonly maxPayloadBytes: number;
-  /** See `Cluster.admitted`. */
+  /**
+   * Resolves when the broker's `nats-server` takes part in JetStream, or is known not to be a member. See
+   * `ClusterStreams.admitted`.
+   */
   readonly admitted: Promise<void>;
   /** The access to the `nats-server` that was started for this broker; undefined if none was started. */
   readonly server: ClientAccess | undefined;
@@ -150,8 +153,8 @@ export async function startOwnNats(
         await (await connectWhenReady(server, runtime)).close();
       }
     }
-    // Stray voters are removed only after the cluster has confirmed this broker's settings. Otherwise real brokers could be
-    // mistaken for strays.
+    // Raft voters that belong to no broker are removed only after the cluster has confirmed this broker's settings. With wrong
+    // settings, this broker could remove the voters of real brokers.
     admission.confirm().then(
       (isSame) => isSame && removeStrayVoters({ system, configuration, nodeId }, waiting),
       () => undefined,

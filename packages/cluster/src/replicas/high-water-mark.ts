@@ -94,7 +94,10 @@ export async function readHighWaterMark(directory: string): Promise<HighWaterMar
   throw new Error(`${file} is damaged. It only serves to check the log: delete it, and start again.`);
 }
 
-/** Whether the log has different records at the position of the high-water mark. Compacted records cannot be compared. */
+/**
+ * Whether the log's hash at the position of the high-water mark differs from the hash that the mark has stored. Returns false if
+ * that position has been compacted.
+ */
 export async function hasOtherBatch(log: PartitionLog, highWaterMark: HighWaterMark): Promise<boolean> {
   const end = new AbortController();
   try {

@@ -79,9 +79,9 @@ export class ReplicaExporting {
   }
 
   /**
-   * Opens the replica's own exporters, or reopens them after the log was compacted beyond their position.
-   * @param fillGap restores the data that the exporters have missed. It resolves to `passedPosition` of `followedRecords`, or to
-   * undefined if that is not possible yet, in which case the exporters stay closed.
+   * Opens the exporters that run on every replica, or reopens them after the log was compacted beyond their position.
+   * @param fillGap restores the data that the exporters have missed, and resolves to the log position that is passed on to them.
+   * If it resolves to undefined, restoring is not possible yet, and the exporters stay closed.
    * @throws when an exporter cannot be opened
    */
   open(fillGap: () => Promise<number | undefined>): Promise<void> {
@@ -108,7 +108,7 @@ export class ReplicaExporting {
     });
   }
 
-  /** Ends a suspension. See `open` for the parameter. */
+  /** Reopens the exporters that run on every replica after they were suspended. `fillGap` is as in `open`. */
   resume(fillGap: () => Promise<number | undefined>): Promise<void> {
     this.#isSuspended = false;
     return this.open(fillGap);
@@ -174,7 +174,8 @@ export class ReplicaExporting {
     const own = this.#own?.status();
     const led = this.#led?.status();
     if (own === undefined || led === undefined) return own ?? led ?? NOTHING;
-    // An empty group reports the phase CLOSED, which must not hide the phase of the other group.
+    // The phase normally comes from the leader's exporters. If there are none, their phase is CLOSED, so the phase of the
+    // exporters that run on every replica is reported instead.
     const { phase } = led.exporters.length === 0 ? own : led;
     return {
       ...led,
@@ -270,8 +271,8 @@ export class ReplicaExporting {
     invariant((isForEachReplica ? this.#own : this.#led) === undefined, 'Exporters must not be open twice');
     const { log, settings, directory, logger, runtime } = this.#options;
     const { partitionId } = log;
-    // A new exporter's lag is measured from the oldest record that the log still has. That position is read only once, because
-    // later compactions remove only records that the exporter has exported.
+    // A new exporter's lag is measured from the oldest record in the log. That position is read only once. It changes only when
+    // the log is compacted, and by then the exporter has a position of its own.
     const extent = { firstPosition: (await log.find('start')).position + 1, fill: 0 };
     const director = await ExporterDirector.open({
       partitionId,

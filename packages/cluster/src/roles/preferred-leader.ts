@@ -8,7 +8,10 @@ import type { ReplicaSet } from './replica-set.js';
 
 export class PreferredLeader {
   #preferred: number | undefined;
-  /** Whether a change has affected the partition, and the preferred replica has not led since. */
+  /**
+   * Whether leadership should move to the preferred replica. This is set when a configuration change affects the partition, and
+   * cleared once that replica leads.
+   */
   #isTransferDue: boolean;
 
   constructor(private readonly replicas: Pick<ReplicaSet, 'electable' | 'isChanging'>) {

@@ -1,4 +1,7 @@
-/** A JSON schema of the configuration file, made from the table, so that editors complete and check it. */
+/**
+ * Generates a JSON schema of the configuration file from the descriptions of all settings, so that editors can complete and check
+ * the file.
+ */
 import { isTreeSetting, SETTING_ENTRIES, type AnySetting } from '../settings/settings.js';
 import { UNIFIED_NAMES } from '../settings/unified-names.js';
 import type { JsonSchema } from '../values/setting.js';

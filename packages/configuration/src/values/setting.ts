@@ -1,4 +1,4 @@
-/** What the table says about one setting: its type, default, bounds, meaning, and whether it has an effect here. */
+/** The description of one setting: its type, default, limits and meaning, and whether Grevy applies it. */
 import type { Topic } from '../settings/topics.js';
 import type { RawValue } from './raw-value.js';
 

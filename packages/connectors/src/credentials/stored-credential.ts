@@ -87,8 +87,8 @@ function isBlank(value: JsonValue): boolean {
 }
 
 /**
- * Runs `read`, and rewords its errors to name fields. The input types' messages mention input mappings, which a cluster variable
- * does not have.
+ * Runs `read`, and rewords its error messages for a stored credential. They are written for an element's input mappings, whereas
+ * a credential's values are the fields of a cluster variable.
  */
 function withFieldNames<T>(read: () => T): T {
   try {

@@ -20,7 +20,7 @@ export type Turn =
 /** A tenant or a process. */
 interface Owner {
   running: number;
-  /** The sequence number of this owner's most recent job start. */
+  /** The sequence number of the job that this tenant or process has started most recently. */
   lastStart: number;
 }
 
@@ -54,8 +54,9 @@ export class JobSlots {
   #starts = 0;
 
   /**
-   * Creates the slots of one connector.
-   * @param onExtraSlots receives the number of jobs that run in extra slots, which must not keep the worker from polling
+   * Creates the slots of one connector, each of which runs one job at a time.
+   * @param onExtraSlots receives the number of jobs that run beyond the regular slots, so that the worker can leave them out when
+   * it decides whether to poll
    */
   constructor(
     private readonly slots: number,
@@ -116,8 +117,8 @@ export class JobSlots {
   }
 
   /**
-   * Whether the number of slots may be exceeded. With very few slots it may not, because such a low concurrency is meant to
-   * protect the called service.
+   * Whether more jobs than the configured number of slots may run at once. This is not allowed if there are very few slots,
+   * because an operator sets such a low limit to protect the called service.
    */
   get #hasExtraSlots(): boolean {
     return this.slots > RUNNING_JOBS_PER_FREE_SLOT.tenant;
@@ -151,7 +152,10 @@ export class JobSlots {
     process.waiting.shift()?.resolve({ kind: 'run', release });
   }
 
-  /** Yields the waiting jobs of stalled processes, but only while another process's job could get a slot. */
+  /**
+   * Gives waiting jobs of stalled processes back to the broker, so that the worker polls again and can get jobs of other
+   * processes. It does nothing while no slot would be free for those jobs.
+   */
   #yieldBacklog(processes: readonly Process[]): void {
     if (this.#running === this.slots && !this.#hasExtraSlots) return;
     const active = processes.reduce(

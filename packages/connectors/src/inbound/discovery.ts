@@ -9,7 +9,10 @@ import type { DeployedElements } from './deployed-elements.js';
 import { type InboundElement, type ProcessDefinition, processOf } from './inbound-element.js';
 import { isOutdated } from './inbound-message.js';
 
-/** Returns the key of the latest version of a definition's process for which listeners have been created. */
+/**
+ * Returns the key of the latest version of the definition's process, among the versions whose inbound listeners have been
+ * created.
+ */
 export type LatestKeyOf = (definition: ProcessDefinition) => string;
 
 export class Discovery {

@@ -7,8 +7,8 @@ import { COPY_NOTICE } from '@grevy/protocol/restored-copy';
 import type { ConnectorServices } from '../services.js';
 
 /**
- * Returns a function that checks whether the server is a restored copy. Each round of the discovery calls it. It throws
- * `GatewayError` while the gateway cannot determine that.
+ * Returns a function that checks whether the server is a copy that was restored from a backup. That function throws
+ * `GatewayError` while no broker is reachable.
  */
 export function copyCheck({
   client,

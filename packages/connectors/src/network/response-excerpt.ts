@@ -1,7 +1,7 @@
 /**
- * Builds a readable excerpt of a response. Secrets are masked before the text is truncated, because half a secret would not be
- * found. Escapes are decoded and values are otherwise left unchanged, so that the server can later recognize and hide the values
- * of masked variables.
+ * Builds a readable excerpt of an HTTP response. Secrets are masked before the text is truncated, because a truncated secret
+ * would no longer be recognized. Apart from decoding escapes, the excerpt leaves values unchanged, so that the server can later
+ * find and hide the values of masked variables in it.
  */
 import type { JsonValue } from '@grevy/client';
 import { isCredentialName } from '@grevy/runtime/secrets/credential-names';

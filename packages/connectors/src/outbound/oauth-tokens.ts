@@ -95,7 +95,8 @@ export function tokenForRefreshToken(grant: RefreshGrant, call: TokenCall): Prom
       ...(clientSecret !== undefined && { client_secret: clientSecret }),
     };
     const { token, body } = await requestToken(grant, form, {}, call).catch((error: unknown) => {
-      // After a rejection, the next attempt uses the configured token again, because some providers keep it valid.
+      // If the provider rejects the newest refresh token, the next attempt falls back to the configured one, which some providers
+      // keep valid.
       if (isInvalidGrant(error)) rotation.newest = refreshToken;
       throw error;
     });

@@ -13,7 +13,7 @@ type Path = SecretPlace['path'];
 interface Candidate {
   readonly path: Path;
   readonly text: string;
-  /** The pieces that come from the model, by their offsets. */
+  /** The parts of `text` that come from the model rather than from a variable, keyed by their offset. */
   readonly pieces: Map<number, string>;
 }
 
@@ -75,8 +75,9 @@ function markAnchored(candidate: Candidate, places: readonly SecretPlace[]): voi
       pieces.set(0, piece);
     if (position === 'end' && text.endsWith(piece)) pieces.set(text.length - piece.length, piece);
     if (position !== 'static') continue;
-    // For an input mapping with static text, only its placeholders are compared. The rest of the text may differ, because the
-    // engine interprets escapes, and an operator may have corrected the value.
+    // If the model maps a static text to this input, every secret placeholder of that text is trusted wherever it occurs in the
+    // value. The rest of the text is not compared, because the engine interprets escapes and an operator may have corrected the
+    // value.
     const named = new Set(piece.match(PLACEHOLDER));
     for (const match of text.matchAll(PLACEHOLDER))
       if (named.has(match[0])) pieces.set(match.index, match[0]);
@@ -84,8 +85,9 @@ function markAnchored(candidate: Candidate, places: readonly SecretPlace[]): voi
 }
 
 /**
- * Finds the model's pieces of text that may stand anywhere in a string. A match is trusted only if the input has no more matches
- * than the model, because an additional match must have come from a variable.
+ * Finds the model's secret placeholders whose exact position in the input is unknown, by searching for their text. They are
+ * trusted only if the input has no more occurrences than the model. An additional occurrence must have come from a variable,
+ * which must not be able to read secrets.
  */
 function markFloating(candidates: readonly Candidate[], places: readonly SecretPlace[]): void {
   const floating = places.filter(({ position }) => position === 'inside' || position === 'below');

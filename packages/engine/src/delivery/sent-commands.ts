@@ -1,7 +1,7 @@
 /**
- * Builds the outbox entries for the commands that a batch sends to other partitions (ADR 106). The logged entries omit resources
- * and variables, because a second copy in the batch would halve the maximum size of a deployment, signal or message.
- * `withPayload` restores them from the state.
+ * Builds the outbox entries for the commands that a batch sends to other partitions (ADR 106). The entries omit resources and
+ * variables, and `withPayload` adds them from the state later. Otherwise the batch would hold that data twice, which would halve
+ * the maximum size of a deployment, signal or message.
  */
 import { EMPTY_DOCUMENT, NO_KEY, type CommandRequest } from '@grevy/protocol';
 import type { DueCommand } from '../checks/due-command.js';

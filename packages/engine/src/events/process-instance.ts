@@ -77,7 +77,8 @@ export const elementCompleting: Applier<'PROCESS_INSTANCE'> = (state, key) =>
 export const elementTerminating: Applier<'PROCESS_INSTANCE'> = (state, key, value) => {
   setState(state, key, 'ELEMENT_TERMINATING');
   if (value.bpmnElementType !== 'PROCESS' || state.modelElement(value).listeners.cancel.length === 0) return;
-  // Reset the count for the `cancel` listeners, because the process may have been waiting for start or end listeners.
+  // One counter serves all kinds of listeners. It is reset before the `cancel` listeners run, because it may still count start or
+  // end listeners that the termination has interrupted.
   state.elementInstances.put(key, { ...state.instanceOf(key), startedListeners: 0 });
 };
 
@@ -217,7 +218,10 @@ function consumeTokens(
     scope.takenSequenceFlows = withTokensConsumed(scope.takenSequenceFlows, element.id);
 }
 
-/** Updates a scope's tracked tokens when a terminate end event or a link throw event completes. */
+/**
+ * Updates the token positions that a scope tracks for its inclusive joins. A terminate end event drops all tokens, and a link
+ * throw event sends a token to its catch event.
+ */
 function trackCompletion(state: EngineState, scope: ChangedInstance, value: Value): void {
   const element = state.modelElement(value);
   if (isTerminateEndEvent(value)) dropTokens(scope);
@@ -253,8 +257,8 @@ function isTerminateEndEvent({ bpmnElementType, bpmnEventType }: Value): boolean
 }
 
 /**
- * Returns the scope's token count after an element completes. A link throw event adds a token that is on its way to the catch
- * event, so that the scope cannot complete in between. Zeebe does not count that token, which makes no other difference.
+ * Returns the scope's number of active sequence flows after an element completes. A link throw event counts as one more flow
+ * until its catch event is activated, so that the scope cannot complete in between. Zeebe does not count links in this way.
  */
 function activeSequenceFlowsAfterCompletion(value: Value, scope: ElementInstance): number {
   if (isTerminateEndEvent(value)) return 0;
@@ -321,8 +325,8 @@ function storeResultOfCalledProcess(state: EngineState, key: Key, value: Value):
 }
 
 /**
- * Removes a newly activated element from `awaitedScopes`, which lists the elements that got variables in advance
- * (events/variable.ts).
+ * Removes a newly activated element from the process instance's `awaitedScopes`. That list has the elements whose variables were
+ * created before their activation (events/variable.ts).
  */
 function awaitNoLonger(state: EngineState, key: Key, processInstanceKey: Key): void {
   const instance = state.elementInstances.get(processInstanceKey);

@@ -1,6 +1,7 @@
 /**
- * Compares the job policies of the settings with the settings that were applied last, and not with the policies in force.
- * Thus a restart or a failover leaves the changes of operators alone (spec 38 §1).
+ * Finds the job policies whose configuration has changed. The settings are compared with the settings that were applied last, not
+ * with the policies in force, which an operator may have changed at run time. A restart or a failover thus does not undo such
+ * changes (spec 38 §1).
  */
 import {
   type InputOf,

@@ -25,8 +25,9 @@ export function fitsIntoBatch(record: SizedRecord, maxBytes: number): boolean {
 }
 
 /**
- * A placeholder for the record before the first. It has the shape of a record, but holds no numbers. That makes V8 store keys and
- * timestamps as references that records can share, instead of copying them for each record and each read.
+ * A dummy record whose fields are all undefined, as an optimization for V8. Once V8 has seen this object, it no longer treats the
+ * fields of records as purely numeric. It then stores keys and timestamps as references that records can share, instead of
+ * allocating a copy of each number for each record and each read.
  */
 const NO_RECORD: Readonly<Record<keyof AnyRecord, undefined>> = {
   position: undefined,
@@ -76,8 +77,8 @@ export class Batch {
   }
 
   /**
-   * The steps that this batch counts against the loop budget of its chain of commands, not including expression evaluation (ADR
-   * 266).
+   * The work of this batch, measured in the steps by which endless loops are detected (ADR 266). Follow-up commands and written
+   * bytes count; the time for expressions is not included.
    */
   get steps(): number {
     return this.#appendedCommands + Math.ceil(this.#budget.usedBytes / STEP_COSTS.bytesPerStep);

@@ -1,8 +1,7 @@
 /**
  * The jobs that a poll can get, in the order in which it gets them: higher priorities first, and within one priority the lower
- * keys (spec 36 §3, §4; ADR 4).
- *
- * A job without a priority, a lease, a counted timeout or a job queue is in the plain index alone, so a model without these features pays nothing.
+ * keys (spec 36 §3, §4; ADR 4). Ordinary jobs are kept in a simple index. Only jobs with a priority, a lease, a counted timeout
+ * or a job queue need the more expensive ranked index.
  */
 import { activatableGroup, type Job } from './job.js';
 import { isRanked, RankedJobs } from './ranked-jobs.js';
@@ -33,15 +32,18 @@ export class ActivatableJobs {
     this.ranked = new RankedJobs(queueChanged);
   }
 
-  /** The first job of each subgroup of the ranked index. */
+  /**
+   * Returns the first job of each subgroup of `group` in the ranked index. That index holds the jobs that have a priority, a
+   * lease, a counted timeout or a job queue.
+   */
   headsOf(group: string): readonly Job[] {
     return this.ranked.headsOf(group).map(this.#jobOf);
   }
 
   /**
    * Yields the keys of the jobs that a poll can get, at a constant cost per key. No job may change during the iteration.
-   * @param withLease whether the jobs that have been leased are included
-   * @param admits called before each step; if it declines a job, the rest of that job's subgroup is skipped too
+   * @param withLease whether jobs that have been leased are included
+   * @param admits decides whether the poll may get a job. If not, all jobs in the same subgroup of the ranked index are skipped.
    */
   keysFor(
     type: string,

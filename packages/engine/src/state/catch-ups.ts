@@ -15,7 +15,10 @@ const catchUp = object((field) => ({
   step: field.long(0),
   /** The key of the timer or subscription that the catch-up has released last, and whose event may therefore take effect now. */
   releasedKey: field.key(NO_KEY),
-  /** The partitions that must reply before the next event is chosen. The first `flushCount` of them have been sent FLUSH. */
+  /**
+   * The partitions that must reply before the catch-up chooses the next missed event to deliver. A FLUSH command has been sent to
+   * the first `flushCount` of these partitions.
+   */
   partitionIds: field.ints(),
   flushCount: field.int(0),
 }));

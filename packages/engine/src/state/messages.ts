@@ -162,7 +162,10 @@ export class Messages {
     return keys.filter(isKey);
   }
 
-  /** Marks the messages of an address that one process has received as received by another process too. */
+  /**
+   * Finds the messages with this name, correlation key and tenant that the process `fromProcessId` has received, and marks them
+   * as received by `toProcessId` too.
+   */
   copyMarks(address: MessageAddress, fromProcessId: string, toProcessId: string): void {
     for (const key of this.markedFor(address, fromProcessId)) this.mark(key, toProcessId);
   }
@@ -177,7 +180,10 @@ export class Messages {
     );
   }
 
-  /** Removes a process's mark from a message that it has rejected, so that it can receive the message again. */
+  /**
+   * Forgets that a process has received a message, so that the message can be correlated to that process again. It is called when
+   * the process rejects the message.
+   */
   unmark(messageKey: Key, bpmnProcessId: string): void {
     const message = this.table.get(messageKey);
     if (message === undefined) return;

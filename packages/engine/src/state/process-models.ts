@@ -69,8 +69,8 @@ const PLACEHOLDER_XML =
 let placeholder: ExecutableProcess | undefined;
 
 /**
- * Returns the model that replaces the deleted process of a banned instance, and each of its elements, so that it can be
- * terminated.
+ * Returns a minimal model for a banned instance whose process definition has been deleted. It stands in for the process and for
+ * each of its elements, so that the instance can still be terminated.
  */
 export function placeholderModel(): ExecutableProcess {
   placeholder ??= sharedModel(

@@ -11,7 +11,10 @@ const scalingStatus = object((field) => ({
   readyPartitionCount: field.int(0),
   /** Whether all definitions have been copied to this partition. It is set only on a partition that was added. */
   hasDefinitions: field.boolean(false),
-  /** The key of the last applied step. One partition makes all steps, so their keys ascend. */
+  /**
+   * The key of the last step of a scale-up that this partition has applied. One partition generates the keys of all steps, so a
+   * later step has a higher key.
+   */
   lastStepKey: field.key(NO_KEY),
 }));
 export type ScalingStatus = Infer<typeof scalingStatus>;

@@ -8,7 +8,9 @@ import type { IndexKind } from './index-fields.js';
 export interface ValueMapping {
   /** The default number of shards for the value type's indices, or undefined for 1. */
   readonly shards?: number;
-  /** The space-separated field paths for each kind. */
+  /**
+   * For each kind of index mapping, such as `keyword`, the paths of the fields that are mapped in this way, separated by spaces.
+   */
   readonly fields: Readonly<Partial<Record<IndexKind, string>>>;
 }
 

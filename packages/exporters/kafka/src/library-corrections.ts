@@ -49,7 +49,7 @@ export function correctKafkaJs(importer: string): void {
  */
 function stopIdleTimer(prototype: RequestQueue): void {
   const schedule = prototype.scheduleCheckPendingRequests;
-  // The queue calls this method again whenever it has added a pending request.
+  // No timer is needed while no request is pending, because the queue calls this method again whenever it adds a request.
   prototype.scheduleCheckPendingRequests = function () {
     if (this.pending.length > 0) schedule.call(this);
   };

@@ -1,11 +1,14 @@
 /** The limits of the exporter of traces. */
 
-/** The number of start times that a partition keeps before it merges old ones. Each takes about 4 bytes when it is stored. */
+/**
+ * The number of span start times that the exporter keeps per partition before it merges old ones to save memory. Each takes about
+ * 4 bytes when it is stored.
+ */
 export const MAX_START_TIMES = 6_000;
 
 /**
- * Merging start times may make a span start too early by at most this fraction of its duration. With this tolerance, 30 years
- * need fewer than 5,000 start times.
+ * To save memory, the exporter merges the stored start times of old spans, which may make a span start too early. This is the
+ * largest such error, as a fraction of the span's duration. With it, 30 years need fewer than 5,000 start times.
  */
 export const START_TIME_TOLERANCE = 0.01;
 

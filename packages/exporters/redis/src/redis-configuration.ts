@@ -30,7 +30,9 @@ const DEFAULTS = {
 export interface RedisConfiguration extends Omit<typeof DEFAULTS, 'format'> {
   readonly format: 'protobuf' | 'json';
   readonly filter: RecordFilter;
-  /** Value types that are enabled by name, although the record format leaves them out. */
+  /**
+   * The value types that the filter names explicitly, but that are not exported because the record format does not include them.
+   */
   readonly leftOutValueTypes: readonly ValueType[];
   /** Names in the filters that are neither a value type nor a record type, so that they match nothing. */
   readonly unknownTypes: readonly string[];

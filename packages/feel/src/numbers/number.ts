@@ -204,7 +204,7 @@ export function doubleText(value: number): string {
 
 /** Returns the mantissa and the exponent of a double, with the same digits as Java prints. */
 function shortestDigits(value: number): readonly [string, string] {
-  // The smallest double is the only one for which Java's text is not the shortest that denotes it.
+  // Java prints the smallest double with two digits (4.9E-324), whereas JavaScript prints one (5e-324).
   const isSmallest = Math.abs(value) === Number.MIN_VALUE;
   const [digits = '0', exponent = '0'] = value.toExponential(isSmallest ? 1 : undefined).split('e');
   return [digits, exponent];

@@ -14,8 +14,8 @@ export type SupplyState =
    */
   | 'BACKLOGGED'
   /**
-   * The last activation found no job, because another gateway took it or another tenant owns it. A query must confirm each
-   * announcement.
+   * The last activation found no job, because another gateway took it or another tenant owns it. When the partition next
+   * announces jobs, the gateway first asks whether they are still there before it sends an activation.
    */
   | 'CONTESTED';
 
@@ -53,7 +53,7 @@ export class JobSupply {
     this.#become(this.#state, 'confirmed');
   }
 
-  /** Discards an unconfirmed announcement, and queries the partition instead. */
+  /** If the partition has only announced new jobs, asks it whether they are still there instead of trusting the announcement. */
   verifyAnnouncement(): void {
     if (this.#notice !== 'announced') return;
     this.#become(this.#state, 'none');

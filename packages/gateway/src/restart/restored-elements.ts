@@ -103,8 +103,8 @@ function settle(step: Step, found: ReturnType<typeof phaseOf>): Phase {
 }
 
 /**
- * Reports that a partly executed element must run again from its start. Each step that is repeated gets a message of its own, so
- * that a preview of many instances can count the instances per step.
+ * Handles an element that was partly executed, and can only run again from its start. The restart is rejected unless the request
+ * lists the element in `rerunElementIds`. If it does, each finished step that will be repeated is reported.
  */
 function settleRerun({ canceled, element: { id }, source, findings, rerunElementIds }: Step): void {
   const finished = source.details?.finishedSteps.flatMap(({ owner, elementId }) =>
@@ -125,8 +125,9 @@ function settleRerun({ canceled, element: { id }, source, findings, rerunElement
 }
 
 /**
- * Whether a variable in one of the element's conditions changed during a suspension. Only such a condition may be evaluated
- * again, because any other could fire twice.
+ * Whether one of the element's conditional events reads a variable that changed while the instance was suspended. That change has
+ * not been evaluated yet, so the restart must evaluate the conditions. Otherwise it must not, because an event could then fire a
+ * second time for the same values.
  */
 function hasDeferredCondition({ element, source }: Step): boolean {
   const changed = source.details?.changedWhileSuspended;
@@ -149,8 +150,9 @@ function lacksItsEvent({ element }: Step, found: ReturnType<typeof phaseOf>): bo
 }
 
 /**
- * Whether it is unknown how far an element had come. This is the case if an earlier restart, made by an older release, restored
- * the element. It may then have done its work or run listeners in the previous instance.
+ * Whether the history does not show how far an element had progressed. That happens if the canceled instance was itself a
+ * restart, made by an older release that did not record progress. The element may then have done its work or run listeners in the
+ * instance before it.
  */
 function lacksItsProgress({ canceled, element, source }: Step, found: ReturnType<typeof phaseOf>): boolean {
   if (canceled.since >= (source.details?.unknownProgressBefore ?? 0)) return false;
@@ -180,8 +182,9 @@ function tokensOf({ canceled, element, runs, findings }: Step): readonly string[
 }
 
 /**
- * Returns the id of the event sub-process that interrupted the scope, or ''. It counts only if it is the scope's only child. With
- * other children beside it, a client must have activated it, which interrupts nothing.
+ * Returns the id of the event sub-process that has interrupted the scope, or '' if there is none. A real interruption leaves the
+ * event sub-process as the scope's only child. If there are other children, a client has activated it directly, which interrupts
+ * nothing.
  */
 function interruptionOf({ process, children }: Step): string {
   const only = children.length === 1 ? process.elementsById.get(children[0]?.elementId ?? '') : undefined;
@@ -214,8 +217,8 @@ function changedVariablesOf({ canceled, source }: Step): CanceledElement['variab
 }
 
 /**
- * Returns the original process variables that were removed later. A variable whose value the history lost is not created, so it
- * is not listed.
+ * Returns the names of the variables that the instance had at its start but not at its cancellation. A variable whose start value
+ * is missing from the history is left out, because the restart never creates it.
  */
 function removedVariablesOf({ canceled, source }: Step): readonly string[] {
   if (canceled.scopeKey !== null) return [];
@@ -227,7 +230,8 @@ function removedVariablesOf({ canceled, source }: Step): readonly string[] {
 function endedEventsOf(step: Step, interruptingElementId: string): readonly CatchEvent[] {
   const { element, children } = step;
   const events = 'catchEvents' in element ? element.catchEvents : [];
-  // A scope subscribes to its events only when its start event completes.
+  // A scope subscribes to its catch events only when its start event completes. While that is still active, it has no
+  // subscriptions.
   if (children.some(({ type }) => type === 'START_EVENT')) return events;
   return events.filter((event) =>
     event.elementType === 'START_EVENT' && interruptingElementId !== '' ? true : hasFiredForGood(step, event),
@@ -235,8 +239,8 @@ function endedEventsOf(step: Step, interruptingElementId: string): readonly Catc
 }
 
 /**
- * Whether a non-interrupting, non-repeating timer has already fired. If the activity had two active instances, the history cannot
- * tell for which, so the result is false.
+ * Whether the event is a non-interrupting, non-repeating timer that has already fired. Returns false for a boundary timer if its
+ * activity had several active instances, because the history does not show for which of them the timer fired.
  */
 function hasFiredForGood({ canceled, runs, hasSibling }: Step, event: CatchEvent): boolean {
   if (

@@ -47,10 +47,10 @@ export class StreamAccess {
   }
 
   /**
-   * Stores the bytes after entry `expectedLast`, or finds out which entry is there. The writer must have no other append in
-   * flight.
-   * @param goesOn is called after each inconclusive attempt, and returns whether to retry
-   * @throws {LogError} LOST if the stream permanently ends before `expectedLast`
+   * Tries to append the bytes directly after entry `expectedLast`. If another writer has already stored an entry there, returns
+   * that entry instead. The caller must have no other append in flight.
+   * @param goesOn is called after each attempt with an unknown outcome, and returns whether to retry
+   * @throws {LogError} LOST if the stream has lost entry `expectedLast`
    */
   async settle(bytes: Uint8Array, expectedLast: number, goesOn: () => boolean): Promise<SettledEntry> {
     const backoff = new Backoff(this.runtime);

@@ -100,8 +100,8 @@ export class Canvas {
   }
 
   /**
-   * Brings an element into view. With the `overview` framing, only the first call has an effect, because the counts change
-   * constantly. With `detail`, every call scrolls.
+   * Brings an element into view. With the `detail` framing, every call scrolls. With `overview`, only the first call has an
+   * effect, so that the diagram does not move whenever its instance counts are updated.
    */
   focusOn(elementId: string | undefined): void {
     if (elementId === undefined) return;

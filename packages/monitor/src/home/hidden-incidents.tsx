@@ -5,8 +5,8 @@ import { post } from '../server/request.js';
 import { useQuery } from '../server/use-query.js';
 
 /**
- * The maximum number of blocked call activities that this page checks. If only others have a hidden incident, the hint appears
- * just on the pages of their instances.
+ * The maximum number of blocked call activities that this page checks for an incident that the user may not read. If it misses
+ * such an incident, the hint still appears on the page of the affected instance.
  */
 const CHECKED_CALLS = 200;
 

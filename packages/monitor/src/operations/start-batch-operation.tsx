@@ -9,7 +9,7 @@ import { NEEDS } from '../sign-in/needs.js';
 import { useMissingPermission } from '../sign-in/permissions.js';
 import { formatProgress } from './format-operation.js';
 
-/** The notice for a user who may not read the operation's progress. It stays true whatever the outcome is. */
+/** The notice that is shown until the operation's progress has loaded, or if the user is not allowed to read the progress. */
 const STARTED = 'Batch operation started.';
 
 export async function startBatchOperation(path: string, body: object): Promise<Notice> {

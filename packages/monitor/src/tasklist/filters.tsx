@@ -35,8 +35,8 @@ interface FiltersProps {
 export function Filters({ list, items, isUnfolded, onChange, children }: FiltersProps) {
   const { filters } = list;
   const { labels } = texts.filters;
-  // The options come from the workload, which lists every group, assignee and name of the open tasks. It also has the selected
-  // process's name.
+  // The filters' options come from the workload endpoint, which lists the groups, assignees and names of all open tasks. It is
+  // also queried while the filters are collapsed, if the name of a selected process has to be shown.
   const { value: workload } = useQuery(
     isUnfolded || filters.process !== undefined ? 'choices' : undefined,
     (signal) => get<Workload>('/grevy/workload', signal),

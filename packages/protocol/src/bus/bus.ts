@@ -49,7 +49,10 @@ export interface ClusterTopology {
   readonly replicationFactor: number;
   /** The routing is undefined until partitions are added. Until then, every partition accepts every kind of command. */
   readonly routing?: Routing | undefined;
-  /** The highest feature level that all brokers are known to read. It is undefined once that is the latest level. */
+  /**
+   * The highest feature level that all brokers are known to support, during a rolling upgrade. It is undefined once all of them
+   * support the latest level.
+   */
   readonly lowerFeatureLevel?: number | undefined;
   /**
    * A random ID that a broker outside a cluster keeps while it runs. It is needed because all such brokers report the same
@@ -161,8 +164,8 @@ export interface JobStreamSpec {
   /** Whether pushed jobs have their business ids. A broker adds them only on request. */
   readonly fetchesBusinessIds?: boolean | undefined;
   /**
-   * Whether this is the subscription of a gateway's long polls rather than a worker's stream. A push to it only offers a job, and
-   * carries only the job's key. The push's result says whether a poll has sent an activation (ADR 28).
+   * Whether this stream serves a gateway's long polls instead of a streaming worker. The broker then does not activate a job, but
+   * only offers it by pushing its key. The gateway replies whether a waiting poll has sent a command to activate jobs (ADR 28).
    */
   readonly isPollSubscription?: boolean | undefined;
 }

@@ -10,8 +10,8 @@ export function holdReason(isExport: boolean): string {
 }
 
 /**
- * Whether a rejection is caused by a hold. None of the rejection types denotes a temporary state, so gateways recognize a hold by
- * its reason text and respond with UNAVAILABLE.
+ * Whether a command was rejected because the engine is on hold for an import or export. No rejection type means "try again
+ * later", so gateways recognize this case by the reason's text, and respond with UNAVAILABLE.
  */
 export function isHoldRejection(rejectionType: RejectionType, reason: string): boolean {
   return rejectionType === 'INVALID_STATE' && reason.startsWith(ON_HOLD);

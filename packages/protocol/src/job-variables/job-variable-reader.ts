@@ -55,8 +55,8 @@ export class JobVariableReader {
       if (!job.variables.includes(REFERENCE) && !job.variables.includes(DEFINITION)) return job.variables;
       if (recordType === 'COMMAND_REJECTION') {
         const command = this.#yields.find((waiting) => waiting.position === sourceRecordPosition);
-        // A rejection gets the variables that were resolved for its command, because the recent values may have changed since
-        // then.
+        // The stored job variables may refer to values in earlier records. A rejection reuses the variables that were resolved
+        // for its command, because records between the two may have changed those values.
         return command?.variables ?? this.#wholeVariables(job, position, new RecentVariables());
       }
       const variables = this.#wholeVariables(job, position, this.#recent);

@@ -1,6 +1,6 @@
 /**
- * Converts record values to the objects of an older record format. They have the fields and enumeration names that exporters
- * received while that format was the newest, including a few fields that JSON does not show.
+ * Converts record values to an older record format, for exporters that expect it. A converted value has exactly the fields and
+ * enumeration names that exporters received when that format was the newest.
  */
 import type { AnyObjectSchema, FieldKind } from '../schema/description.js';
 import { fieldOfValue, generated } from '../schema/generated.js';

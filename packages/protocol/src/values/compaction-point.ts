@@ -8,7 +8,10 @@ import { object } from '../schema/object.js';
 export const compactionPoint = object((field) => ({
   /** In MARKED, the log position of the event itself. */
   position: field.long(0),
-  /** In MARK, random text that fills up the current block of a replicated log. */
+  /**
+   * Random filler text in a MARK command. It fills up the replicated log's current storage block, so that later records go into a
+   * new block.
+   */
   padding: field.string(''),
 }));
 

@@ -41,8 +41,8 @@ export const jobBatch = object((field) => ({
   /** Whether each job gets a new lease token. */
   withLease: field.boolean(false, STORED_ONLY_SINCE_8_10),
   /**
-   * How to activate jobs on their last attempt, whose next timeout raises an incident (spec 38 §2): alone in a batch, or not at
-   * all. Only older gateways get them `MIXED` with other jobs.
+   * How to treat a job on its last attempt, which gets an incident if it times out again (spec 38 §2). `ALONE` activates it in a
+   * batch of its own, and `SKIPPED` leaves it out. `MIXED` treats it like any other job, and is used only by older gateways.
    */
   lastAttempts: field.enumeration(['MIXED', 'ALONE', 'SKIPPED'] as const, 'MIXED', STORED_ONLY_SINCE_1_2),
   /** Whether the batch consists of a single job on its last attempt, whose next timeout raises an incident. */

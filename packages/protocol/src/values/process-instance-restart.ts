@@ -68,7 +68,7 @@ const completedActivity = object((field) => ({
 }));
 export type CompletedActivity = Infer<typeof completedActivity>;
 
-/** A completed activity with the keys that the restart has given it. */
+/** An activity that had completed in the original instance, with its new key and scope key in the restarted instance. */
 const restoredActivity = object((field) => ({
   key: field.key(),
   scopeKey: field.key(),
@@ -122,15 +122,18 @@ export const processInstanceRestart = object((field) => ({
   /** Whether the instance was created with the variables that its source had at its none start event. */
   hasFirstVariables: field.boolean(false),
   /**
-   * A JSON list of the source instance's values by which masking recognizes copies of masked variables. Only the read model uses
-   * it.
+   * A JSON list of values from the original instance. The read model uses them to recognize and hide copies of masked variables
+   * in the restarted instance. The engine ignores this field.
    */
   repeatedValues: field.string('[]'),
   /** This field and the next two are set in ELEMENT_RESTORED. */
   completedListeners: field.int(0),
   interruptingElementId: field.identifier(''),
   completions: field.listOf(taskCompletion),
-  /** Only the read model uses this field and the next two. It needs the two lists if the new instance is later restarted too. */
+  /**
+   * This field and the next two are only for the read model. It needs the restored progress and activities in case the new
+   * instance is restarted as well.
+   */
   restoredProgress: field.listOf(restoredProgress, STORED_ONLY_SINCE_1_7),
   restoredActivities: field.listOf(restoredActivity, STORED_ONLY_SINCE_1_7),
   notice: field.string('', STORED_ONLY_SINCE_1_7),

@@ -14,9 +14,12 @@ export const resourceDeletion = object(
      * rejection (ADR 119).
      */
     mayDrain: field.boolean(false, STORED_ONLY_SINCE_8_10),
-    /** Whether the history of each draining instance is deleted when it ends. */
+    /** Whether the history of each instance that still runs at the deletion is deleted when that instance ends. */
     deletesHistory: field.boolean(false, STORED_ONLY_SINCE_8_10),
-    /** In a distributed deletion, the key below which all partitions have acknowledged every distribution. */
+    /**
+     * Set when the deletion is distributed to other partitions. All distributed commands with a lower key have already been
+     * acknowledged by every partition.
+     */
     oldestPendingKey: field.key(NO_KEY, STORED_ONLY_SINCE_1_1),
   }),
   { tenantId: DEFAULT_TENANT_JSON },

@@ -38,8 +38,8 @@ const NEW_MODELS = `
 export interface RemaskedInstances {
   readonly byChanges: readonly number[];
   /**
-   * The instances in whose call hierarchy some history was deleted. The deleted history may have held a masked value that their
-   * rows repeat, so the rows that are subject to masking are exported again.
+   * The instances in whose call hierarchy some history was deleted. A masked value may have been deleted with it, which changes
+   * what is hidden in these instances' rows, so those rows are exported again.
    */
   readonly byDeletions: readonly number[];
 }
@@ -60,7 +60,8 @@ export function remaskedInstances(database: Database, names: MaskedNames, step: 
 }
 
 /**
- * Returns the instances in which a masked variable or field has received a new value, because earlier rows may repeat that value.
+ * Returns the process instances in which a masked variable or field has received a new value. Rows that were exported earlier may
+ * contain a copy of that value, which must be hidden too.
  */
 function withNewMaskedValues(database: Database, names: MaskedNames, step: FeedStep): readonly number[] {
   const newValues = database.prepare<{ instance: number; name: string; value: string }>(NEW_VALUES);

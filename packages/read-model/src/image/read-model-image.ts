@@ -27,7 +27,7 @@ export interface ImageOptions {
   readonly descriptor: number;
   readonly runtime: Runtime;
   readonly requireSpace: RequireSpace | undefined;
-  /** Returns the error that the reader of the image gets. */
+  /** Converts an internal error to the error that is thrown to whoever reads the image (the point-in-time view of the file). */
   readonly onFailure: (error: unknown) => unknown;
   readonly onClosed: () => void;
 }

@@ -51,7 +51,8 @@ export function withoutCopies(json: string, copies: Copies): string {
       if (owner !== undefined) owner.hasCopyAsName ||= copies.areIn(`"${escaped ?? ''}"`);
     }
   }
-  // Only a text that was cut off leaves structures open.
+  // Objects are still open here only if the JSON text was truncated. Such an object is hidden too if one of its property names
+  // repeats a masked value.
   const unfinished = open.find(({ hasCopyAsName }) => hasCopyAsName);
   if (unfinished !== undefined) hide(unfinished);
   return shown.join('');
@@ -60,7 +61,8 @@ export function withoutCopies(json: string, copies: Copies): string {
 function scalarWithoutCopies(token: string, escaped: string | undefined, copies: Copies): string {
   if (copies.mayBeCopy(token)) return HIDDEN;
   if (escaped === undefined) return copies.areIn(token) ? HIDDEN : token;
-  // A truncated string may end with the beginning of a masked value. The appended ellipsis lets the search find that prefix.
+  // A truncated string may end in the middle of a masked value. An ellipsis is appended to mark the cut, so that the search also
+  // recognizes such a partial value.
   const isCut = token.length < escaped.length + 2;
   const whole = isCut ? `${escaped.replace(/\\u[\da-f]{0,3}$/i, '')}…` : escaped;
   if (!copies.areIn(`"${whole}"`)) return token;

@@ -26,9 +26,9 @@ export class MaskedValues {
   /**
    * Creates the matcher for the masked values of one instance.
    * @param jsonTexts the masked values, which may be truncated
-   * @param readIndependentTexts returns the texts that contain a masked value without being a copy of it (ADR 149). They are slow
-   * to read, so they are read only when a text contains a masked value.
-   * @param sentences the sentences of connector errors that are shown under a masked name
+   * @param readIndependentTexts returns texts that are not secret even if they contain a masked value, such as the model's
+   * constants (ADR 149). It is slow, so it is called only after a match.
+   * @param sentences the messages of connector errors that stay visible although their field name is masked
    */
   constructor(
     jsonTexts: readonly string[],
@@ -64,8 +64,8 @@ export class MaskedValues {
     const rest = hasSentences ? withSentences(json, names, this.#sentences) : names.hideFieldsIn(json);
     if (!this.areIn(rest)) return rest;
     const { texts, lengths, values } = (this.#structures ??= structuresAmong(this.#jsonTexts));
-    // If the text shares a value with a masked object or list, it may be an edited copy of that object or list. In that case,
-    // values that are too short to be recognized on their own are hidden too.
+    // Short values are not normally hidden, because they may equal a masked value by chance. But if the text shares a value with
+    // a masked object or list, it may be an edited copy of that object or list. Its short values are then hidden too.
     const repeatsStructure = scalarsIn(rest).some((each) => each !== '' && values.commonStart(each) === each);
     return withoutCopies(rest, {
       hideIn: (text) => this.hideIn(text),

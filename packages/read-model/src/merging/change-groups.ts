@@ -46,7 +46,10 @@ export class ChangeGroups {
     for (const key of part.instanceKeys) group.instanceKeys.add(key);
   }
 
-  /** Whether the first `count` groups exist, and no change at or before `nextMs` can join one of them. */
+  /**
+   * Whether the first `count` groups are final. Changes are read from newest to oldest, so a group is final once a change at
+   * `nextMs` is too old to join it.
+   */
   hasComplete(count: number, nextMs: number): boolean {
     for (; this.#completeCount < count; this.#completeCount += 1) {
       const group = this.#groups[this.#completeCount];

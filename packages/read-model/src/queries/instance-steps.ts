@@ -35,7 +35,10 @@ const COLUMNS: Columns<StepRow> = {
   retries: 'retries',
 };
 
-/** Steps from before the kept history all have the position 0, so their times and keys give their order. */
+/**
+ * Sorts an instance's steps by log position. Steps whose log records the read model never saw all have position 0, and are sorted
+ * by time and key instead.
+ */
 const ORDER = `ORDER BY position, iif(position = 0, ms, 0) NULLS LAST, iif(position = 0, steps.key, 0),
   kind <> 'ELEMENT_STARTED', kind`;
 

@@ -40,8 +40,8 @@ export const USAGE: QueryDefinition<UsageQuery, readonly TenantUsage[]> = {
 
 /**
  * Selects the usage in a period. The counters cover whole hours, so the instances that started in the first or last hour but
- * outside the period are subtracted. That is exact unless those instances have been deleted. One shard's result may be negative:
- * when a single broker joins a cluster, all its counters stay with its first partition.
+ * outside the period are subtracted. Instances that have been deleted cannot be subtracted. The result for one shard may be
+ * negative, because a former single broker keeps the counters of all its partitions in the shard of partition 1.
  */
 const COUNTS = `
   SELECT tenantId, kind, n FROM usageCounts WHERE hour >= ?1 / ${HOUR_MS} AND hour < ?4 / ${HOUR_MS}

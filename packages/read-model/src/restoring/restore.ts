@@ -7,10 +7,10 @@ import { Restoration } from './restoration.js';
 import type { RunningState } from './running-state.js';
 
 export interface Past {
-  /** The records that the log still has, up to the position of `running`. */
+  /** The records that are still in the log, up to the position at which the engine's state in `running` was captured. */
   readonly records: AsyncIterable<readonly AnyRecord[]>;
   readonly running: RunningState;
-  /** The size of the checkpoint that contains `running`, in bytes. */
+  /** The size in bytes of the checkpoint from which the engine's state in `running` was read. */
   readonly stateBytes?: number | undefined;
 }
 
@@ -20,7 +20,7 @@ export async function restore(
   nowMs: number,
   yieldThread = (): Promise<void> => Promise.resolve(),
 ): Promise<void> {
-  // Apply the engine's last purge first, because it may have happened during the gap.
+  // Apply the engine's last purge first, because it may have happened during the period that the read model has missed.
   if (running.purge !== undefined) projection.purge(running.purge);
   const restoration = new Restoration(projection, running, nowMs, yieldThread);
   await restoreEntities(restoration, { areDeployed: true });

@@ -2,7 +2,10 @@
 import { LOAD_WINDOW_MS, RECORDS_PER_KEPT_PAGE } from '../limits.js';
 import type { Tables } from '../projection/tables.js';
 
-/** The partitions of a file share its free pages, so the records of all of them count. */
+/**
+ * SQL for the total number of log records that were projected into the database file. It sums over all partitions, because they
+ * all fill the same free pages.
+ */
 const RECORDS = 'SELECT total(position) AS records FROM partitions';
 
 export class FileLoad {

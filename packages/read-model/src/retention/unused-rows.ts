@@ -82,8 +82,8 @@ function* removeDeletedFiles(
 }
 
 /**
- * Unmarks the rows that are still referenced. The references that earlier sweeps have found are tried first, so that a large
- * table is read only for a new or an unused row.
+ * Part of a mark-and-sweep cleanup: removes the deletion mark from the rows that another row still refers to. The referring rows
+ * that earlier sweeps have found are checked first, which usually avoids scanning a large table.
  */
 function* unmarkReferenced(tables: Tables, table: string, { references = [] }: UnusedRule): Pass {
   const { database, statements } = tables;
@@ -159,7 +159,8 @@ function* inPages(
   while (from.length > 0) {
     // This read loads the page from the disk before the write lock is taken.
     next.get(...from);
-    // Without the transaction, a removal between the two statements would make the next page skip rows.
+    // The two statements process one page and find where the next page begins. They share a transaction, because deleting a row
+    // between them would shift that beginning, and rows would be skipped.
     from = inTransaction(database, () => {
       statement.run(...from);
       return Object.values(next.get(...from) ?? {});

@@ -71,7 +71,8 @@ function conditionsOf(
       conditions.push(lookedUp ?? fieldCondition(database, entity, name, comparison));
     } else {
       const field = to.narrowed?.(siblings) ?? to.field;
-      // Fields that cover different rows of one table, such as open jobs and waiting jobs, become separate conditions.
+      // Comparisons are grouped by related table, because those of one group must match the same row. Fields that apply to
+      // different subsets of a table, such as open jobs and waiting jobs, form separate groups.
       const rows = `${to.table} ${to.only?.sql ?? ''}`;
       related.set(rows, [...(related.get(rows) ?? []), { to, field, name, comparison }]);
     }

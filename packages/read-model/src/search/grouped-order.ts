@@ -104,11 +104,14 @@ function firstRows(
 
 interface ValueOfGroups {
   readonly value: SqlValue;
-  /** The values of the referring column in the rows that have this sort value. */
+  /** The keys of the referenced rows, such as processes, that have this sort value. */
   readonly groups: SqlValue[];
 }
 
-/** Lists the sort values with their groups, in the order of the list. */
+/**
+ * Reads the table that the sort criterion refers to. Returns its distinct sort values in order, each with the keys of the rows
+ * that have the value.
+ */
 function valuesOf(database: Database, { of, isDescending }: Criterion): readonly ValueOfGroups[] {
   if (of === undefined) return [];
   const direction = isDescending ? 'DESC' : 'ASC';

@@ -11,7 +11,7 @@ export interface RowPermission {
   readonly name: Permission;
   /** The source of the id that the permission is granted for. Undefined if the permission can only be granted for all rows. */
   readonly resourceId: Source | undefined;
-  /** Rows that the caller may read without that permission. */
+  /** Returns the condition for rows that the caller may read even without the permission `name`. */
   readonly otherwise?: (permissions: GrantedPermissions, database: Database) => Condition;
 }
 
@@ -39,7 +39,10 @@ export interface Searchable {
    * whether the depth limits the whole search or only the search by tags.
    */
   readonly newestFirst?: { readonly rows: string; readonly time: string; readonly limits: 'rows' | 'tags' };
-  /** A condition that limits the process instances whose tags are searched. By default, all are searched. */
+  /**
+   * An SQL condition that restricts a search by tags to some process instances. By default, the tags of all instances are
+   * searched.
+   */
   readonly tagsOnlyOf?: string;
   /** The fields that serve only filters and sorting. */
   readonly hidden?: Readonly<Record<string, Field>>;
@@ -49,11 +52,11 @@ export interface Searchable {
    * The filter fields that search a JSON list of strings, each with the column of its list. That column is null for an empty list.
    */
   readonly lists?: Readonly<Record<string, string>>;
-  /** Quicker conditions for some fields and lists. */
+  /** For some filter fields, a function that builds a faster SQL condition than the general one. */
   readonly lookUps?: Readonly<Record<string, LookUp>>;
   /**
-   * The JSON objects of strings and numbers whose entries can be compared, as the filter field `map.name`. Null counts as an
-   * empty object.
+   * The columns that hold a JSON object of strings and numbers, by field name. A filter can compare one entry of such an object
+   * as `<field>.<entry>`. A null column counts as an empty object.
    */
   readonly maps?: Readonly<Record<string, string>>;
   /** The filter fields that take one value and build their own condition from it. */
@@ -62,7 +65,10 @@ export interface Searchable {
   readonly variablesOf?: VariablesOf;
   /** The element instance of a row, for filters by local variable. */
   readonly localVariablesOf?: VariablesOf;
-  /** A table of counters that has some of the fields. It gives exact totals for the filters that use no other fields. */
+  /**
+   * A table with precomputed row counts, grouped by some of the fields. If a filter uses only those fields, its exact total is
+   * read from this table.
+   */
   readonly counters?: {
     readonly table: string;
     /** A query that is used instead of the table. */
@@ -74,7 +80,7 @@ export interface Searchable {
    * whose values have many rows or an index.
    */
   readonly groupedBy?: readonly string[];
-  /** The parts of this description that differ for a query with `atEndOf`. */
+  /** Returns the overrides of this `Searchable` for a query that searches variables as they were at the end of a user task. */
   readonly atEndOf?: (task: NonNullable<Query['atEndOf']>) => Partial<Searchable>;
   /** The fields that only `find` returns. */
   readonly whole?: Readonly<Record<string, Field>>;
@@ -91,8 +97,8 @@ export interface VariablesOf {
   /** The column with the key of the row whose variables are searched. */
   readonly column: string;
   /**
-   * Which variables are searched. `scope` means all variables of one scope; `current-variables.ts` defines `instance`, and
-   * `task-variable-filter.ts` defines `scopes around a task`.
+   * Which variables are searched: those of the process instance (`current-variables.ts`), those in the scopes that enclose a user
+   * task (`task-variable-filter.ts`), or all variables of one scope.
    */
   readonly in: 'instance' | 'scopes around a task' | 'scope';
   /** Column with the key of the process instance. */

@@ -18,7 +18,10 @@ import { pagesOf } from './select-items.js';
 import { ITEM_PERMISSIONS, selectingAccess } from './selecting-access.js';
 
 export interface SelectedCases {
-  /** For each case, a matching instance whose key selects the case again. */
+  /**
+   * The key of one matching process instance from each case (a root instance with the instances that it has called). Selecting by
+   * these keys finds the same cases again.
+   */
   readonly caseKeys: readonly string[];
   /** Called instances come before their callers, so that a canceled erasure can be repeated with the same filter. */
   readonly instances: readonly BatchOperationItem[];
@@ -62,8 +65,8 @@ export async function selectCases(
   for (const [root, members] of cases) {
     members.sort((one, other) => other.key - one.key);
     const processInstanceKey = keyToText(members.findLast(({ key }) => matching.has(key))?.key ?? root);
-    // A called instance is skipped if its root exists but does not match the filter. If the root is already deleted, the
-    // remaining instances of the case are erased together.
+    // A called instance is erased only together with its root instance, so it is skipped if the root does not match the filter.
+    // If the root has already been deleted, the remaining instances of its call hierarchy are erased together.
     const reason = found.has(root) && !matching.has(root) ? 'CALLED' : obstacleOf(members, access);
     if (reason !== undefined) {
       skipped.push({ processInstanceKey, rootProcessInstanceKey: keyToText(root), reason } as const);

@@ -62,8 +62,8 @@ export class FilePages {
   }
 
   /**
-   * Returns the unused end of a value's last overflow page. The value's length is stored only in its b-tree cell, which is found
-   * through the pointer map, without reading the other overflow pages.
+   * Returns the unused bytes at the end of a value's last overflow page. That needs the value's length, which only its b-tree
+   * cell stores. The cell is found by following the pointer map backwards, so the other overflow pages are not read.
    */
   #restOfLastOverflow(last: number): ByteRange {
     const capacity = this.pageBytes - LINK_BYTES;

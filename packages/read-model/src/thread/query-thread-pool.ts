@@ -1,4 +1,7 @@
-/** Spreads the files of a broker's replicas over a few sets of query threads, so that a further partition starts no thread. */
+/**
+ * A small pool of query threads that the database files of all of a broker's replicas share, so that the number of threads does
+ * not grow with the number of partitions.
+ */
 import { availableParallelism } from 'node:os';
 import { MAX_QUERY_THREAD_SETS } from '../limits.js';
 import { type FileQueries, QueryThreads } from './query-threads.js';

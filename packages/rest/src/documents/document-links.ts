@@ -65,8 +65,8 @@ export function isSameSecret(given: string, expected: string): boolean {
 }
 
 /**
- * Signs a link. The separator is a slash, which no number contains, so an attacker cannot drop the creator by moving it into
- * `expires`.
+ * Signs a link's expiry time and its creator, if it has one. A slash separates the two. Without it, an attacker could remove the
+ * creator and append its text to the expiry time, and the signature would still match.
  */
 function signatureOf({ linkSecret }: DocumentEntry, expires: string, sealedMaker: string | null): string {
   const signed = sealedMaker === null ? expires : `${expires}/${sealedMaker}`;

@@ -16,7 +16,7 @@ export function workloadOf({ shares, tasks }: WorkloadCounts): Workload {
 }
 
 function workloadOfGroup(shares: Shares): GroupWorkload {
-  // Masking gives several assignees the same placeholder, so their shares are merged.
+  // Several masked assignees may have the same placeholder as their name, so their task counts are merged into one row.
   const byAssignee = grouped(shares, ({ assignee }) => assignee).map((each) => each.reduce(joinShares));
   const assignees = byAssignee.flatMap((share) =>
     share.assignee === null ? [] : [{ assignee: share.assignee, ...figuresOf(share) }],

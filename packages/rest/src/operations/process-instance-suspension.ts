@@ -52,8 +52,8 @@ export const SUSPENSION_OPERATIONS = CHANGES.flatMap(
       response: ok(batchOperationCreatedResult),
       handle: ({ body }, call) => {
         const { includeCalledInstances: includesCalledInstances = false } = body;
-        // The permission is needed on all processes, because the items are executed without permission checks and may have called
-        // any process.
+        // The selected instances may have called any process, and the batch operation does not check permissions per instance.
+        // The caller therefore needs the permission for all processes.
         if (includesCalledInstances) authorize(call.access, 'PROCESS_DEFINITION.SUSPEND_PROCESS_INSTANCE');
         return startBatchOperation(call, { batchOperationType, includesCalledInstances }, body);
       },

@@ -218,8 +218,8 @@ async function exists(documentKey: string, { services }: Call): Promise<boolean>
 }
 
 /**
- * Converts the engine's rejection to a message of its own, because the original may quote a business ID that copies a masked
- * value.
+ * Converts the engine's rejection of a restart to the reason that the caller sees. The engine's own text may be unsafe to show,
+ * because it can quote a business ID that contains a masked value.
  * @throws the error itself if it is not a known rejection
  */
 function refusalOf(error: unknown): RestartRefusal {
@@ -237,7 +237,8 @@ function refusalOf(error: unknown): RestartRefusal {
       return VERSION_DELETED;
     case 'EXCEEDED_BATCH_RECORD_SIZE':
       return tooLarge;
-    // The engine reports a conflict as this rejection only during a rolling upgrade. Afterwards it responds with structured data.
+    // During a rolling upgrade, the engine reports a taken business ID with this rejection. After the upgrade, it reports the
+    // conflict in a regular response instead.
     case 'ALREADY_EXISTS':
       return refusal('BUSINESS_ID_TAKEN', 'Its business ID is taken by another instance.');
     case 'INVALID_ARGUMENT':

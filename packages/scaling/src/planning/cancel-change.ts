@@ -62,7 +62,10 @@ export function withoutPendingChange(
   };
 }
 
-/** Completes or rolls back a partition's open move, so that its replicas match its placement and are all active. */
+/**
+ * Ends a replica move that is in progress. The move is rolled back if the new replica has not caught up yet, and completed
+ * otherwise. Afterwards, the partition has only the replicas that its placement lists, and all of them are active.
+ */
 function withoutOpenMove(
   partition: PartitionConfiguration,
   observed: readonly ObservedBroker[],

@@ -444,8 +444,8 @@ async function* inSlices(stream: AsyncIterable<Uint8Array>): AsyncGenerator<Uint
 }
 
 /**
- * Returns the history that the backup lacks. If the read model is stuck, that includes the records that the log has compacted
- * since.
+ * Returns the periods of history that the backup lacks. If the log has compacted records that the read model has not processed
+ * yet, those records count as missing too.
  */
 function missingInBackup(progress: Progress, firstPosition: number) {
   const { position: fromPosition, recordTimeMs: fromMs, gaps = [] } = progress;

@@ -21,8 +21,8 @@ export interface SkipOptions {
 }
 
 /**
- * Chooses the value above which a partition's keys and positions continue, and records it in the backup store. A store that is
- * read-only or down only causes a warning.
+ * After a restore or a loss of records, a partition skips ahead so that it does not reuse keys and positions. This chooses how
+ * far it skips, and records that in the backup store. A store that is read-only or down only causes a warning.
  * @throws the errors of `floorOfSkip`
  */
 export async function planSkip(

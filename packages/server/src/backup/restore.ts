@@ -123,8 +123,8 @@ async function fillDirectory(
   };
   // Another process may have finished a restore before this one got the lock.
   const isResumed = await refuseOtherData(options);
-  // The session secret is deleted, which signs out all users. The restore's new ID does that too, but an older release would
-  // ignore the ID if the server were downgraded.
+  // Deleting the session secret signs out all users. The new restore ID already invalidates their sessions, but an older release
+  // ignores that ID, so the sessions would become valid again after a downgrade.
   await rm(secretFileOf(dataDirectory), { force: true });
   const aside = isResumed ? undefined : await moveReadModelAside(dataDirectory);
   const progress = progressOf(options, manifests.length);

@@ -20,8 +20,8 @@ interface Dependencies extends TaskSourceDependencies {
 }
 
 /**
- * The fixed policies of these exporters. The general settings do not apply, because notifications must never stop commands or set
- * records aside.
+ * How the notification exporters handle lag and refused records. The general exporter settings do not apply, because a failing
+ * notification channel must never block commands, or cause records to be moved to the file of refused records.
  */
 const POLICIES = {
   lag: { maxRecords: MAX_NOTIFICATION_EXPORTER_LAG, then: 'give-up-exporter', onlyAfterFailure: true },

@@ -29,8 +29,8 @@ export class TaskAudience {
 
   readonly #readers: TaskReaders;
   /**
-   * The IDs of the known users and groups. With an identity provider, having a role does not make a user known, because the role
-   * may have been granted to a misspelled name too.
+   * The IDs of the users and groups that are known to exist. With an identity provider, a role assignment is no proof that a user
+   * exists, because the role may have been granted to a misspelled name.
    */
   readonly #known: Readonly<Record<PersonType, ReadonlySet<string>>>;
   /**
@@ -65,9 +65,7 @@ export class TaskAudience {
     }
   }
 
-  /**
-   * Whether any people are known. It is false if only applications, which have their own users, have signed in at the provider.
-   */
+  /** Whether any people are known. Without a complete user directory, Grevy knows only the people who have signed in. */
   get hasPeople(): boolean {
     return this.directory.isComplete || this.directory.remembered.size > 0;
   }

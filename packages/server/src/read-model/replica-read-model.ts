@@ -1,12 +1,11 @@
 /**
- * The read model of one replica, which replaces itself with that of another replica when it is damaged, new or has a gap
- * (ADR 49). The engine never waits for this.
- *
+ * The read model of one replica. If it is damaged, new or has a gap in its history, it is replaced with a copy from another
+ * replica (ADR 49). The engine never waits for this.
  * Invariants:
- *  1. Such a read model answers no query until the other replicas have been asked for a more complete one.
- *  2. A replica that joins is not caught up until it has a copy of the most complete one. The log is no substitute, and the
- *     replica that it replaces is about to delete its own (ADR 165).
- *  3. A gap is filled from the engine's state only after the other replicas have been asked, and none has supplied its file.
+ * 1. A damaged, new or incomplete read model answers no query until the other replicas have been asked for a better one.
+ * 2. A joining replica counts as caught up only once it has copied the most complete read model. It cannot rebuild the history
+ * from the log, and the replica that it replaces is about to delete its own copy (ADR 165).
+ * 3. A gap is filled from the engine's state only if no other replica has supplied its read model when asked.
  */
 import {
   type BrokerLogger,
@@ -61,7 +60,8 @@ export class ReplicaReadModel {
   #started: StartedReadModel;
   #partition: PartitionPort | undefined;
   /**
-   * Whether the read model began empty. The log may fill it, but lacks the data that older releases wrote only to the read model.
+   * Whether the read model started from an empty file. Replaying the log then cannot restore the data that older releases wrote
+   * only to the read model and not to the log.
    */
   #isNew: boolean;
   /** The end (`completeSinceMs`) of the last gap that was accepted, because no other replica had a more complete read model. */
@@ -117,7 +117,7 @@ export class ReplicaReadModel {
     return this.options.isJoining();
   }
 
-  /** Whether the replica could take the place of another one. */
+  /** Whether this replica's read model works and is complete enough for the replica to replace another one. */
   get isCaughtUp(): boolean {
     return this.failure === undefined && (this.#joining === 'caught-up' || !this.isJoining);
   }
@@ -198,7 +198,8 @@ export class ReplicaReadModel {
   }
 
   get #mayBeIncomplete(): boolean {
-    // The test for 0 is needed because a purge ends a gap, and resets `completeSinceMs` to 0.
+    // A `completeSinceMs` of 0 means that the history has no gap. A purge resets it to 0, so it may differ from the accepted
+    // value although nothing is missing.
     return this.#isNew || (this.#completeSinceMs > 0 && this.#completeSinceMs !== this.#acceptedSinceMs);
   }
 
@@ -302,14 +303,16 @@ export class ReplicaReadModel {
   }
 
   async #repair(): Promise<void> {
-    // Both waits for offers below use the same deadline, so that a replica that is down delays the repair only once.
+    // This method may wait twice for other replicas to offer their read models. Both waits share one deadline, so that a replica
+    // that is down delays the repair only once.
     const untilMs = this.options.runtime.monotonicMs() + OTHER_BROKERS_WAIT_MS;
     const offers = await this.#betterOffers(untilMs);
     if (offers.length > 0 || this.#started.isDamaged() || this.#isSuspended) await this.#replace(offers);
     else if (this.#isExporterStopped)
       await this.#partition?.operate({ kind: 'resume-replica-exporters', defersGap: !this.#mayBeIncomplete });
     else return this.#accept();
-    // Completeness is checked again, because opening the exporter may have revealed a gap, and the fetched file may have one.
+    // The read model may be incomplete even after the steps above. Reopening its exporter may have revealed a gap in the history,
+    // and a file that was fetched from another replica may have a gap too.
     if (this.#isExporterStopped || !this.#mayBeIncomplete) return;
     if ((await this.#betterOffers(untilMs)).length === 0) this.#accept();
   }
@@ -328,8 +331,8 @@ export class ReplicaReadModel {
   }
 
   /**
-   * Returns the other replicas' offers of a read model that is better than this one. If this read model is damaged or has a new
-   * gap, and no offer is better, it waits for unreachable replicas until `untilMs`.
+   * Asks the other replicas for their read models, and returns the offers that are better than this one. If there are none, and
+   * this read model is damaged or has a new gap, it waits until `untilMs` for the replicas that have not answered.
    */
   async #betterOffers(untilMs: number): Promise<readonly Offer[]> {
     const { others, runtime } = this.options;

@@ -1,4 +1,4 @@
-/** Whether the exporters that write a read model make progress. Only the broker knows it. */
+/** Checks in the broker's status whether the exporters that write a read model are making progress. */
 import type { Broker } from '@grevy/broker';
 import { exporterProblem } from '@grevy/management';
 

@@ -168,7 +168,10 @@ export async function runScenario(scenario: Scenario, oracles?: readonly CreateO
   if (isAbandoned) throw new EndlessScenario();
 }
 
-/** Builds the result for a seed or a scenario that has crashed its thread or does not end. The steps that a seed has drawn are lost. */
+/**
+ * Builds the result for a simulation run that has crashed its thread or does not end. If the run was generated from a seed, the
+ * result has no steps, because they were lost with the thread.
+ */
 export function crashedExploration(task: number | Scenario, error: unknown): Exploration {
   const scenario =
     typeof task === 'number'

@@ -9,7 +9,7 @@ interface Controller {
 }
 
 export class SlowHistory {
-  /** The greatest age that a record had when it was written. A workload may reset this value. */
+  /** The longest delay between a log record's creation and its write to the simulated read model. A workload may reset it. */
   longestLagMs = 0;
   /** Nothing is written before this monotonic time, as during a backup or a repair. */
   stallsUntilMs = 0;

@@ -5,7 +5,7 @@
 import { consumerFilter, type AnyRecord, type Key, type RecordFor, type RecordOf } from '@grevy/protocol';
 
 export interface PassedFile {
-  /** Name under which it was deployed. */
+  /** The name under which the file was deployed. */
   readonly name: string;
   readonly content: Uint8Array;
   /** The pass counts, keyed by the strings that the `passOf…` functions return. */

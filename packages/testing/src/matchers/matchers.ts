@@ -1,4 +1,4 @@
-/** The checks as matchers of `expect`, in Vitest and Jest alike. */
+/** Provides the checks of process instances as `expect` matchers, for both Vitest and Jest. */
 import type { ProcessId, ProcessTypes } from '@grevy/client';
 import type { ElementIdIn, VariableValue } from '../model-types.js';
 import { ProcessInstance } from '../process/process-instance.js';

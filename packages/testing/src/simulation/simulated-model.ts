@@ -70,7 +70,7 @@ export class SimulatedModel {
     this.errors = new ThrownErrors(this.processes, trees);
   }
 
-  /** An engine with these files, for one path. */
+  /** Returns a fresh engine with the model's files deployed, for simulating one path through the process. */
   newEngine(): ScenarioEngine {
     return this.#engine.copy();
   }

@@ -40,13 +40,17 @@ export class Axis {
     const intervals = nodes.map((node) => this.#intervalOf(node));
     if (!intervals.every((each) => each !== undefined)) return undefined;
     if (!isNegated) return unionOf(intervals);
-    // Negating a comparison that gives null still gives null, so a negated ordered test matches only values of the column's type.
+    // A test such as `< 5` gives null for null or a value of another type, and so does `not(< 5)`. Such a negated test therefore
+    // matches only values of the column's type.
     const isOrdered = nodes.some(({ kind }) => kind === 'range' || kind === 'input comparison');
     const first = isOrdered ? FIRST_GAP : intervals.every(([start]) => start === NULL) ? 0 : NULL;
     return differenceOf([[first, Infinity]], unionOf(intervals));
   }
 
-  /** Describes a value of these classes, preferably a constant; undefined if the classes have no value. */
+  /**
+   * Returns an example value for a message, taken from the given equivalence classes of the column's values. A constant is
+   * preferred to a description such as `above 5`. Returns undefined if the classes are empty.
+   */
   exampleOf(classes: Intervals): string | undefined {
     const firsts = classes.flatMap(([start, end]) => {
       const first = Math.max(start, FIRST_GAP);

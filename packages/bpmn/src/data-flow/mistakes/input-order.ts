@@ -23,8 +23,8 @@ function mistakeOf({ read, by, text, place }: PlacedRead): Mistake | undefined {
   const reader = inputs.find(({ source }) => source === text);
   if (reader === undefined) return undefined;
   const paths = outerPathsOf(reader, read.name);
-  // Find the input mapping whose target the reader probably meant. Skip one that reads its own target, such as `order.id` from
-  // `order.id`, because that shows that an outer variable of this name exists.
+  // Find the other input mapping whose target this mapping probably meant to read. A mapping such as `order.id` to `order.id` is
+  // skipped: it shows that an outer variable `order` exists, which this mapping may be reading on purpose.
   const meant = inputs.find(
     (each) =>
       each !== reader &&

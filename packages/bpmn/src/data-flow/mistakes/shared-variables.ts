@@ -33,12 +33,13 @@ interface Race {
 }
 
 export function* sharedVariables(flow: DataFlow): Generator<Mistake> {
-  // This search has its own budget, because exhausting the models' budget would make a strict check fail.
+  // This search has its own limit on analysis work. If it exhausted the limit that the other analyses share, a strict check would
+  // fail.
   const budget = new Budget();
   const reads = [...readsOf(flow)];
   const mistakes = new Map<string, Mistake>();
   for (const read of reads) {
-    // A completion condition is meant to see what other items have done.
+    // A loop's completion condition is meant to read the variables that other iterations have set, so that is no mistake.
     if (read.text?.name === 'completionCondition') continue;
     for (const { innerActivity } of parallelLoopsAround(read.by.element)) {
       const item = flow.dataOf(innerActivity);
@@ -91,7 +92,10 @@ function mistakeOf(item: ElementData, { name, by, text }: VariableRead, race: Ra
   };
 }
 
-/** Follows one item of a loop backwards through the control flow. */
+/**
+ * Analyses what one iteration of a multi-instance activity may have done before it reads a variable, by following the control
+ * flow backwards.
+ */
 class ItemHistory {
   constructor(
     private readonly item: ElementData,
@@ -108,7 +112,7 @@ class ItemHistory {
     if (!this.budget.spend(allReads.length / 32 + (variable?.writes.length ?? 0))) return undefined;
     const isLate = text === undefined && waits(by);
     if (variable !== undefined) return this.#declaredRace(read, variable, position.point, isLate, allReads);
-    // An output mapping may read the result of its own job.
+    // An output mapping probably reads the result of its element's own job, which is no race with other iterations.
     if (text?.xml.localName === 'output' && waits(by)) return undefined;
     const writers = [...this.#before(position.point, isLate)].flatMap(([point, hasWaited]) => {
       const writer = this.flow.dataOf(point.element);
@@ -138,7 +142,8 @@ class ItemHistory {
     for (const [point, hasWaited] of this.#before(from, isLate, (each) => writeAt(each) !== undefined)) {
       const writer = writeAt(point) && this.flow.dataOf(point.element);
       if (writer === undefined) continue;
-      // Until their first wait state, the items advance in lockstep, one element at a time.
+      // Until their first wait state, the parallel iterations advance in lockstep, one element at a time. All of them then write
+      // the variable before any of them reads it.
       const isInStep = writer !== by && this.#isReachedAtOnce(point);
       if (hasWaited || isInStep) return { writer, isDeclared: true, isCertain: true };
     }
@@ -146,9 +151,9 @@ class ItemHistory {
   }
 
   /**
-   * Looks for a race between multi-instance items on a variable that no model writes. The variable may be a worker's result,
-   * which the items would overwrite, or it may come from before the loop. It is taken for a worker's result if an element is
-   * named after it, or if a condition or the output element reads it.
+   * Looks for a race between parallel iterations on a variable that no model writes. If workers return that variable, the
+   * iterations overwrite each other's value; if it was set before the loop, there is no race. It is assumed to come from a worker
+   * if an element is named after it, or if a condition or the output element reads it.
    */
   #suspectedRace(
     { name, text }: VariableRead,

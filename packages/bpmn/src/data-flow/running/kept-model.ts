@@ -1,4 +1,7 @@
-/** The results of a form that an open task keeps, or of the version that a called instance keeps. */
+/**
+ * After a migration, an open user task may keep its old form, and a called instance its old process version. This file analyses
+ * which variables such an old model returns.
+ */
 import type { ExecutableProcess } from '../../model/elements.js';
 import { catchersOf } from '../caught-errors.js';
 import type { ModelData } from '../model-data.js';
@@ -13,7 +16,7 @@ export interface KeptModel {
 }
 
 export interface KeptLink {
-  /** The called process that has the element; null for an element of the instance itself. */
+  /** The ID of the called process that contains the element, or null if the element belongs to the migrated instance itself. */
   readonly calledProcessId: string | null;
   readonly elementId: string;
   readonly kind: 'form' | 'process';
@@ -23,7 +26,7 @@ export interface KeptLink {
 }
 
 /**
- * Analyses the results of an old form or an old called process.
+ * Analyses which variables a form or a called process returns, in the old version that a migrated instance keeps.
  * @param models either one form, or the process with its linked resources
  */
 export function readKeptModel(models: ModelData, process?: ExecutableProcess): KeptModel {

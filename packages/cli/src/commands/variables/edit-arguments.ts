@@ -70,9 +70,9 @@ export class EditArguments {
   }
 
   /**
-   * Returns the edits with values of the stored types.
-   * @throws UsageFailure if a text does not fit the type of its field or is ambiguous, or if a masked value is expected without
-   * being changed
+   * Returns the edits, with each value from the command line converted to the type that the variable currently has.
+   * @throws UsageFailure if a value does not fit that type or is ambiguous, or if `--expect` names a masked value that the
+   * command does not also change
    */
   async typed(typesAt: TypesAt): Promise<readonly Edit[]> {
     const valuesOf = async (assignments: readonly Assignment[]) => {
@@ -92,8 +92,8 @@ export class EditArguments {
     const values = await valuesOf(this.#sets);
     const expected = await valuesOf(this.#expectations);
     const edited = this.paths.map(formatVariablePath);
-    // An `--expect` on a path that is not edited is sent as an edit that sets the expected value, because a server of 1.6 rejects
-    // an edit without a value.
+    // An `--expect` on a path that is not edited only checks the value. A 1.6 server rejects an edit without a new value, so the
+    // check is sent as an edit that sets the path to the expected value.
     const checks = [...expected].filter(([path]) => !edited.includes(path));
     return [
       ...edited.map((path) => ({ path, value: values.get(path), expected: expected.get(path) })),

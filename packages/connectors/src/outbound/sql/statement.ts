@@ -136,8 +136,9 @@ export class Statement {
   }
 
   /**
-   * Returns a placeholder's value, or undefined if the token is not a placeholder. If the variables are a context, `?` is an
-   * operator. If they are a list, `:name` is a slice.
+   * Returns the value for an SQL placeholder, or undefined if the token is ordinary SQL. `?` is a placeholder only if the
+   * variables are a list, and `:name` only if they are an object. PostgreSQL also uses these tokens as an operator and in array
+   * slices.
    */
   #valueFor(token: string, variables: Variables): JsonValue | undefined {
     if (/^\$\d/.test(token) && variables !== undefined && Object.keys(variables).length > 0)

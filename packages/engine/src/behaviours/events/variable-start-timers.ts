@@ -70,8 +70,8 @@ function dependentStarts(
 }
 
 /**
- * Whether a definition may have start timers. This is a quick check that does not parse the model. A start timer with a fixed
- * date leaves the state once it has fired, so the XML is also searched for `timeDate`.
+ * Whether a process definition may have start timers, determined without parsing its model. Looking at the stored timers is not
+ * enough, because a timer with a fixed date is deleted once it has fired. The XML is therefore also searched for `timeDate`.
  */
 function mayHaveStartTimers(
   state: EngineState,
@@ -113,8 +113,8 @@ function follow(
 }
 
 /**
- * Returns the due date if the timer's value fixes one. Returns undefined for an interval that counts from its last run, so that
- * its pending run is kept.
+ * Returns the due date of a start timer's next run, if its value determines that date. Returns undefined for an interval without
+ * a future start time. Such an interval counts from its last run, so the run that is already scheduled stays.
  */
 function fixedRunOf(
   { now, feelRuntime }: Processing,

@@ -36,7 +36,10 @@ export function cancelJobOf(context: ElementContext): void {
   resolveJobIncident(processing, jobKey);
 }
 
-/** Announces an activatable job to polls, including the polls that gateways make for streams with capacity (ADR 28). */
+/**
+ * Notifies the gateways that a job is available, so that they activate it for a long poll or for a job stream with free capacity
+ * (ADR 28).
+ */
 export function publishWork(processing: Processing, job: ValueOf<'JOB'>): void {
   const { state } = processing;
   if (isWithheld(state, job)) return;
@@ -46,8 +49,9 @@ export function publishWork(processing: Processing, job: ValueOf<'JOB'>): void {
 }
 
 /**
- * Pushes a new job to a stream. A job whose policy limits activations or timeouts goes to polls instead, because its time in a
- * stream's buffer would count against those limits (spec 13 §2.3).
+ * Pushes a new job to a job stream. If a job policy limits the job's activations or timeouts, workers must poll for the job
+ * instead. A pushed job may wait in the stream's buffer, where it would already count as activated and could time out (spec 13
+ * §2.3).
  */
 export function publishNewJob(processing: Processing, jobKey: Key, job: ValueOf<'JOB'>): void {
   const { state } = processing;

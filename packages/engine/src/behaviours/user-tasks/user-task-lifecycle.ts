@@ -160,7 +160,10 @@ function withChangedAttributes(task: UserTask): UserTask {
 }
 
 const FINAL_STEPS: Readonly<Record<ChangingState, (context: ElementContext, task: UserTask) => void>> = {
-  /** The assignee of the model is assigned in a change of its own, so that its listeners run. */
+  /**
+   * A task is created without an assignee. If the model names one, a separate assignment follows, so that the `assigning`
+   * listeners run.
+   */
   CREATING(context, { value: { assignee }, change: { value } }) {
     context.processing.event(
       'USER_TASK',
@@ -214,7 +217,7 @@ function writeAndRespond(
   processing.event('USER_TASK', intent, key, value);
   const request = processing.takeAwaitedResult(key);
   if (request === undefined) return;
-  // A task may also be completed with the command for a job.
+  // The client may have completed the user task with JOB COMPLETE, in which case it expects a job's response.
   if (request.valueType === 'JOB')
     processing.respondTo(request.requestId, 'JOB', 'COMPLETED', key, VALUE_TYPES.JOB.value.create({}));
   else

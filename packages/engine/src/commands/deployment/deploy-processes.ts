@@ -42,7 +42,8 @@ export function semanticsOf({
 }: BpmnResource): Pick<ProcessMetadata, 'semanticsLevel' | 'runsUserTasksAsJobs'> {
   return {
     semanticsLevel: semantics.requiredLevel,
-    // At the lowest semantics level, user tasks are jobs anyway. Leaving the flag unset lets older brokers read the record.
+    // The flag is not needed at the semantics level of Zeebe 8.3, where user tasks always run as jobs. It is left unset there, so
+    // that older brokers can still read the record.
     runsUserTasksAsJobs:
       semantics.hasDeclinedUserTasks && semantics.requiredLevel > SEMANTICS_LEVELS.ZEEBE_8_3,
   };
@@ -88,8 +89,9 @@ function highestSemanticsLevel({ state }: Processing): number {
 }
 
 /**
- * Returns the latest version if it came from the same bytes and file name. A file that would get newer semantics is not a
- * duplicate, because deploying it again is how a user opts in to them.
+ * Returns the latest version of the process if it has the same content and file name as the resource. It does not count as a
+ * duplicate if a new deployment would run with newer execution semantics, because redeploying a file is how a user opts in to
+ * those.
  */
 export function findDuplicateProcess(
   processing: Processing,

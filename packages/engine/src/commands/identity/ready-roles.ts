@@ -45,7 +45,8 @@ type Request = ReadyRoleValue & { readonly role: ReadyRoleId };
 
 export const grantReadyRole = changeReadyRole('GRANTED', ({ identities, featureLevel }, request) => {
   const { ownerType, ownerId, role, scopes, isExternal } = request;
-  // An older broker could neither allow the repairs of this role nor revoke it.
+  // A broker older than 1.6 does not know this role. It would deny the repairs that the role permits, and could not revoke the
+  // role.
   if (role === 'support' && !featureLevel.has('GREVY_1_6')) {
     return new Rejection(
       'INVALID_STATE',
@@ -167,7 +168,8 @@ function planToRevoke({ identities }: EngineState, request: Request): RolePlan |
       `Expected to revoke the ready role '${role}' for ${formatScopes(scopes)}, but the ${formatIdentity(ownerType, ownerId)} has it for all processes. Revoke it without naming any, and grant it for those that remain`,
     );
   }
-  // When the role is revoked for its last process, its grants for decisions and messages are revoked too.
+  // A role is granted per process, but also gives permissions for decisions and messages. Those are revoked when the owner loses
+  // the role for its last process.
   const isForProcess = ({ scope }: RoleAssignment): boolean => ['all', 'process'].includes(scope.kind);
   const losesLastProcess =
     named.some(isForProcess) && !ofRole.some((each) => isForProcess(each) && !named.includes(each));

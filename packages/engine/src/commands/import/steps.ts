@@ -37,7 +37,7 @@ export function distributeImport(
   distribute(processing, key, { valueType: 'IMPORT', intent, commandValue }, targets);
 }
 
-/** Rejects an IMPORT command with an empty value, so that the rejection does not repeat the entries. */
+/** Rejects an IMPORT command. The rejection record gets an empty value, so that it does not repeat all the imported data. */
 export function rejectImport(processing: Processing, reason: string): void {
   processing.rejectWithValue(importValue.create({}), 'INVALID_STATE', reason);
 }
@@ -54,7 +54,8 @@ export function answer(
 }
 
 /**
- * A command that begins or ends a hold. Clients send it to partition 1, and the status shows when all partitions have applied it.
+ * A command that puts the cluster on hold for an import, or releases it. Clients send the command to partition 1, which
+ * distributes it to the other partitions.
  */
 export interface HoldStep {
   /**

@@ -1,6 +1,7 @@
 /**
- * JOB_QUEUE QUERY: which of the jobs that a gateway has handed out are still activated, and which of its polls would get a job.
- * It also names the secrets of a job (ADR 225). The leader responds without a record (ADR 28).
+ * JOB_QUEUE QUERY: a gateway asks which of the jobs that it has handed out are still activated, and which of its waiting polls
+ * would get a job. It can also ask which secrets a job refers to (ADR 225). The leader responds without writing to the log (ADR
+ * 28).
  */
 import {
   counterOfKey,
@@ -59,8 +60,8 @@ function needsActivation(state: EngineState, poll: QueriedPoll, nowMs: number): 
   const tenantIds = tenantsOf(poll);
   pollQueues(state, poll, { processIds, withLease, skipsLastAttempts }, nowMs);
   if (nextJobFor(state, { jobType: type, tenantIds, processIds, withLease }) !== undefined) return true;
-  // A worker that does not use leases cannot get jobs that were leased before. If such jobs wait, its poll must still reach the
-  // engine, which counts them as skipped.
+  // A worker that does not use leases cannot get jobs that were leased before. If such jobs are waiting, the result is true
+  // anyway, so that the gateway sends an activation and the engine counts the jobs as skipped.
   return !withLease && state.activatableJobs.countLeased(type, tenantIds, 1) > 0;
 }
 

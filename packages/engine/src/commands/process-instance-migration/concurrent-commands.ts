@@ -39,8 +39,8 @@ export function hasCommandInFlight(migration: Migration, mapped: MappedInstance)
   if (isTerminating(instance)) return !waitsForCancelingListeners(state, instance);
   if (isInterruptedByInstruction(state, instance.key)) return true;
   if (!isActive(instance)) return false;
-  // After an interruption or a met completion condition, the scope waits for the cancel listeners of its children. That is a wait
-  // state, and not a command in flight.
+  // A scope terminates its children after an interruption, or when its completion condition is met. It may then wait for their
+  // cancel listeners. That is a stable wait state, so it does not count as a command in flight.
   const endsChildren =
     instance.interruptingElementId !== '' || instance.value.bpmnElementType === 'MULTI_INSTANCE_BODY';
   if (endsChildren && waitsForCancelingListeners(state, instance))

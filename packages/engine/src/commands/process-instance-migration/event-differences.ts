@@ -46,8 +46,9 @@ export function eventDifferences(
         : undefined,
   });
   if (differences.some(({ property }) => property !== 'CORRELATION_KEY')) return differences;
-  // If only the correlation key differs, resubscribing is impossible, and the element must be restarted. An element can have only
-  // one subscription per message name, and the old one exists until the message partition confirms that it is closed.
+  // If only the correlation key differs, the element must be restarted instead of resubscribed. The new subscription would have
+  // the same message name as the old one, and an element cannot have two such subscriptions. The old one remains until the
+  // message's partition confirms that it is closed.
   return differences.map((each) => ({
     ...each,
     remedy: restartOf(context),

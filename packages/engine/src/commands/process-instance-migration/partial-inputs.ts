@@ -72,9 +72,10 @@ export class PartialInputs {
   }
 
   /**
-   * Marks a mapping's target as outdated if its mapping has changed or it reads an outdated target. Targets read only earlier
-   * targets, so one pass is enough.
-   * @param isForced marks the target in any case, because the stored value of its enclosing context is not an object any more
+   * Marks the target of an input mapping as outdated if the mapping has changed, or if it reads an outdated target. A mapping
+   * reads only the targets of earlier mappings, so one pass in order is enough.
+   * @param isForced marks a nested target regardless, because its parent's stored value is not an object and so has no value for
+   * it
    */
   #mark(target: MappedTarget, stored: JsonText | undefined, isForced = false): void {
     const { fields } = target;
@@ -96,8 +97,9 @@ export class PartialInputs {
   }
 
   /**
-   * Returns the FEEL source for a target: its expression, or a reference to its stored value. A function has no stored value, so
-   * its expression is used. A newline follows, because an expression may end in a line comment.
+   * Returns the FEEL code that gives an input its value. An outdated input, or one without a stored value such as a function,
+   * gets its expression. Any other input gets a reference to its stored value. An expression is followed by a newline, in case it
+   * ends in a line comment.
    */
   #sourceOf(target: MappedTarget): string {
     if (this.#outdated.has(target) && target.fields.length > 0) return this.#contextText(target.fields);
@@ -124,7 +126,8 @@ export class PartialInputs {
   }
 
   /**
-   * Restores the FEEL type of a stored input. A date is stored as a string, so a fresh evaluation of the input supplies the type.
+   * Converts a stored input from JSON back to a FEEL value. JSON stores a date as a plain string, so `fresh`, the result of
+   * evaluating the input again, is used to tell whether the value is a date.
    */
   #typed(stored: JsonText, fresh: FeelValue | undefined): FeelValue {
     if (fresh === undefined) return fromJson(stored);

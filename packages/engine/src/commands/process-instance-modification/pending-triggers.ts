@@ -6,8 +6,9 @@ import { contextOfInstance } from '../../elements/transitions.js';
 import { isTerminating, type ElementInstance } from '../../state/element-instance.js';
 
 /**
- * Drops the trigger of an interrupting event sub-process that still waits for listeners (the `canceling` listeners of the scope's
- * children, or its own start listeners). A leftover conditional trigger would keep the scope from ever completing.
+ * Cleans up after a modification has overridden an interruption. An interrupting event sub-process may have been triggered but
+ * not started, because it waits for its own start listeners or for the `canceling` listeners of the scope's children. Its trigger
+ * is dropped, because a leftover conditional trigger would keep the scope from ever completing.
  */
 export function dropReplacedInterruptions(
   root: ElementContext,
@@ -34,8 +35,8 @@ export function dropReplacedInterruptions(
 }
 
 /**
- * Drops the triggers of event sub-processes that were terminated before they started. The next instance would otherwise consume
- * such a trigger, and get the variables of another event.
+ * Drops the triggers of event sub-processes that were terminated before they started. Otherwise the next instance of that event
+ * sub-process would consume the old trigger, and get the variables of the wrong event.
  */
 export function dropUntakenTriggers(
   root: ElementContext,

@@ -70,7 +70,8 @@ export const startPurge: CommandHandler<'PURGE'> = {
 export const clearPartition = distributedStep((processing, command) => {
   const { key: clearKey, value } = command;
   deleteState(processing, 'CLEARED', clearKey, value.changeId);
-  // Partition 1 needs no FLUSH, because the acknowledgement arrives after all earlier commands to it.
+  // A FLUSH proves that this partition's earlier commands have arrived. Partition 1 needs none, because the acknowledgement of
+  // CLEAR arrives after those commands and proves the same.
   const others = otherPartitions(processing).filter((partitionId) => partitionId !== PURGE_PARTITION_ID);
   if (others.length === 0) acknowledgeDistribution(processing, command);
   else distributeStep(processing, 'FLUSH', processing.newKey(), { ...value, clearKey }, others);

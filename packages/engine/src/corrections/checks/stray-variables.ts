@@ -53,16 +53,17 @@ class StrayVariable {
   ) {}
 
   /**
-   * Returns why the variable is probably a mistake for this step, if it is.
-   * @param hasScope whether the sender has said where the variable belongs
+   * Returns the reason why creating the new variable is probably a mistake, given this failed step. Returns undefined if there is
+   * no such reason.
+   * @param hasScope whether the request has explicitly chosen the variable's scope
    */
   reasonAt(step: FailedStep, hasScope: boolean): CorrectionReason | undefined {
     const { name } = this;
     if ([...step.callers.filter(mayUpdate), ...step.scopes].some((scope) => readsOuter(scope, name)))
       return undefined;
     const { incident, context, repeatsActivation } = step;
-    // Only failed jobs and failed input mappings are checked. If another expression has failed, the new variable may be just what
-    // it lacked. If not, the expression simply fails again.
+    // Only failed jobs and failed input mappings are checked. Any other expression may have failed because it lacked exactly this
+    // variable. If the variable is wrong, that expression just fails again, which does no harm.
     if (incident.jobKey < 0 && !(repeatsActivation && incident.errorType === 'IO_MAPPING_ERROR'))
       return undefined;
     const stepId = context.element.id;
@@ -92,8 +93,8 @@ class StrayVariable {
   }
 
   #inCopy(scope: ElementContext, { name, expression, sources, links, isLoopItem }: Copy): Holder | undefined {
-    // For an expression such as `payees[1].iban`, the known source path ends before the filter. The field is therefore searched
-    // in the whole list `payees`.
+    // The analysis follows an expression such as `payees[1].iban` only up to the filter, so it knows just the source `payees`.
+    // The field is therefore searched for in that whole list.
     for (const { source } of isLoopItem || !expression.includes(this.name) ? [] : links) {
       const [variable, ...fields] = source;
       const path = formatVariablePath(source.slice(0, fields.indexOf(this.name) + 2));

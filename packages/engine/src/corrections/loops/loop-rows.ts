@@ -35,13 +35,16 @@ export interface Listing {
    * computes itself.
    */
   readonly lists: readonly (readonly Row[])[];
-  /** The list items that the input collection selects, in the collection's order. */
+  /**
+   * The items of `lists` that the input collection contains, in the collection's order. Its expression may filter or sort the
+   * lists.
+   */
   readonly selected: readonly Row[];
 }
 
 /**
- * The item that a multi-instance loop processes at one position. `row` is the item's entry in the current input list. If the loop
- * has stored its collection, `text` may be an older value of that entry.
+ * The item of one iteration of a multi-instance activity. `row` identifies the item in the current input list, and `text` is the
+ * value that the iteration gets. That value may be outdated if the activity has stored its own copy of the collection.
  */
 export interface Item<OfRow = Row> {
   readonly row: OfRow;
@@ -110,8 +113,8 @@ export function listingOf(body: Body, variables: Lookup): Listing {
 }
 
 /**
- * Caches the item list of each loop while one command is processed. It is computed once for all items of the loop, before the
- * command writes anything.
+ * Caches the items of each multi-instance activity, by the key of its body, while one command is processed. The items are listed
+ * before the command writes anything, so they reflect the state before it.
  */
 const rowsByBody = memoize((_processing: Processing) => new Map<Key, LoopRows>());
 
@@ -166,8 +169,8 @@ function listRows(body: Body): LoopRows {
   const running = new Set(
     children.flatMap((child) => (child.state === 'ELEMENT_COMPLETING' ? [] : instances.get(child.key))),
   );
-  // In a sequential loop, an earlier correction may have moved the running item towards the front of the list. The items after it
-  // count as not yet run, even if the loop counter is higher.
+  // In a sequential loop, the items before the running item count as finished. The loop counter alone cannot tell which those
+  // are, because a correction of the list may have moved the running item to an earlier index.
   const current = isSequential ? items.findIndex(({ row }) => running.has(row)) : -1;
   const passed = items.slice(0, current < 0 ? loopCounter : Math.min(current, loopCounter - 1));
   const finished = passed.map(({ row }) => row).filter((row) => !running.has(row));

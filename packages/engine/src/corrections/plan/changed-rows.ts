@@ -1,4 +1,6 @@
-/** Follows each row of a loop's lists through a change (spec 13 §9.7). */
+/**
+ * Determines what a change of variables does to each item (`Row`) in the input lists of a multi-instance activity (spec 13 §9.7).
+ */
 import { groupBy } from '@grevy/protocol/group-by';
 import { type Part, WHOLE } from '../links.js';
 import { type Listing, listPathsOf, type Body, type Row } from '../loops/loop-rows.js';
@@ -10,7 +12,7 @@ export interface ChangedRow {
   readonly before: Row | undefined;
   /** The row after the change, or undefined for a removed row. */
   readonly after: Row | undefined;
-  /** The parts of the row that the requested edits affect. */
+  /** The parts of the list item that the requested edits affect. */
   readonly parts: readonly Part[];
   /**
    * Whether the row changes or an edit names it. An edit without effect counts too, so that a guess of a masked value is not
@@ -21,7 +23,10 @@ export interface ChangedRow {
   readonly isUnclear?: boolean;
 }
 
-/** Matches the rows of a loop before and after a change, and maps each row of either listing to its `ChangedRow`. */
+/**
+ * Matches the list items of a multi-instance activity before a change of variables with those after it. The result maps each old
+ * and each new item to a description of its change.
+ */
 export function changedRows(
   body: Body,
   { reached }: ChangedView,
@@ -60,8 +65,8 @@ export function changedRows(
 }
 
 /**
- * Maps each row's index before the edits to its index afterwards, where the paths of the edits make that certain. It is uncertain
- * for a row that was replaced with another object, and if the edits only reorder the rows.
+ * Maps the index of each list item before the edits to its index afterwards, as far as the edited paths show that. An item is
+ * left out if it was replaced with another object, or if the edits only reorder the items, because its identity is then unclear.
  */
 function namedSuccessors(
   before: readonly Row[],

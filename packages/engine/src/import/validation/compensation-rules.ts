@@ -19,7 +19,8 @@ export function checkCompensation(hierarchy: Hierarchy, instance: Node, { key, v
     activity !== undefined && 'compensations' in activity ? activity.compensations : undefined;
   const handlerIds =
     compensations === undefined ? [] : ['', ...compensations.map(({ handler }) => handler.id)];
-  // A subscription whose handler is already running is not checked, because a migration may have left its activity unmapped.
+  // The activity and its handler must exist in the model, unless the compensation has already been triggered. In that case, a
+  // migration may have moved the instance to a version without the activity.
   if (value.throwEventInstanceKey === NO_KEY && !handlerIds.includes(compensationHandlerId)) {
     const problem = `needs an activity '${compensableActivityId}' with the handler '${compensationHandlerId}'`;
     return findings.add('model-mismatch', SUBJECT, key, problem);

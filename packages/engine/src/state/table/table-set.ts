@@ -19,7 +19,10 @@ export interface TableSetOptions {
   readonly partitionBase: number;
   /** Whether changes are collected for checkpoints, which storing and evicting require. Default: false. */
   readonly tracksChanges?: boolean;
-  /** Reads evicted entries back. If it is absent, nothing is evicted, and checkpoints get no indexes. */
+  /**
+   * Reads entries that were evicted from memory back from the checkpoint. Without a reader, nothing is evicted, and checkpoints
+   * do not store indexes.
+   */
   readonly coldReader?: ColdReader;
   /** The approximate memory that entities and indexes may use before they are evicted (ADR 4). Default: no limit. */
   readonly budgetBytes?: number | undefined;
@@ -145,8 +148,9 @@ export class TableSet {
   }
 
   /**
-   * Evicts entries that the newest checkpoint has, least recently used first, until half of the budget is free. Each step handles
-   * one page and yields how many entries were evicted; batches may run between two steps.
+   * Evicts entries from memory, least recently used first, until half of the memory budget is free. Only entries that the newest
+   * checkpoint stores are evicted. Each step of the generator yields how many entries it has evicted, and the engine may process
+   * commands between steps.
    */
   *evict(): Generator<number, void, undefined> {
     const { epoch } = this.#context;

@@ -6,7 +6,10 @@ import { timeOf } from '../rows/upsert-statement.js';
 export interface PartitionStatus {
   /** The tables have every change up to this position. */
   readonly position: number;
-  /** The read model's position when the rows were read. Rows may be newer than `position`, but not newer than this position. */
+  /**
+   * The log position that the read model had reached when the exported rows were read from it. The rows may include changes after
+   * `position`, but none after this position.
+   */
   readonly readPosition: number;
   readonly readMs: number | null;
   readonly purgeId: number;

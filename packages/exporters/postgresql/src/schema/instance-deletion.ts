@@ -17,8 +17,8 @@ export function instanceDeletions(schema: string, tables = TABLES_OF_INSTANCES):
 }
 
 /**
- * Returns the SQL of a function with which administrators delete instances. The API cannot delete an instance that has left the
- * read model. The function runs with its caller's privileges.
+ * Returns the SQL that defines a PostgreSQL function with which administrators delete exported instances. It is needed for
+ * instances that have expired in Grevy, which the API can no longer delete. The function runs with its caller's privileges.
  */
 export function deletionFunction(schema: string): readonly string[] {
   const signature = 'delete_process_instances(VARIADIC process_instance_keys bigint[])';

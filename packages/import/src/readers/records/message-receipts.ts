@@ -57,7 +57,9 @@ export function migrateReceipts(state: FoldedState, sourceProcessId: string, rec
 }
 
 /**
- * Copies the receipts for the start messages of both processes when an instance that holds a correlation key lock is migrated.
+ * Handles the migration of an instance that a message started and that holds a correlation key lock. Buffered start messages that
+ * the old process has received are marked as received by the new process too. This covers the message start events of both
+ * processes.
  */
 export function migrateStartReceipts(
   state: FoldedState,
@@ -76,8 +78,9 @@ export function migrateStartReceipts(
 }
 
 /**
- * Reports the assumed receipts.
- * @returns the findings for instances that have ended, since their receipts still affect later instances
+ * Reports each buffered message that the import assumes a migrated instance has received, because the exported records do not
+ * show whether it has. The finding is attached to the instance if that still runs.
+ * @returns the findings for instances that have ended
  */
 export function reportDerivedReceipts({ instances, global }: FoldedState): readonly Finding[] {
   const findings: Finding[] = [];

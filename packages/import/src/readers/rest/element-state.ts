@@ -94,9 +94,9 @@ function stepOfListener(searched: SearchedElement, job: Job, derivation: Derivat
 }
 
 /**
- * Returns the index of the listener that a job belongs to, or undefined if that is ambiguous. If the job type is not unique, the
- * number of jobs so far decides. That works only if no listener's expression can fail, because after such an incident all
- * listeners run again.
+ * Returns the index of the listener that a job belongs to, or undefined if that is ambiguous. If several listeners may have the
+ * job's type, the index is derived from the number of listener jobs so far. That is unreliable if a listener has an expression,
+ * because a failed expression makes all listeners start over.
  */
 function indexOfListener(
   listeners: readonly JobDefinition[],
@@ -114,14 +114,14 @@ function indexOfListener(
 }
 
 /**
- * Reports that searches do not show the variables of the event that activated an element. The element keeps them until it
- * completes.
+ * Reports data that the import cannot recover. An element keeps the variables of the BPMN event that activated it until it
+ * completes, but the searches of the REST API do not show these variables.
  */
 function reportEventVariables(searched: SearchedElement, { report }: Derivation): void {
   const { element } = searched;
   if (element.elementType === 'PROCESS') {
-    // The process is in its start listeners, so a start event has started it: start instructions skip those listeners. The event
-    // is certain only if the process has just a none start event.
+    // The process is running its start listeners. Start instructions skip those listeners, so a start event must have started it.
+    // Which one is known only if the none start event is the process's only start event.
     if (element.startEvents.some((event) => event !== element.noneStartEvent))
       report('unsearchable-state', `Searches do not show which event has started ${nameOf(searched)}.`);
   } else if (holdsEventWhileActivating(element)) {
@@ -147,8 +147,8 @@ async function stateAtIncident(
   const hasWorked = await hasDoneItsWork(searched, derivation);
   if (hasWorked !== undefined) return hasWorked ? 'ELEMENT_COMPLETING' : 'ELEMENT_ACTIVATING';
   if (element.elementType === 'PROCESS') return undefined;
-  // A start event or a boundary event does all its work during its completion, so its incident must come from that step, unless a
-  // start listener could have raised it.
+  // A start event or a boundary event does all its work while it completes, so its incident was raised in that state. The
+  // exception is an event with start listeners, which can also fail during the activation.
   if (element.elementType === 'START_EVENT' || element.elementType === 'BOUNDARY_EVENT')
     return element.listeners.start.length === 0 ? 'ELEMENT_COMPLETING' : undefined;
   if (isFromEarlierModel(errorType, element)) return undefined;
@@ -185,8 +185,7 @@ function failedStateInModel(
 }
 
 /**
- * Returns whether the element cannot raise this incident in its current model, which means that a migration has removed the
- * cause.
+ * Whether the element's current model cannot raise this type of incident. The incident must then date from before a migration.
  */
 function isFromEarlierModel(errorType: Incident['errorType'], element: FlowNode): boolean {
   if (errorType === 'IO_MAPPING_ERROR')

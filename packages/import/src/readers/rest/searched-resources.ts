@@ -103,8 +103,9 @@ async function fetchDecisions(api: SourceApi, resources: DeployedResources): Pro
 }
 
 /**
- * Adds the start timers of the latest versions. It also reports the definitions that have a `deployment` binding, because
- * searches do not show which resources were deployed together.
+ * Adds the start timers of each process's latest version. It also reports process definitions that use a `deployment` binding.
+ * Such a binding refers to a resource of the same deployment, but the searches of the REST API do not show which resources were
+ * deployed together.
  */
 export function completeDefinitions(resources: DeployedResources, context: StartTimerContext): void {
   const { entries, deleting, startTimers } = resources.data;

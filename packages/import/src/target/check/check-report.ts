@@ -51,7 +51,7 @@ export class FindingGroups {
 
   /**
    * Creates an empty collection of findings.
-   * @param accept the kinds of derived findings that the user accepts
+   * @param accept the kinds of findings for which the user accepts the values that the import has inferred
    */
   constructor(private readonly accept: readonly string[]) {}
 

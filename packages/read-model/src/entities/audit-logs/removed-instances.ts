@@ -8,9 +8,9 @@ import type { ProcessInstanceRow } from '../process-instances/row.js';
 import type { AuditRow } from './row.js';
 
 /**
- * Inserts rows of `auditedInstances`. A deleted instance gets a row even if it has no audit entries yet, because the batch
- * operation that deletes it may write one afterwards. `lastMs` is then the time of the deletion, which is the same on all
- * replicas.
+ * SQL that lists removed instances in `auditedInstances`, so that their audit entries are kept. An instance without audit entries
+ * is skipped, unless it was deleted on request: the deleting batch operation may still write an entry for it. `?2` is then the
+ * time of the deletion.
  */
 const INSERTION = `
   INSERT OR REPLACE INTO auditedInstances (instance, process, definition, root, lastMs)
@@ -46,8 +46,8 @@ export function keepAuditEntries(
 }
 
 /**
- * Returns the definition and the tenant of a deleted instance. They come from the instance's own row until the deletion is
- * written, and from `auditedInstances` afterwards.
+ * Returns the process definition and the tenant of a deleted process instance, for an audit entry. They come from the instance's
+ * row while that still exists, and from the table `auditedInstances` afterwards.
  */
 export function placeOfDeletedInstance({ statements }: Tables, key: number): Partial<AuditRow> | undefined {
   return statements.prepared<Pick<AuditRow, 'instance' | 'definition' | 'tenantId'>>(PLACE).get(key);

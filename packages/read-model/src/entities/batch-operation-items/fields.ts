@@ -8,9 +8,9 @@ function ofOperation(source: Source): Source {
 }
 
 /**
- * SQL for sorting item keys. They are stored as text, and have more than 16 digits from partition 5 on, so a text order would be
- * wrong. Each extra digit adds a leading tilde, which sorts longer keys last. Keys of 16 digits are unchanged, so their cursors
- * still work with older brokers.
+ * SQL for sorting item keys, which are stored as text. From partition 5 on, keys have more than 16 digits, so their text order is
+ * not their numeric order. Each extra digit therefore adds a leading tilde, which sorts after all digits. Keys of 16 digits stay
+ * unchanged, so that older brokers still understand page cursors with such keys.
  */
 const ITEM_KEY_ORDER = "(substr('~~~', 1, length(CAST(itemKey AS INTEGER)) - 16) || itemKey)";
 

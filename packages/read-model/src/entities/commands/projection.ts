@@ -105,8 +105,8 @@ export class CommandLog {
   }
 
   /**
-   * Returns whether the command at this position was waiting for its result. This is true only for the first record that follows
-   * from the command.
+   * Returns whether the command at this position still had no result. The result is true only once per command, for the first log
+   * record that the command causes.
    */
   #takePending(position: number): boolean {
     const isNew = this.#pending.size > 0 && this.#pending.delete(position);

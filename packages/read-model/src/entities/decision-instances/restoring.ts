@@ -1,6 +1,6 @@
 /**
- * Restores evaluated decisions after a gap in the history. They are not in the engine's state, so they can come only from an
- * older file.
+ * Restores evaluated decisions after a gap in the history. The engine's state does not keep evaluated decisions, so they can only
+ * be copied from an older database file of the read model.
  */
 import { ONLY_HISTORY, type Restoring } from '../../restoring/restoring.js';
 import type { DecisionInstanceTables } from './row.js';

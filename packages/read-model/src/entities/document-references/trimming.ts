@@ -16,8 +16,8 @@ const IS_OLD = `holder = ?1 AND releasedMs IS NULL AND writtenMs < ?2 AND writte
   WHERE instance = ?1)`;
 
 /**
- * Copies the document references of a trimmed called instance to its caller, so that an erasure of the case still finds the
- * documents.
+ * Copies the document references of a called instance to its caller when the called instance's old history is removed. A later
+ * erasure of the call hierarchy can then still find those documents.
  */
 export function inheritReferences({ statements }: Tables, caller: number, called: number): void {
   statements.add(INHERIT, caller, called);

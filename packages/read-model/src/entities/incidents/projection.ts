@@ -86,7 +86,8 @@ function resolved(tables: Tables, event: ProjectedEvent<'INCIDENT'>): void {
   const { key, value, position, timestamp } = event;
   const incident = tables.incidents.find(key);
   if (incident?.state === RESOLVED) return;
-  // An incident that was created in a gap has no row until the row is restored from a backup.
+  // The incident has no row if it was created during a period that is missing from the history, and has not been restored from a
+  // backup yet.
   if (incident !== undefined) {
     tables.incidents.change(incident, { state: RESOLVED, until: position });
     countAround(tables, value.elementInstanceKey, value.processInstanceKey, -1);
@@ -98,7 +99,8 @@ function resolved(tables: Tables, event: ProjectedEvent<'INCIDENT'>): void {
   );
   const element = tables.elementInstances.find(value.elementInstanceKey);
   if (element !== undefined) tables.elementInstances.change(element, { incident: null });
-  // The job can be activated again, although no JOB event says so.
+  // Resolving the incident makes its job activatable again. The engine writes no JOB event for that, so the job's row is updated
+  // here.
   const job = tables.jobs.find(value.jobKey);
   if (job !== undefined && job.phase !== JobPhase.ENDED) {
     const state = JOB_STATES.indexOf('CREATED');
@@ -118,8 +120,8 @@ function elementOf(tables: Tables, { value }: ProjectedEvent<'INCIDENT'>): numbe
 }
 
 /**
- * Writes an incident with its cause. The cause is looked up in the same transaction, because retention removes causes without
- * incidents.
+ * Writes an incident, and links it to its row in the table `causes`. That row's id is not cached but looked up by SQL, because
+ * retention deletes the causes that no incident refers to.
  */
 function putWithCause(tables: Tables, incident: IncidentRow, { value }: ProjectedEvent<'INCIDENT'>): void {
   const { key, element, errorType, message } = incident;

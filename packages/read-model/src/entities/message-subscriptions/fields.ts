@@ -44,8 +44,8 @@ export const MESSAGE_SUBSCRIPTION_FIELDS = searchableOf('message-subscriptions',
     messageName: text('messageName'),
     correlationKey: {
       ...text('correlationKey'),
-      // The condition also compares the normalized key, so that it can use an index. Only the normalized key is indexed, for the
-      // search for messages whose correlation key almost matched.
+      // The correlation key is indexed only in a normalized form, which serves the search for similar keys. An exact comparison
+      // must therefore compare the normalized keys too, or it could not use the index.
       equals: (value) => ({
         sql: `(${looseKey('correlationKey')} = ${looseKey('?')} AND correlationKey = ?)`,
         parameters: [value, value],

@@ -3,8 +3,8 @@ import { keyText, knownTime, list, nameAmong, tableExport, time } from '../../ch
 import { ACTIVE, LIFE_STATES } from '../../storage/states.js';
 
 /**
- * SQL for the ids of the taken flows. They are filtered and grouped because a migration takes a waiting token off its flow, and
- * may put it onto a flow with the same id.
+ * SQL for the ids of the sequence flows that an instance has taken. A migration moves a waiting token to a flow of the new
+ * version. The old flow's count may then be 0, or both flows may have the same id, so the rows are filtered and grouped.
  */
 const TAKEN_FLOWS = `json((SELECT json_group_array(elementId) FROM (
   SELECT e.elementId FROM takenFlows f CROSS JOIN elements e ON e.id = f.element

@@ -1,4 +1,7 @@
-/** The column `tokens` of a scope is a JSON object with the number of tokens at joins by the id of their flow, or null if none waits. */
+/**
+ * Reads and writes the column `tokens` of a scope, which holds the tokens that wait at joining gateways. It is a JSON object that
+ * maps each sequence flow's id to its number of tokens, or null if no token waits.
+ */
 
 export function waitingTokens(tokens: string | null): ReadonlyMap<number, number> {
   if (tokens === null) return new Map();

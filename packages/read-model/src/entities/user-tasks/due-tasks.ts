@@ -24,7 +24,8 @@ export function dueTasksQuery({ partitionId, after, untilMs, limit }: DueSpan): 
   const filters: readonly Filter[] = [
     where('completionDate', { operator: '$exists', value: false }),
     where('state', { operator: '$in', value: WORKABLE_STATES }),
-    // The keys are limited to the partition, because a single broker has one read model for all its partitions.
+    // The search is limited to the partition's range of keys, because a single broker keeps the tasks of all its partitions in
+    // one read model.
     key('$gte', keyToText(makeKey(partitionId, 0))),
     key('$lte', keyToText(makeKey(partitionId, MAX_KEY_COUNTER))),
     due('$gte', after.dueMs),

@@ -13,8 +13,9 @@ import { Writers } from './writers.js';
 type VariableEvent = ProjectedEvent<'VARIABLE'>;
 
 /**
- * Keeps the large value that the variable `?1` of the instance `?2` had from position `?3` to `?4`, if a user task ended with it
- * or a requester submitted it. `?5` is the time of the overwrite.
+ * SQL that preserves a variable's large old value when it is overwritten, but only if a user task ended with that value or a
+ * person submitted it to start the instance. The parameters are the variable (`?1`), its instance (`?2`), the log positions
+ * between which the value was current (`?3`, `?4`), and the time of the overwrite (`?5`).
  */
 const KEEP_SUBMITTED_VALUE = `
   INSERT OR IGNORE INTO largeFormerValues (variable, since, value)

@@ -37,8 +37,8 @@ const OF_SAME_NAME = `FROM variables other INDEXED BY variablesByInstance
   WHERE other.instance = variables.instance AND other.name = variables.name AND ${isNotDropped('other')}`;
 
 /**
- * The SQL condition for the variables that are searched: the current ones, and the one that gives the instance its name. If an
- * instance has no display name of its own, that is its first local display name, even if the element has ended.
+ * The SQL condition for the variables that are searched: all current variables, and the variable that provides the instance's
+ * display name. That may be a local variable of an element that has ended, if the process scope has no display name.
  */
 const IS_SEARCHED = `(${IS_CURRENT_VARIABLE} OR variables.name IN (SELECT id FROM names WHERE name = '${DISPLAY_NAME}')
   AND ${namesCase('variables')} AND ${isNotDropped('variables')} AND NOT EXISTS (
@@ -65,7 +65,10 @@ export class ValueMatches {
     this.#maskedIds = names.filter(({ name }) => masks?.names.has(name)).map(({ id }) => id);
   }
 
-  /** The instances that have every word outside of their masked variables and fields, in the order of the keys. */
+  /**
+   * Returns those of the given process instances that contain all search words, in the given order. Matches in masked variables
+   * and fields do not count.
+   */
   candidatesAmong(keys: readonly number[]): readonly Candidate[] {
     const found = new Map<SearchWord, ReadonlyMap<number, readonly Source[]>>();
     // SQLite finds neighbouring rows faster in ascending order.
@@ -114,7 +117,10 @@ export class ValueMatches {
     return undefined;
   }
 
-  /** Returns where each instance has the word: first its labels, then its own variables, then its local variables. */
+  /**
+   * Returns the places where each process instance contains the word: first its business ID or tags, then its process variables,
+   * then its local variables.
+   */
   #sourcesOf(word: SearchWord, keys: string): ReadonlyMap<number, readonly Source[]> {
     const found = new Map<number, Source[]>();
     const add = (instance: number, source: Source) => {

@@ -21,7 +21,8 @@ export interface ReleasedReferencesQuery {
   readonly after: Partial<DocumentReference> & Pick<DocumentReference, 'releasedMs'>;
   readonly isOnlyErased: boolean;
   /**
-   * The checksum that the caller already knows. If the `checksumOf` values of all references add up to it, the result is empty.
+   * The sum of `checksumOf` over the references that the caller has already seen. If the matching references still have this sum,
+   * nothing has changed, and the query returns none of them.
    */
   readonly knownChecksum?: number;
 }
@@ -42,7 +43,10 @@ export const REFERENCES_OF_HOLDERS = internalQuery((database, { keys }: KeysQuer
     .all(JSON.stringify(keys));
 });
 
-/** A prime that keeps the sum of millions of checksums exact. */
+/**
+ * Each term of a checksum is reduced modulo this prime, so that the sum of millions of checksums still fits exactly into a
+ * number.
+ */
 const MODULUS = 1_000_003;
 
 const CHECKSUM = `1 + holder % ${MODULUS} + releasedMs % ${MODULUS} + isErased`;

@@ -60,8 +60,9 @@ export const SUCCEEDED = `result = ${AuditResult.SUCCESS}`;
 export const IS_VARIABLE_ENTRY = `${isAbout('VARIABLE')} AND description IS NOT NULL`;
 
 /**
- * The SQL condition for elements whose events are hidden by default. Most of them add nothing to other events: a sub-process is
- * shown by its children, a call activity by its called instance, and a catch event by its message.
+ * The SQL condition for element instances that are hidden by default in an instance's list of events. Most of them would only
+ * duplicate another entry. For example, the list already shows the children of a sub-process, and the message that a catch event
+ * has received.
  */
 const IS_FOLDED_ELEMENT = `
   ${isType('MULTI_INSTANCE_BODY', 'SUB_PROCESS', 'EVENT_SUB_PROCESS', 'AD_HOC_SUB_PROCESS', 'AD_HOC_SUB_PROCESS_INNER_INSTANCE')}
@@ -140,15 +141,17 @@ const OWN_EVENTS = Object.entries(SELECTIONS)
   .join(' UNION ALL ');
 
 /**
- * Selects the messages that the instance has missed, as events. A message's position belongs to another partition's log and
- * cannot be used for sorting. It therefore gets the position of the instance's last event before it was published.
+ * SQL that lists the messages which the instance has missed among the instance's events. Events are sorted by log position, but a
+ * message may be in another partition's log. Each message therefore gets the position of the instance's last event before the
+ * message was published.
  */
 const MISSES = `SELECT ${EVENT_SOURCES.indexOf('miss')}, (SELECT max(position) FROM own WHERE ms <= value ->> 'publishedMs'),
   value ->> 'id', value ->> 'instance', value ->> 'publishedMs', 0 FROM json_each(?)`;
 
 /**
- * Returns SQL for the latest events. They are ordered by position, which stays correct if a clock was changed, or by time if the
- * instance began before the kept history. A resolution without a time gets the time of its incident.
+ * Returns SQL for an instance's latest events. They are normally ordered by log position, which stays correct if a clock was
+ * changed. They are ordered by time if the history lacks the instance's beginning. An incident's resolution without a time then
+ * gets the incident's creation time.
  */
 const latest = (
   hasMisses: boolean,
@@ -160,7 +163,7 @@ const latest = (
   WHERE (orderMs, position, source, key) < (?, ?, ?, ?)
   ORDER BY orderMs DESC, position DESC, source DESC, key DESC LIMIT ?`;
 
-/** The events that are not rows of the file, and are passed to the query as parameters. */
+/** The entries of an instance's event list that the query cannot read from its own tables, and gets as parameters instead. */
 interface GivenEvents {
   readonly variables: readonly {
     readonly instance: number;

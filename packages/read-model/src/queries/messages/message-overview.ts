@@ -133,7 +133,8 @@ function explained(pages: Pages, found: Candidates): MessageOverview {
   const unreceived = pages.messages.filter(isUnreceived);
   const missesOf = (messages: readonly ListedMessage[], subscriptions: readonly Subscription[]) =>
     nearMisses(messages, subscriptions)
-      // A message whose receivers the caller may not see was still received, so it is not a near miss.
+      // A near miss pairs a message with a subscription that it almost matched. This leaves out messages that were received, but
+      // only by instances that the caller may not see.
       .filter(({ message }) => isUnreceived(message) || message.receivers.length > 0)
       .slice(0, MAX_NEAR_MISSES);
   return {

@@ -15,7 +15,7 @@ export interface HeldJobsQuery extends Pick<ProblemGroupsQuery, 'limit'> {
 export interface HeldJobs extends JobGroup {
   readonly isPaused: number;
   readonly newestMs: number;
-  /** The number of waiting jobs that were created since `sinceMs`. */
+  /** The number of jobs that were created since the query's `sinceMs` and are still waiting. */
   readonly joined: number;
   /** The number of jobs that were created before `sinceMs` and have been completed since. */
   readonly left: number;

@@ -8,8 +8,8 @@ import { problemGroupsQuery, type ProblemGroupsQuery } from './problem-group.js'
 export interface QueueFlowsQuery extends Pick<ProblemGroupsQuery, 'limit'> {
   readonly queues: readonly (readonly [jobType: string, sinceMs: number])[];
   /**
-   * The latest time at which a measurement may start. A job type with many finished jobs is measured from later than its
-   * `sinceMs`.
+   * For a job type with many finished jobs, the measurement starts later than its `sinceMs`. It never starts later than this
+   * time.
    */
   readonly latestSinceMs: number;
   /**
@@ -19,7 +19,10 @@ export interface QueueFlowsQuery extends Pick<ProblemGroupsQuery, 'limit'> {
   readonly minAgeMs: number;
 }
 
-/** The waiting or the departed jobs of one element. A queue has grown by about `joined - left` since `sinceMs`. */
+/**
+ * The counts of one element's jobs that have joined or left a job queue. The queue has grown by about `joined - left` since
+ * `sinceMs`.
+ */
 export interface QueueFlow {
   /** The index in the query's `queues`. */
   readonly queue: number;
@@ -30,8 +33,8 @@ export interface QueueFlow {
   readonly ratePeriodMs: number;
   readonly sinceMs: number;
   /**
-   * The number of waiting jobs that were created since `sinceMs`. It leaves out the jobs for later steps of instances that were
-   * started in bulk.
+   * The number of jobs that were created since `sinceMs` and are still waiting. If many instances were started at once, the jobs
+   * of their later steps are left out, because that finite load does not mean that the queue keeps growing.
    */
   readonly joined: number;
   /** The number of older jobs that have left the queue since `sinceMs`, for any reason. */

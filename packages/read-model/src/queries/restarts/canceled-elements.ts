@@ -20,7 +20,7 @@ import { ACTOR_KINDS, COMPLETED, TERMINATED } from '../../storage/states.js';
 
 export interface Cancellation {
   readonly position: number;
-  /** Whether `terminatingElements` has the rows of this cancellation. */
+  /** Whether the table `terminatingElements` has recorded the element instances that this cancellation terminated. */
   readonly isNoted: boolean;
 }
 
@@ -59,8 +59,8 @@ const ELEMENTS = `
   FROM canceled c LEFT JOIN elements e ON e.id = c.element ORDER BY c.key`;
 
 /**
- * Checks whether any element of the instance was already terminating at the position `?2`. This includes the unlisted tasks
- * inside a multi-instance activity, because they can delay its interruption too.
+ * SQL that checks whether any element of the instance was already terminating at the log position `?2`. Tasks inside a
+ * multi-instance activity count too, because they can delay the activity's interruption.
  */
 const HAS_TERMINATING_TASK = `
   SELECT 1 FROM terminatingElements n CROSS JOIN elementInstances i ON i.key = n.key WHERE n.instance = ?1 AND n.since < ?2 AND i.until > ?2`;

@@ -29,7 +29,10 @@ export function referencedTable(table: string, column: string): string | undefin
   return (rule?.kind === 'history' ? rule.references?.[column] : undefined) ?? REFERENCES[column];
 }
 
-/** Whether the current file has to assign a new value to the column. */
+/**
+ * Whether the column is an id that is valid only within one database file. A row that is copied from an older file gets a new
+ * value for such a column.
+ */
 export function isOwnNumber(table: string, column: string): boolean {
   const rule = MERGE_RULES[table];
   if (rule?.kind === 'numbered') return column === rule.id;

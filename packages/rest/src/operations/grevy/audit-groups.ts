@@ -1,4 +1,7 @@
-/** The audit log as the monitor shows it: commands, failures and administration together, with equal changes counted. */
+/**
+ * Serves the audit log for the monitor. It merges commands, failures and administrative changes, and combines equal changes into
+ * one entry with a count.
+ */
 import { auditGroups, date, integer, optional, pageLimit, text, type AuditGroup } from '@grevy/api';
 import { keyToText } from '@grevy/protocol';
 import { canReach, type Queries } from '@grevy/read-model';

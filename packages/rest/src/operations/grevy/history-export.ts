@@ -102,7 +102,8 @@ async function* textWhileWanted(
   const ending = new AbortController();
   const reader = new HistoryReader(await call.readModel(), call.access, ending.signal);
   call.onGone(() => ending.abort());
-  // UNAVAILABLE means that the caller has gained a permission and should call again, which is no reason to abort an export.
+  // The export is aborted when the caller's access changes, except for UNAVAILABLE. That code means that the caller has gained a
+  // permission, so the export is still allowed.
   const stopWatching = call.onAccessChange?.((reason) => {
     if (reason.code !== StatusCode.UNAVAILABLE) ending.abort(reason);
   });

@@ -16,7 +16,10 @@ import {
 } from './names.js';
 import type { Attributes } from './process-graph.js';
 
-/** `interrupting` and `nonInterrupting` stand for boundary events and for the start events of event sub-processes. */
+/**
+ * Where an event stands in a model. `interrupting` and `nonInterrupting` each cover both boundary events and the start events of
+ * event sub-processes.
+ */
 export type EventPosition = 'start' | 'catch' | 'interrupting' | 'nonInterrupting' | 'throw' | 'end';
 
 type Definition = (drawing: Drawing) => Attributes;

@@ -35,8 +35,8 @@ export function suspensionOracle(product: Product): Oracle {
    */
   const tokenMigrations = new Map<number, number>();
   /**
-   * For each partition, the position of the last migration command. The user task changes that the same command causes are not
-   * progress.
+   * For each partition, the position of the last migration command. A migration may update user tasks of a suspended instance,
+   * which must not be reported as forbidden progress.
    */
   const migrations = new Map<number, number>();
   const follow = (event: AnyRecord): void => {

@@ -17,7 +17,10 @@ export interface Fields {
 export interface Intention {
   /** Matches the names of the operations that serve the intention. */
   readonly operations: RegExp;
-  /** The weight with which the intention is chosen. With 0, it only applies when one of its operations is picked at random. */
+  /**
+   * The relative probability that the next step is generated from this intention. With 0, the intention is used only to fill in
+   * the request when one of its operations was picked at random.
+   */
   readonly weight: number;
   /** Whether every seed enables the intention, because instances would otherwise make no progress. */
   readonly isEssential?: true;

@@ -82,12 +82,14 @@ export function batchesOf(events: readonly AnyRecord[]): readonly RecordedBatch[
   );
   const jobKeys = new Set(events.filter(({ valueType }) => valueType === 'JOB').map(({ key }) => key));
   const batches: RecordedBatch[] = [];
-  // The position of the first follow-up command that this batch or a later one has taken from the log.
+  // The batches are visited from last to first. This is the log position of the earliest follow-up command that was processed by
+  // one of the batches visited so far.
   let firstFollowUp = Infinity;
   for (const group of groups.toReversed()) {
     const last = group.filter((event) => isWrittenLast(event, group) && !taskUpdates.has(event.key));
-    // Move the input that the engine wrote last to the front of the batch. A correction updates several scopes in one batch, so
-    // all variable document events move too.
+    // For some commands, such as a migration, the engine writes the command's own event after its effects. A replay needs that
+    // event first, so it is moved to the front. A correction writes one VARIABLE_DOCUMENT event per scope, and all of those are
+    // moved.
     const late = last.filter((event, index) => index === 0 || event.valueType === 'VARIABLE_DOCUMENT');
     const [first = group[0], ...others] = new Set([...late, ...group]);
     const ordered = [first, ...others] as const;
@@ -105,7 +107,8 @@ function isWrittenLast(event: AnyRecord, batch: readonly AnyRecord[]): boolean {
     case 'VARIABLE_DOCUMENT UPDATED':
       return true;
     case 'AD_HOC_SUB_PROCESS_INSTRUCTION ACTIVATED':
-      // If a job's completion has activated the elements, the job's result is the input and not this event.
+      // If a completed job has activated the ad-hoc elements, a replay repeats the job's completion. This event then follows from
+      // that, and is not an input itself.
       return !batch.some((other) => kindOf(other) === 'JOB COMPLETED');
     case 'SIGNAL BROADCASTED':
       return partitionOfKey(event.key) !== event.partitionId;
@@ -114,7 +117,7 @@ function isWrittenLast(event: AnyRecord, batch: readonly AnyRecord[]): boolean {
   }
 }
 
-/** The events that are always inputs, because only a worker, a client or the clock causes them. */
+/** The log events that a replay must always feed into the engine, because only a worker, a client or the clock causes them. */
 const ALWAYS_INPUTS: ReadonlySet<string> = new Set([
   ...['COMPLETED', 'FAILED', 'ERROR_THROWN', 'RETRIES_UPDATED', 'UPDATED'].map((intent) => `JOB ${intent}`),
   ...['USER_TASK COMPLETING', 'USER_TASK CLAIMING', 'VARIABLE_DOCUMENT UPDATING'],
@@ -148,8 +151,8 @@ function inputsOf(
       // For a job-based user task, these events are inputs themselves, because it has no listeners and each change writes only
       // one event.
       (jobKeys.has(event.key) && /^USER_TASK (ASSIGNED|UPDATED)$/.test(kindOf(event))) ||
-      // Resolving an incident counts as an input even if other inputs precede it in the batch, because a batch operation updates
-      // a job's retries and resolves its incident in one batch.
+      // A batch operation updates a job's retries and resolves its incident in the same record batch. Both events are inputs that
+      // a replay must repeat, so a resolved incident counts even if other inputs precede it.
       (kindOf(event) === 'INCIDENT RESOLVED' && late.length === 0 && inputs.size === index) ||
       (index === 0 && (LEADING_INPUTS.has(kindOf(event)) || isCancellation(event)));
     if (isInput) inputs.add(event);

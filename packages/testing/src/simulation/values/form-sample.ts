@@ -48,7 +48,9 @@ export function sampleOfForm(json: string, runtime: FeelRuntime): JsonObject {
 class FormReader {
   readonly variables = new Domain();
   readonly #expressions = new ExpressionReader(this.variables);
-  /** The domain that holds the values of the fields in each group or list. */
+  /**
+   * For each group or list of the form, the description (`Domain`) of the object in which its child fields store their values.
+   */
   readonly #scopes = new Map<FormField | undefined, Domain>();
   readonly #bound = new Map<FormField, Domain>();
   readonly #allowed = new Map<Domain, readonly JsonValue[]>();

@@ -1,4 +1,7 @@
-/** Finds pairs of tokens that the target would never have at the same time, and that would therefore run some steps twice. */
+/**
+ * Finds pairs of tokens that cannot exist together in the target process of a migration. No gateway would join such a pair, so
+ * both tokens would run the same steps.
+ */
 import { isInFlow, type ScopeTokens, waitsAtJoin } from './scope-tokens.js';
 import { closure, type TokenNode } from './token-node.js';
 

@@ -5,8 +5,9 @@ import type { Directory } from './directory.js';
 import { objectOf } from './exchange.js';
 
 /**
- * Whether an erasure was rightly denied because its cases have documents that the caller may not delete. A dry run by the
- * administrator confirms the documents, unless the administrator lacks one of the caller's tenants.
+ * Whether an erasure was rightly denied because it covers documents that the caller may not delete. To confirm that such
+ * documents exist, this repeats the request as a dry run by the administrator. If the administrator cannot see all of the
+ * caller's tenants, the denial is accepted without that confirmation.
  */
 export async function isDeniedForDocuments(
   product: Product,

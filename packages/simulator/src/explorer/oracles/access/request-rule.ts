@@ -105,8 +105,9 @@ export function onInstance(permission: string): Rule {
 }
 
 /**
- * Returns a rule that requires a permission on all instances of a call hierarchy. If part of the hierarchy was deleted, a missing
- * permission gives no verdict, because the server may no longer find the instance that the caller may not access.
+ * Returns a rule that requires a permission on all instances of a call hierarchy. If the permission is missing for one instance
+ * and part of the hierarchy was deleted, either response is accepted. The deletion may have cut the link through which the server
+ * would find that instance.
  */
 export function onCase(permission: string): Rule {
   return ({ rights, entities, fields }) => {
