@@ -29,14 +29,14 @@ export const MAX_REMEDY_BYTES = 128 * 1024 * 1024;
 export const TURN_BYTES = 200 * 1024;
 
 /**
- * A turn of the partition's loop also ends when its records reach this size with every reference to an earlier value expanded.
- * Readers expand the references, so this limits the size of a batch for them.
+ * A record may refer to an earlier value instead of repeating it, and readers expand those references. A processing turn also
+ * ends when its records reach this size in expanded form, which limits the memory that readers need for one batch.
  */
 export const TURN_WHOLE_BYTES = 1024 * 1024;
 
 /**
- * If a command's variables have at least this many characters, the command is written to the log only when it is next to be
- * processed (ADR 244).
+ * A command whose variables have at least this many characters is written to the log only when it can be processed in the same
+ * batch. Its result records can then refer to the variables instead of repeating them (ADR 244).
  */
 export const LARGE_VARIABLES_LENGTH = 1024;
 
@@ -92,8 +92,8 @@ export const APPENDS_IN_FLIGHT = 2;
 export const LEADERSHIP_TIMEOUT_MS = 10_000;
 
 /**
- * A partition is congested once commands queue for this share of an interval. The share is low because decoding, responding and
- * exporting take about twice as much time on top of it.
+ * A partition counts as congested once commands are waiting for this share of the time. The threshold is low because processing
+ * is only about a third of a command's cost: decoding, responding and exporting take twice as long again.
  */
 export const CONGESTED_SHARE = 0.3;
 
@@ -121,7 +121,10 @@ export const MAX_TIMED_JOBS = 2_000;
  */
 export const TOLERATED_BACKLOG = 300;
 
-/** Each interval without congestion multiplies the additional allowance for quick jobs by this factor. */
+/**
+ * After a congestion, the limit on the backlog of quick jobs is raised gradually. The extra room above the limit is multiplied by
+ * this factor in each interval without congestion.
+ */
 export const BACKLOG_RELIEF_FACTOR = 4;
 
 /**
@@ -143,20 +146,23 @@ export const HISTORY_LAG = {
    */
   admittedShare: 0.5,
   /**
-   * While the read model lags, new starts of processes that cause heavy load also wait if at least this many long loops are still
-   * running.
+   * While the read model lags, starts of the processes that cause heavy load are held back if this many long-running loops are
+   * still active.
    */
   postponedChains: 8,
 } as const;
 
 /**
- * The number of starts per second, on all partitions together, that processes with a heavy load may always make, however far the
- * read model lags. A start that writes more than `records` records counts proportionally more. Every `loopRecords` records of a
- * long loop count as one more start.
+ * However far the read model lags, the processes that cause heavy load may still be started `perSecond` times per second in the
+ * whole cluster. A start that writes more than `records` records counts as proportionally more starts. A long-running loop counts
+ * as one more start per `loopRecords` records.
  */
 export const GUARANTEED_STARTS = { perSecond: 30, records: 250, loopRecords: 50 } as const;
 
-/** A process or tenant is heavy if it writes at least this share of the records that the largest one writes. */
+/**
+ * For back-pressure, a process or tenant counts as causing heavy load if it writes at least this share of the records that the
+ * busiest one writes.
+ */
 export const HEAVY_SHARE = 0.5;
 
 /**
@@ -174,8 +180,8 @@ export const SHEDDING = {
   /** Starts that are shed (rejected under load) less than this many ms apart belong to one wave. */
   waveGapMs: 2_000,
   /**
-   * Starts are shed (rejected under load) in waves. The shedding counts as continuous as long as the waves fill at least this
-   * share of the time.
+   * Under overload, process starts are rejected in waves. The overload counts as continuous as long as the waves fill at least
+   * this share of the time.
    */
   leastShare: 0.25,
   maxPauseMs: 30_000,
@@ -214,14 +220,20 @@ export const CHECKPOINT_PERIOD_MS = 60_000;
 export const CHECKPOINT_SLICE_ENTITIES = 1_000;
 export const CHECKPOINT_SLICE_BYTES = 1024 * 1024;
 
-/** When each store is first scrubbed after a start, unless it remembers a recent pass. */
+/**
+ * The delay after a broker's start before each kind of store is first scrubbed (read and checked for damage). A store that was
+ * scrubbed recently is skipped.
+ */
 export const FIRST_SCRUB_MS = {
   log: 60_000,
   history: 60_000,
   'document directory': 60_000,
   checkpoint: 10 * 60_000,
 };
-/** The period of the scrub, and the pause after a scrub that has failed or was not due. */
+/**
+ * How often stored data is scrubbed (read and checked for damage), and the pause before the next attempt if a scrub has failed or
+ * was not due yet.
+ */
 export const SCRUB_PERIOD_MS = 24 * 60 * 60_000;
 export const SCRUB_RETRY_MS = 60_000;
 
@@ -364,8 +376,8 @@ export const MIN_FLOW_WINDOW_SAMPLES = 10;
 export const RECORDS_PER_EXPORTING_TURN = 1_000;
 
 /**
- * An exporter that wants less than this fraction of a batch gets its records detached from the batch, so that they do not keep
- * the whole batch in memory.
+ * If an exporter wants less than this fraction of a batch's records, those records are detached from the batch. A few records
+ * then do not keep the whole batch in memory.
  */
 export const SPARSE_SHARE = 1 / 8;
 
@@ -433,8 +445,8 @@ export const APPENDED_BYTES_OF_RESTORE = 16 * 1024 * 1024;
 export const SKIP_MARGIN = 2 ** 32;
 
 /**
- * After records were lost, a partition skips ahead so that it reuses no key or position. The lowest value that it skips to grows
- * by this much for each millisecond since `SKIP_EPOCH_MS`. At this rate, key counters last for 69 years.
+ * After records were lost, a partition skips ahead so that it reuses no key or position. To get beyond the lost keys, it skips to
+ * at least `SKIPPED_PER_MS` times the milliseconds since `SKIP_EPOCH_MS`. At this rate, key counters last for 69 years.
  */
 export const SKIPPED_PER_MS = 16;
 export const SKIP_EPOCH_MS = Date.UTC(2026, 0, 1);
@@ -459,8 +471,9 @@ export const MAX_EXPORTED_LISTS_LENGTH = 32 * 1024 * 1024;
 export const DRAINING_CHECK_MS = 200;
 
 /**
- * A record may refer to earlier records, back to its base position (ADR 244). This is the maximum number of base positions that
- * are remembered for an exporter's unacknowledged records, to decide how far the log may be compacted.
+ * A log record may refer to values in earlier records, the oldest of which is at its base position (ADR 244). The log must be
+ * kept from there until an exporter has acknowledged the record. This is the maximum number of base positions that are remembered
+ * for that purpose per exporter.
  */
 export const MAX_NOTED_BASES = 1_000;
 
@@ -477,7 +490,10 @@ export const SYNC_PROBE_WINDOW_MS = 6000;
 /** A disk with this sync latency counts as slow, and the broker logs a rate-limited warning. */
 export const SLOW_SYNC_MS = 250;
 
-/** One turn of the event loop adds at most this much to the measured duration of a sync. */
+/**
+ * A single turn of the event loop counts at most this much towards the measured duration of a sync, so that a blocked thread is
+ * not mistaken for a slow disk.
+ */
 export const SYNC_PROBE_TICK_MS = 50;
 export const SLOW_SYNC_WARNING_PERIOD_MS = 60_000;
 

@@ -18,8 +18,8 @@ export interface EngineLimits {
   /** The number of bytes that a loop may write without waiting. It grows in proportion if `maxLoopSteps` exceeds its default. */
   readonly maxLoopBytes?: number;
   /**
-   * The number of steps after which a chain of commands counts as large: its repetitions are counted, and other commands may
-   * overtake it.
+   * The number of steps after which the follow-up work of one command counts as large. From then on, the engine counts its
+   * repetitions to detect an endless loop, and lets other commands overtake it.
    */
   readonly largeChainSteps?: number;
   /**
@@ -77,19 +77,22 @@ export const MAX_ERROR_MESSAGE_CHARACTERS = 10_000;
 /** The maximum number of characters of a command that its rejection quotes after an unexpected error (spec 10 §1.5.1). */
 export const MAX_QUOTED_COMMAND_CHARACTERS = 1_024;
 
-/** Longest text, in characters, that a rejected command keeps when it is too large to be written whole. */
+/** If a rejected command is too large to be written to the log whole, it keeps only strings of up to this many characters. */
 export const MAX_KEPT_CHARACTERS = 256;
 
 /** The bytes that must stay free in a batch after an entry, when jobs are activated or children are terminated (spec 13 §4.3). */
 export const BATCH_RESERVE_BYTES = 8 * 1024;
 
 /**
- * The bytes by which an attachment may exceed the batch limit; the log has a margin for them. Any further bytes of the attachment
- * count as part of the batch.
+ * An attachment is bookkeeping data that is written with a record. It may exceed the batch size limit by this many bytes, because
+ * the log reserves a margin for it. Any further bytes count towards the limit.
  */
 export const ATTACHMENT_RESERVE_BYTES = 256 * 1024;
 
-/** An upper bound on the bytes of a job in the gateway's response, apart from its texts: tags, lengths, keys and numbers. */
+/**
+ * An upper bound on the bytes that a job takes in the gateway's response besides its strings, such as for protobuf tags, lengths
+ * and keys.
+ */
 export const ANSWERED_JOB_BYTES = 256;
 
 /**
@@ -120,8 +123,9 @@ export const MAX_TERMINATED_CALL_DEPTH = 1_000;
 export const DEFAULT_MAX_CALL_DEPTH = 1_000;
 
 /**
- * The maximum number of keys in the `elementInstancePath` of a record; a deeper element gets empty paths. Without this limit, the
- * paths of a recursion would grow quadratically, and they do not count towards the batch size (ADR 45).
+ * The maximum number of keys in the `elementInstancePath` of a record. A more deeply nested element gets empty paths. The batch
+ * size limit does not count these paths, so without this limit their total size would grow quadratically in a recursive process
+ * (ADR 45).
  */
 export const MAX_ELEMENT_PATH_LENGTH = 64;
 
@@ -167,7 +171,7 @@ export const MAX_REMEMBERED_ROOTS = 2_000;
 
 /**
  * Loop detection tracks which process definitions start which others, for example through messages. This is the maximum number of
- * such pairs for one external command. Beyond it, all starts share one budget.
+ * such pairs that it tracks for one external command. Beyond it, all process starts count against one shared step limit.
  */
 export const MAX_START_EDGES = 200;
 
@@ -208,8 +212,8 @@ export const MAX_NAMED_LOOP_ELEMENTS = 8;
 export const DEFAULT_MAX_QUEUED_TRIGGERS = 20_000;
 
 /**
- * The maximum number of conditional events that one command triggers or requests a TRIGGER for. Further commands handle the rest
- * (ADR 129).
+ * The maximum number of conditional events that one command triggers, either directly or by writing a TRIGGER command. Further
+ * commands handle the rest (ADR 129).
  */
 export const MAX_TRIGGERS_PER_COMMAND = 100;
 
@@ -217,9 +221,9 @@ export const MAX_TRIGGERS_PER_COMMAND = 100;
 export const SIGNAL_TRIGGERS_PER_COMMAND = 100;
 
 /**
- * A compact batch (ADR 271) may exceed the batch limit by this many stored bytes, so that the largest accepted value still fits
- * together with its records. When decoded, the batch may be `MAX_COMPACT_BATCH_EXPANSION` times that size. A command that needs
- * more is split or raises an incident.
+ * A compact batch stores repeated values only once (ADR 271). It may exceed the batch size limit by
+ * `COMPACT_BATCH_RESERVE_BYTES`, so that a value of the maximum size fits together with its records. With the repetitions
+ * expanded, it may be `MAX_COMPACT_BATCH_EXPANSION` times as large. A command that needs more is split or raises an incident.
  */
 export const COMPACT_BATCH_RESERVE_BYTES = 64 * 1024;
 export const MAX_COMPACT_BATCH_EXPANSION = 16;
@@ -231,8 +235,9 @@ export const COMPACT_RECORD_BYTES = 64;
 export const REPAIR_PART_SIZE = 1_000;
 
 /**
- * The share of a batch that a `zeebe:publishMessage` message may fill; a larger one raises an incident. The receiving partition
- * repeats its variables in several records, and could reject it only after the sender has continued.
+ * The share of a batch that a message from `zeebe:publishMessage` may fill; a larger one raises an incident. The share is small
+ * because the receiving partition repeats the variables in several records. The sender must check the size, because it has
+ * already continued when the receiver could reject the message.
  */
 export const MAX_PUBLISHED_MESSAGE_SHARE = 0.2;
 
@@ -272,8 +277,8 @@ export const MAX_REMEMBERED_LISTS = 32;
 export const MAX_REMEMBERED_ITEMS = 1_000_000;
 
 /**
- * The engine caches how far the buffered messages have expired, so that a search can skip them. This is the maximum number of
- * message groups in that cache (state/messages-by-address.ts).
+ * For each group of buffered messages, the engine caches up to where they have expired, so that a search can skip the expired
+ * ones. This is the maximum number of groups in that cache (state/messages-by-address.ts).
  */
 export const MAX_PASSED_PLACES = 1_000;
 
@@ -291,14 +296,14 @@ export const MAX_REMEMBERED_SUBSCRIPTIONS = 10_000;
 export const MAX_CHECKS_OF_DOUBTED = 12;
 
 /**
- * The number of history deletions that a partition remembers for read models that have missed them. Beyond it, the oldest is
- * forgotten. An applier uses this number, so it must not change.
+ * The number of history deletions that a partition remembers, so that a read model that has missed them can apply them later.
+ * Beyond it, the oldest is forgotten. The number must not change, because replaying old logs has to give the same state.
  */
 export const MAX_REMEMBERED_HISTORY_DELETIONS = 100_000;
 
 /**
- * The maximum number of earlier resource deletions that one deletion examines and may forget. An applier uses it, so it must not
- * change.
+ * When a resource is deleted, the engine checks at most this many remembered earlier deletions to see if it can forget them. The
+ * number must not change, because replaying old logs has to give the same state.
  */
 export const MAX_CHECKED_DELETED_RESOURCES = 100;
 
@@ -311,7 +316,8 @@ export function checkedLimits(limits: EngineLimits): EngineLimits {
 }
 
 /**
- * The maximum number of global task listeners. Every change of a user task stores the listeners that it has to run (spec 31 §6).
+ * The maximum number of global task listeners. It is limited because every change of a user task stores the list of listeners
+ * that it has to run (spec 31 §6).
  */
 export const MAX_GLOBAL_LISTENERS = 100;
 
@@ -404,8 +410,8 @@ export const JOB_RECOVERY_STEP = { examinedJobs: 2_000, changedJobs: 500 } as co
 export const MAX_UNUSED_PERMITS = 256;
 
 /**
- * A rate limit stores the partitions' reports of job activations. Once it has this many, it merges the reports that fall into the
- * same 1/`RATE_BUCKETS` of the rate's period. Merged reports expire together with the newest of them.
+ * A rate limit remembers the partitions' reports of job activations. Once it has this many, it saves space by dividing its period
+ * into this many intervals, and merging the reports within each. A merged report expires when its newest part would have.
  */
 export const RATE_BUCKETS = 32;
 
@@ -434,14 +440,14 @@ export const LISTED_RUNS = 3;
 export const MAX_VISITED_CORRECTION_SCOPES = 20_000;
 
 /**
- * A correction searches the versions of a decision for the variables that it reads. This is the maximum total size of those
- * versions. Beyond it, the decision's result is reported as depending on any variable.
+ * To report what a variable correction affects, the engine searches all versions of a decision for the variables that they read.
+ * If those versions together are larger than this, it assumes that the decision may read any variable.
  */
 export const MAX_SEARCHED_DECISION_BYTES = 4_000_000;
 
 /**
- * A correction also refreshes the inputs of failed steps that the sender has not selected. These extra records may fill at most
- * this share of a batch, so that they never make the correction too large.
+ * A correction of variables also refreshes the inputs of other failed steps, which the request has not named. The records for
+ * those steps may fill at most this share of a batch, so that they never make the correction too large.
  */
 export const MAX_UNSELECTED_CORRECTION_SHARE = 0.25;
 
@@ -483,7 +489,7 @@ export const CORRECTION_REPORT = { steps: 100, partsOfStep: 500, share: 0.25 } a
  */
 export const MAX_TRACED_PATHS = 10_000;
 
-/** How long an idempotency key stays taken after its start, unless a setting says otherwise (ADR 120). */
+/** How long an idempotency key is remembered after it has started an instance, unless a setting says otherwise (ADR 120). */
 export const DEFAULT_IDEMPOTENCY_KEY_RETENTION_MS = 24 * 3_600_000;
 
 /**

@@ -29,8 +29,9 @@ export class ChangedForm implements FormState {
   }
 
   /**
-   * Runs `compute` so that an expression that reads its own field gets the old value. Otherwise `count + 1` would never settle,
-   * and a forged value could pass the check by reading itself.
+   * Runs `compute` for a computed field. If the field's expression reads the field itself, it gets the value from when the form
+   * was opened. Otherwise `count + 1` would grow with each evaluation, and a forged value in a submission would be checked
+   * against itself.
    */
   computing<Result>(old: FieldInstance, instance: FieldInstance, compute: () => Result): Result {
     this.#computing = { old, instance };

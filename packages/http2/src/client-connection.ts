@@ -32,7 +32,9 @@ export class ClientConnection extends Connection<ClientStream> {
   #waiting: WaitingRequest[] = [];
   #lastStreamId = -1;
   #maxStreams = Infinity;
-  /** The number of frames that may need a reply and that arrived while the server was not reading. */
+  /**
+   * The number of frames that may need a reply and that arrived while the socket was blocked, because the server was not reading.
+   */
   #unsentReplies = 0;
 
   private constructor(

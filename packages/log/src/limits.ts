@@ -44,8 +44,9 @@ export const MAX_MEMORY_LOG_BYTES = 1024 * 1024 * 1024;
 export const MAX_BLOCKING_WRITE_BYTES = 64 * 1024;
 
 /**
- * The maximum number of unconfirmed entries that a leader may have in a replicated stream. It is part of the log format, because
- * the next leader fences this many entries, whichever version it runs.
+ * The maximum number of unconfirmed entries that a leader may have in a replicated stream. A new leader relies on this number to
+ * fence off the old leader's entries that are still in flight. All versions must therefore agree on it, which makes it part of
+ * the log format.
  */
 export const MAX_STREAM_APPENDS_IN_FLIGHT = 8;
 

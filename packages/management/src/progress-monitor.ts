@@ -1,6 +1,6 @@
 /**
- * Turns missing progress into readiness, health and log lines (ADR 35). It counts checks instead of time, so that a pause of
- * the whole process raises no alarm.
+ * Detects work that makes no progress, logs it, and reports it through the readiness and health probes (ADR 35). A stall is
+ * measured in failed checks rather than in elapsed time, so that a pause of the whole process raises no alarm.
  */
 import type { Runtime, Timer } from '@grevy/protocol';
 import { afterAligned } from '@grevy/runtime';

@@ -8,7 +8,10 @@ import type { Key } from './key.js';
 import type { VariableChange } from './values/variable-document.js';
 import type { PathStep, VariablePath } from './variable-path.js';
 
-/** The number of an element's instances that the request affects, and the number of those in which a value changes. */
+/**
+ * How many instances of an element a change of variables applies to (`count`), and in how many of them a value really changes
+ * (`changedCount`).
+ */
 export interface Reach {
   readonly count: number;
   readonly changedCount: number;

@@ -63,7 +63,7 @@ export interface CancellationCall {
 
 /** A request that changes variables by path, or its dry run. */
 export interface EditCall {
-  /** The key of the incident, or of the process or element instance. */
+  /** The key of the request's target, which is an incident, a process instance or an element instance. */
   readonly key: string;
   /** The request body as JSON text. */
   readonly body: string;

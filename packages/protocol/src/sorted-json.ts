@@ -6,7 +6,7 @@ import { endOfString } from './json-scanner.js';
 import type { JsonDocument } from './json-text.js';
 
 interface OpenObject {
-  /** The text of the enclosing member, up to this object. */
+  /** The output so far of the member that contains this object, such as `"name":`. */
   readonly before: string;
   readonly members: { readonly name: string; readonly text: string }[];
   memberStart: number;

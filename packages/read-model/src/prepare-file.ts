@@ -76,8 +76,8 @@ async function inspect(file: string, options: FileOptions) {
       // The file may be behind the exporter, because a power cut can lose the last transactions or an operator can restore an
       // older copy.
       const isAheadOfFile = exported > position;
-      // The log may have been compacted beyond the exporter's position. Releases before 1.6 kept that position while the read
-      // model was switched off.
+      // The log may no longer have the records that follow the exporter's position. That happens if a release before 1.6 ran with
+      // the read model switched off, because it kept the old position while the log was compacted.
       const isBehindLog = exported + 1 < ((await firstPosition?.(partitionId)) ?? 0);
       // A new file identity gives the exporter a new ID, so that it reads the log from the beginning.
       if (isAheadOfFile || isBehindLog) forgetIdentity(database);

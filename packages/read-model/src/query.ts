@@ -57,7 +57,7 @@ export interface Page<Item = Row> {
 export interface Places {
   /** The cursor of each item. */
   readonly cursors: readonly string[];
-  /** For each value in a cursor, whether it descends in the direction in which the search is paging. */
+  /** For each sort value in a cursor, whether the values decrease as the search pages on. */
   readonly isDescending: readonly boolean[];
 }
 

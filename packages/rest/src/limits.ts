@@ -39,7 +39,7 @@ export const MAX_CONNECTIONS = 10_000;
 /** Responses of at least this many bytes are compressed for clients that accept it. */
 export const MIN_COMPRESSED_BYTES = 8 * 1024;
 
-/** How long a read waits for the position that it names, in ms. */
+/** A read request may name a log position that the read model must have reached. This is how long it waits for that, in ms. */
 export const POSITION_TIMEOUT_MS = 10_000;
 
 /** How long a read waits for the effects of the same client's earlier commands, in ms. After that it proceeds anyway. */
@@ -152,8 +152,8 @@ export const DOCUMENT_CHUNK_BYTES = 512 * 1024;
 /** The minimum bytes charged to a quota for a document, because even an empty one takes several disk blocks. */
 export const MIN_CHARGED_DOCUMENT_BYTES = 16 * 1024;
 /**
- * How long a quota check reuses its listing of the document store: `ms` for every full `perNames` names. Listing therefore takes
- * a bounded share of the time, however large the store is.
+ * A quota check has to list the document store, and reuses that listing for `ms` milliseconds per `perNames` listed names. A
+ * larger store takes longer to list, but is listed less often.
  */
 export const QUOTA_LISTING_REUSE = { ms: 100, perNames: 1_000 } as const;
 

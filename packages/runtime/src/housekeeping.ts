@@ -50,7 +50,10 @@ export class Housekeeping {
     };
   }
 
-  /** Starts a task that sets its own timers, and returns the function that computes its pauses. */
+  /**
+   * Starts a background task that schedules its own pauses. Returns a function that tells it how long to pause after each slice
+   * of work.
+   */
   budget(kind: HousekeepingKind): Budget {
     const { share, burstMs } = HOUSEKEEPING_BUDGETS[kind];
     let paidUntilMs = -Infinity;

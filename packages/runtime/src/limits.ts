@@ -3,7 +3,10 @@
 /** Smallest buffer into which chunks are copied, in bytes. */
 export const MIN_ACCUMULATOR_BYTES = 64;
 
-/** The maximum number of chunks kept without a copy at one time. Each can keep the whole read buffer of a socket alive. */
+/**
+ * The maximum number of received chunks that are kept by reference instead of being copied. Each such chunk may keep a socket's
+ * whole read buffer in memory.
+ */
 export const MAX_BORROWED_CHUNKS = 256;
 
 /**
@@ -84,17 +87,23 @@ export const HOUSEKEEPING_BUDGETS = {
   snapshot: { share: 0.1, burstMs: 4 },
   scrub: { share: 0.05, burstMs: 10 },
   erasure: { share: 0.02, burstMs: 1_000 },
-  /** Retention is charged for searching only, because its removals have to keep up with any load. */
+  /**
+   * For retention, only the search for expired rows is throttled. The deletions are not, because they have to keep up with any
+   * load.
+   */
   retention: { share: 0.005, burstMs: 0 },
 } as const;
 
-/** Estimated CPU time of each unit of housekeeping. Work is counted, because a clock would also measure the waiting. */
+/**
+ * The estimated CPU time of each unit of background work, in ms. The time is estimated from counted work and not measured,
+ * because a measurement would include the time spent waiting.
+ */
 export const HOUSEKEEPING_COSTS_MS = {
   /** The cost per byte that native code copies and checks. */
   copiedBytes: 4 / 2 ** 20,
   /** The cost per byte that JavaScript hashes. */
   hashedBytes: 16 / 2 ** 20,
-  /** The cost per SQLite row that is looked up in each index. */
+  /** The cost per SQLite row, including its lookup in each index. */
   rows: 0.02,
   /** The cost per row of a table scan. The next two entries are the cost per scanned byte, and per entry of an index scan. */
   scannedRows: 0.003,

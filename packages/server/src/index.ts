@@ -33,6 +33,6 @@ export const restoreBackup: typeof RestoreBackup = async (options) =>
 export const restoreHistory: typeof RestoreHistory = async (options) =>
   (await import('./backup/restore-history.js')).restoreHistory(options);
 
-/** See `backup/verify-backup.ts`. */
+/** Verifies a backup by restoring it into a temporary directory. The code in `backup/verify-backup.ts` is loaded on first use. */
 export const verifyBackup: typeof VerifyBackup = async (options) =>
   (await import('./backup/verify-backup.js')).verifyBackup(options);

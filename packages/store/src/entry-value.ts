@@ -41,7 +41,7 @@ export function isIntact(key: Uint8Array, sealed: Buffer): boolean {
   return sealed.length >= CHECKSUM_BYTES && sealedChecksum(sealed) === checksum(key, sealed);
 }
 
-/** The checksum that a sealed value carries. */
+/** Returns the checksum at the start of a stored value, as `sealValue` wrote it. */
 export function sealedChecksum(sealed: Buffer): number {
   return sealed.readUInt32LE(0);
 }

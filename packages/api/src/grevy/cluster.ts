@@ -65,8 +65,8 @@ export const clusterStatus = object({
   brokers: listOf(clusterBroker),
   partitions: listOf(clusterPartition),
   /**
-   * The problems of the kind `server`, as sentences. Unlike in the list of problems, they are available here without a read
-   * model.
+   * The current problems of the servers, as sentences. The general list of problems has them too, but that list needs the read
+   * model and this response does not.
    */
   problems: listOf(text),
 });

@@ -33,7 +33,7 @@ export interface Schema<T> {
   shape(components: Components): Shape;
   /** The value of a property that is left out. Without such a value, the property is required. */
   readonly whenAbsent?: { readonly value: T };
-  /** Whether null is a value of an optional property, and does not stand for its absence. */
+  /** Whether an explicit null is read as a value. Otherwise null means the same as leaving the property out. */
   readonly readsNull?: boolean;
 }
 

@@ -47,8 +47,8 @@ function withJoinedKeys(typed: readonly Term[], { ofNumber }: Terms): readonly T
 }
 
 /**
- * Joins the terms with the given name into a single term. Returns undefined if a comma does not mean "or" in that term, as in a
- * date or a pattern.
+ * Joins the search terms with the given name into one term with comma-separated values, such as `state:a,b`. Returns undefined if
+ * a comma does not mean "or" in that kind of term, as in a date or a pattern.
  */
 function asList(typed: readonly Term[], name = '', terms: Terms): string | undefined {
   const values = typed.filter((term) => term.name === name).map(({ value }) => value);

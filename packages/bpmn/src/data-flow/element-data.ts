@@ -166,7 +166,10 @@ function modelText(xml: XmlElement, name: string, text: string, expected: Expect
   return { xml, name, text, feel: isFeel(text) ? text.slice(1) : undefined, expected };
 }
 
-/** Maps the attribute that supplies a value to the kind of assignment and to the attribute that names the target variable. */
+/**
+ * For each XML attribute whose value is assigned to a variable: the kind of assignment, and the attribute that has the variable's
+ * name.
+ */
 const TARGETS: Readonly<Record<string, readonly [kind: Assignment['kind'], attribute: string]>> = {
   inputCollection: ['item', 'inputElement'],
   expression: ['script', 'resultVariable'],

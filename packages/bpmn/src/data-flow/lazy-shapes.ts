@@ -1,4 +1,7 @@
-/** Shapes that are inferred once, on demand. In a loop of the process, they depend on each other. */
+/**
+ * Infers the shapes (static types) of written values on demand, and caches them. If the process has a loop, shapes may depend on
+ * each other in a cycle.
+ */
 import { DATA_FLOW_LIMITS } from '../limits.js';
 import { NEVER, UNKNOWN, type Shape } from './shape.js';
 

@@ -50,8 +50,8 @@ export function reachableNodes(
 }
 
 /**
- * Whether a node directly follows the elements for which `isBefore` is true. A node without incoming flows follows its enclosing
- * scope, or the activity that it is attached to.
+ * Whether a node can be entered directly from the nodes for which `isBefore` is true. Its enclosing sub-process, or the activity
+ * that it is attached to, must be such a node. If it has incoming flows, so must the source of one of them.
  */
 export function isFirstBehind(node: FlowNode, isBefore: (other: FlowNode) => boolean): boolean {
   const holder = 'attachedTo' in node ? node.attachedTo : drawnScopeOf(node);

@@ -40,8 +40,8 @@ export class SchemaShapes {
   }
 
   /**
-   * Converts a schema to a shape. Where a schema refers to itself, the shape is unknown at first. Converting it a second time
-   * fills in one more level.
+   * Converts a JSON schema to a shape (a static type). Where the schema refers to itself, the inner occurrence is unknown at
+   * first. The schema is therefore converted twice, which resolves one level of the recursion.
    */
   #shapeOf(schema: JsonSchema, payload: Payload, defaultType?: SchemaType): Shape {
     if (typeof schema === 'boolean') return schema ? UNKNOWN : NEVER;

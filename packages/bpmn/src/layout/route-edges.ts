@@ -63,7 +63,7 @@ export function routeEdges(plane: Plane, connections: readonly Connection[]): vo
     const area = padded(union(from, to), SEARCH_RADIUS);
     const isAround = (box: Box) => (box !== from && contains(box, from)) || (box !== to && contains(box, to));
     const boxes = shapes.filter(({ box }) => overlaps(box, area) && !isAround(box)).map(({ box }) => box);
-    // The flows that leave a fork or enter a join may share a line.
+    // Flows that leave the same element, or enter the same element, may overlap without a penalty.
     const isBundled = (other?: Connection) =>
       other?.element.localName === element.localName &&
       (other.source === source) !== (other.target === target);

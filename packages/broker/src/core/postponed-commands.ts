@@ -1,6 +1,7 @@
 /**
- * Keeps the commands that are postponed because they belong to a long chain of follow-up commands (ADR 266). They are not
- * processed in log order, so this tracks the oldest one, because a checkpoint may count only the commands before it as processed.
+ * Keeps the commands that are postponed because they belong to a long chain of follow-up commands (ADR 266). Later commands
+ * overtake them. The oldest postponed command is tracked, because a checkpoint may count only the commands before it as
+ * processed.
  */
 import type { AnyRecord } from '@grevy/protocol';
 import { Fifo } from './command-queue.js';

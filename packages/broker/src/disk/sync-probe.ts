@@ -100,7 +100,8 @@ export class SyncProbe {
   #probeLater(wasSlow = false): Timer {
     return afterAligned(this.runtime, SYNC_PROBE_PERIOD_MS, () => {
       const isSlow = this.latencyMs >= SLOW_SYNC_MS;
-      // A warning needs two slow readings, because after a start or a pause there is only one recent sample.
+      // A warning needs two slow readings in a row. After a start or a pause, the latency is based on a single sample, which may
+      // be an outlier.
       if (isSlow && wasSlow) this.#warn();
       if (this.#pending === undefined) this.#probing = this.#probe();
       this.#timer = this.#probeLater(isSlow);

@@ -2,7 +2,7 @@
 import { collectDefaultMetrics, Registry } from 'prom-client';
 import { measureEventLoopLag } from './event-loop-lag.js';
 
-/** The monitor of `prom-client` cannot be switched off, so it gets the longest period that timers have. */
+/** The event loop monitor of `prom-client` cannot be switched off, so it gets the longest sampling period that a timer allows. */
 const NEVER_MS = 2 ** 31 - 1;
 
 let registry: Registry | undefined;

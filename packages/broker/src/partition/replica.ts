@@ -41,7 +41,7 @@ export interface SealingSteps {
 export interface SealedLog {
   /** The position of the last compaction point. */
   readonly position: number;
-  /** Compacts the log as far as its readers allow. Resolves to whether the sealed part is gone. */
+  /** Compacts the log as far as its readers allow. Resolves to whether all files that were sealed have been deleted. */
   compact(): Promise<boolean>;
 }
 

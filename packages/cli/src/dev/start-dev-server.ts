@@ -98,7 +98,8 @@ async function prepareDevConnectors({ options, server, environment, connectorCre
   if (options.connectors !== true) return undefined;
   const { prepareConnectors } = await import('../connectors/beside-server.js');
   const log: Log = { debug: () => undefined, info: printLine, warn: printLine, error: printLine };
-  // The connectors get only the user's credentials, because an OAuth client in the environment belongs to the application.
+  // The connectors sign in only with the credentials of the development user. An OAuth client in the environment is not passed
+  // on, because it is meant for the application.
   const ofUser = connectorCredentials && {
     ...connectorCredentials,
     ZEEBE_CA_CERTIFICATE_PATH: environment['ZEEBE_CA_CERTIFICATE_PATH'],

@@ -32,7 +32,8 @@ export const platformHttp2: Http2Framing = (socket) =>
     const session = connect('http://localhost', {
       createConnection: () => socket,
       settings: { enablePush: false },
-      // Stream windows already limit the unread data. Node.js would reset streams at this memory limit, so it is disabled.
+      // Node.js resets streams when a session exceeds this memory limit. The limit is disabled, because flow control already
+      // bounds the unread data.
       maxSessionMemory: Number.MAX_SAFE_INTEGER,
     });
     let failure: Error | undefined;

@@ -20,7 +20,10 @@ interface Route<N extends RestCallName> {
   /** How the response's body is read. Without this field, the body is ignored. */
   readonly response?: 'json' | 'bytes';
   readonly isIdempotent?: true;
-  /** The `Transport` method that handles this call in transports that were written for 1.0. */
+  /**
+   * The name of the `Transport` method that version 1.0 had for this call. It is used for custom transports that were written for
+   * 1.0.
+   */
   readonly member?: 'userTask' | 'suspension';
 }
 

@@ -10,8 +10,8 @@ import { BUFFER_CHECK_MS } from '../limits.js';
 export class BufferAge {
   #deadline = 0;
   /**
-   * The most time that any job had left until its deadline when it was read, measured against the local monotonic clock. It is
-   * the baseline for a job that has not waited in a buffer.
+   * The largest difference so far between a job's deadline and the local monotonic time at which the job was read. A job with
+   * this difference is assumed not to have waited in a buffer.
    */
   #freshLeadMs = Number.NEGATIVE_INFINITY;
   #emptyAtMs = Number.NEGATIVE_INFINITY;

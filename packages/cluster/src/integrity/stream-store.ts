@@ -82,8 +82,8 @@ export class StreamStore implements StartGuard {
   }
 
   /**
-   * Verifies a replica. By default, every block is reread at full speed.
-   * @param budgetMs the time after which only the newest blocks are read
+   * Verifies the files of a stream replica. Unless `options` say otherwise, it reads every block without throttling.
+   * @param budgetMs once this time has passed, older blocks are skipped and only the newest are read
    */
   verify(
     replica: ListedReplica,

@@ -88,7 +88,10 @@ async function logIn(nats: ExistingNats, login: NatsLogin, waiting: WaitingOptio
   return untilAnswered('NATS', attempt, waiting);
 }
 
-/** Connects once without reconnecting, because only then does the client report why a server has turned it away. */
+/**
+ * Finds out whether NATS refuses connections because of a limit, and returns an error that says so. It connects with reconnection
+ * switched off, because only then does the client report the server's reason.
+ */
 async function limitError(options: NodeConnectionOptions): Promise<Error | undefined> {
   try {
     await (await openConnection({ ...options, reconnect: false })).close();

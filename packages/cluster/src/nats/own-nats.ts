@@ -57,7 +57,7 @@ export interface NatsOfBroker {
   close(): Promise<void>;
 }
 
-/** A broker's part in the changes of its cluster. */
+/** The means by which one broker takes part in reconfiguring its cluster, such as adding brokers or moving replicas. */
 export interface ClusterMember {
   /** Once the broker is admitted, `configuration.current` is the configuration of the cluster. */
   readonly configuration: ReplicatedConfiguration;

@@ -157,7 +157,7 @@ export class ReplicaExporting {
     return this.#own?.lowestPosition() ?? -1;
   }
 
-  /** See `ExporterDirector.historyPosition`. */
+  /** Returns the position that the read model has reached, or undefined while it is absent, paused or cannot be written. */
   historyPosition(): number | undefined {
     return this.#own?.historyPosition();
   }

@@ -35,7 +35,10 @@ export interface Setting<T, Field extends string = string> {
   /** The section of the reference page that lists the setting. It is undefined for a setting without effect. */
   readonly topic: Topic | undefined;
   readonly effect: Effect;
-  /** Where the value goes in the settings of the part that uses it. It is undefined if the value needs further processing. */
+  /**
+   * The property that receives the value in the options of the server component that uses the setting. It is undefined if the
+   * value is not passed on directly.
+   */
   readonly field: Field | undefined;
   /** An additional environment variable or flag for this setting, besides the names that are derived from its path. */
   readonly alias: string | undefined;

@@ -73,8 +73,8 @@ export function credentialOf(
 }
 
 /**
- * Returns the element's URL, or the credential's URL if the element's is blank or null. An expression such as `base + "/path"`
- * gives null if a variable is missing. That null is returned as it is, so that the credential's URL does not hide the mistake.
+ * Returns the element's URL, or the stored credential's URL if the element has none. One exception: a concatenation such as `base
+ * + "/path"` gives null if a variable is missing. That null is returned, so that the credential's URL does not hide the mistake.
  * @param source the expression of the element's URL in the model
  */
 export function urlWith({ url }: StoredCredential, own: JsonValue, source = ''): JsonValue {

@@ -34,7 +34,7 @@ interface Process extends Owner {
   readonly waiting: WaitingJob[];
   /** The time at which the most recently yielded job becomes activatable again. */
   lastReturnMs: number;
-  /** Whether a job was yielded since the last start. */
+  /** Whether a waiting job of this process was given back to the broker since the process last started a job. */
   hasYielded: boolean;
 }
 
@@ -172,8 +172,8 @@ export class JobSlots {
   }
 
   /**
-   * Returns the backoff for a yielded job. The backoffs are staggered, so that yielded jobs become activatable again a little
-   * faster than the stalled processes can run them.
+   * Returns the backoff for a job that is given back to the broker. Successive jobs of a process get increasing backoffs, so that
+   * they come back at about the rate at which the process can run them.
    */
   #backoffMs(process: Process, stalledProcesses: number): number {
     const nowMs = Date.now();

@@ -61,7 +61,8 @@ export class Discovery {
   }
 
   /**
-   * Runs `handle`, and retries it if the engine rejects the event because of a version that the listeners did not know yet.
+   * Runs `handle`, which passes an inbound event to the engine. If the engine rejects it because a newer process version exists,
+   * the deployed versions are read again and `handle` is retried.
    * @param retired stops the retries when it is aborted
    */
   async withLatestVersions<T>(

@@ -21,7 +21,10 @@ export interface McpInputs {
   readonly meta: JsonObject | undefined;
   /** Whether a language model has chosen the call. If so, an invalid call is reported back to that model. */
   readonly isAgentTool: boolean;
-  /** @param name for a resource, its URI or the template of its URI */
+  /**
+   * Whether the element's filters allow the use of this tool, resource or prompt.
+   * @param name for a resource, its URI or its URI template
+   */
   allows(kind: 'tools' | 'resources' | 'prompts', name: string): boolean;
 }
 
@@ -90,7 +93,10 @@ function operationOf(methods: readonly McpOperation['method'][]): Input<McpOpera
   };
 }
 
-/** An element that serves as an agent's tool may use only tool operations, because it has filters only for tools. */
+/**
+ * An element that serves as an agent's tool may use only MCP's operations on tools. It has no filters that could restrict access
+ * to resources or prompts.
+ */
 const readToolOperation = operationOf(TOOL_METHODS);
 
 const readUse = input.object({

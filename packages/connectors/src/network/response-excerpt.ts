@@ -79,8 +79,8 @@ function cutJson(json: string): string {
 }
 
 /**
- * Truncates a text, between words if possible. The ellipsis signals the cut, so that the server also hides a masked value that
- * was cut there.
+ * Truncates a text, between words if possible, and appends an ellipsis. The ellipsis tells the server's masking that the text may
+ * end with the first part of a masked value.
  */
 function cut(text: string): string {
   if (text.length <= MAX_EXCERPT_CHARACTERS) return text;

@@ -1,7 +1,7 @@
 /**
- * Prepares a value for leaving an evaluation by removing functions from the entries of its contexts. Other functions stay, and
- * become null in JSON. The depth is limited here too, because FEEL's limit applies within one expression, while each decision can
- * wrap the result of another.
+ * Cleans the result of a decision by removing the context entries whose value is a function. Functions in other places stay, and
+ * become null in JSON. It also limits the value's nesting depth. FEEL limits that only within one expression, but each decision
+ * can wrap the result of another.
  */
 import { deeper, FeelFunction, isList, MapContext, type FeelValue, spend } from '@grevy/feel';
 
@@ -11,7 +11,8 @@ import { deeper, FeelFunction, isList, MapContext, type FeelValue, spend } from 
  * @throws LimitExceeded if the value is nested too deeply
  */
 export function leavingValue(value: FeelValue, depth = 0): FeelValue {
-  // Each visit is charged, because a small value can refer to one list so often that the traversal would never end.
+  // Each visited value counts against the evaluation budget. A small value can contain the same list many times at every level,
+  // so a full traversal could take practically forever.
   spend(1);
   if (isList(value)) return leavingList(value, deeper(depth));
   return value instanceof MapContext ? leavingContext(value, deeper(depth)) : value;

@@ -25,7 +25,8 @@ export class BusinessKnowledgeModel {
   asFunction(scope: Scope): FeelFunction {
     spend(BINDING_STEPS + this.parameters.length);
     retainValues(AUDITED_VALUE.bytes);
-    // The scope is created on the first call, because models that require each other can form exponentially many paths.
+    // The scope with the required models is built only when the function is called. Building it at once would recurse through all
+    // required models, along exponentially many paths.
     let outer: Scope | undefined;
     return new FeelFunction({
       parameters: this.parameters.map(({ name }) => name),

@@ -7,8 +7,8 @@ import { takeDue, type DueCommands } from './due-command.js';
 export const dueJobTimeouts = dueJobs('jobDeadlines', 'TIME_OUT');
 
 /**
- * Finds the backoffs that ended strictly before `now`, because a command in the very millisecond of the end is rejected
- * (spec 13 §3.6).
+ * Finds the failed jobs whose backoff ended before `now`. A backoff that ends exactly at `now` is left for later, because the
+ * engine would still reject its RECUR_AFTER_BACKOFF command (spec 13 §3.6).
  */
 export const dueJobBackoffs = dueJobs('jobBackoffs', 'RECUR_AFTER_BACKOFF');
 

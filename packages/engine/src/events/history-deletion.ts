@@ -6,8 +6,8 @@ export const historyDeleted: Applier<'HISTORY_DELETION'> = (state, _key, value) 
 };
 
 /**
- * Records an erased message and advances its batch operation. A message gets no BATCH_OPERATION_EXECUTION event, because users
- * see only process instances as the items of an erasure.
+ * Records that a message was erased from the history, and removes it from the items of its batch operation. Unlike for a process
+ * instance, no BATCH_OPERATION_EXECUTION event does that, because messages are not shown to users as items.
  */
 export const messageHistoryDeleted: Applier<'HISTORY_DELETION'> = (state, _key, value) => {
   state.historyDeletions.add(value);

@@ -57,8 +57,8 @@ function eventScopeAfter(state: EngineState, instance: ElementInstance, trigger:
 }
 
 /**
- * Returns the id of the element that has interrupted the scope, after an event was triggered. The start event of an interrupting
- * event sub-process sets this id even if the scope does not store the trigger.
+ * Returns the scope's `interruptingElementId` after an event was triggered. If the event starts an interrupting event
+ * sub-process, that is the sub-process's id. Otherwise it is unchanged.
  */
 function interruptingElementAfter(
   state: EngineState,

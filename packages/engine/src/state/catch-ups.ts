@@ -13,7 +13,7 @@ const catchUp = object((field) => ({
   rootKey: field.key(),
   resumedMs: field.long(),
   step: field.long(0),
-  /** The key of the timer or subscription that the catch-up has released last, and whose event may therefore take effect now. */
+  /** A resumed instance gets its missed events one at a time. This is the key of the timer or subscription whose turn it is. */
   releasedKey: field.key(NO_KEY),
   /**
    * The partitions that must reply before the catch-up chooses the next missed event to deliver. A FLUSH command has been sent to

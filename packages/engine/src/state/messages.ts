@@ -21,7 +21,7 @@ export interface KeyedMessage {
   readonly value: ValueOf<'MESSAGE'>;
 }
 
-/** The address of a subscription, with its business id if it has one. */
+/** The message name, correlation key and tenant that a subscription waits for, with its business id if it has one. */
 type Receiver = MessageAddress & { readonly businessId?: string };
 
 type Group = readonly [index: MessagesByAddress, group: string];
@@ -34,8 +34,8 @@ export class Messages {
     message.businessId === '' ? addressText(addressOf(message)) : undefined,
   );
   /**
-   * The next three indexes hold the messages with a business id. They serve subscriptions, and start events whose correlation key
-   * or business id has become free.
+   * The next three indexes hold the messages that have a business id. They find a message for a new subscription, or for a start
+   * event after an instance has released its correlation key or business id.
    */
   readonly #byAddressAndBusinessId = withBusinessId((message) =>
     addressTextWithId(addressOf(message), message.businessId),

@@ -21,8 +21,8 @@ export const TABLE_SCOPES = {
   'group-names': 'copied',
   'job-policies': 'copied',
 
-  // A new partition derives these tables from the definitions that it gets, so it lacks the numbers of deleted versions. Only
-  // partition 1, which handles all deployments, needs those numbers.
+  // A new partition derives these tables from the definitions that are copied to it, so it does not know the version numbers of
+  // deleted definitions. That is harmless, because only partition 1 assigns version numbers.
   'process-versions': 'derived',
   'decision-requirements-versions': 'derived',
   'decision-versions': 'derived',
@@ -54,8 +54,8 @@ export const TABLE_SCOPES = {
   'compaction-point': 'local',
   timers: 'local',
   'paused-schedules': 'local',
-  // These two tables guard against late distributions. A new partition needs no copy, because it gets no distribution from before
-  // it was added.
+  // These two tables let a partition recognize distributed commands that arrive too late. A new partition needs no copy, because
+  // it never gets a command that was distributed before it was added.
   'deleted-resources': 'local',
   'group-names-status': 'local',
   'banned-instances': 'local',

@@ -43,7 +43,10 @@ function isCallersFunction(name: string, value: FeelValue, scope: Scope): boolea
   return value instanceof FeelFunction && scope.isCallers(name);
 }
 
-/** Returns false for functions and errors. They cannot be read as variables, even as loop items or parameters. */
+/**
+ * Whether a variable with this value can be read. Functions and errors cannot, even if the variable is a loop item or a
+ * parameter.
+ */
 function isReadable(value: FeelValue): boolean {
   return !(value instanceof FeelError || value instanceof FeelFunction);
 }

@@ -125,7 +125,8 @@ export class KnownCallers {
     };
     const unsubscribe = this.directory.onChange(check);
     const stopWatchingProof = proven.onAccessChange?.(listener);
-    // The data may have changed while the request was being received.
+    // The identity data may have changed between the authentication and this point, so the caller's access is checked once right
+    // away.
     if (this.directory.data !== dataAtAdmission) this.runtime.defer(check);
     return () => {
       isWatching = false;

@@ -45,8 +45,8 @@ interface Round {
   readonly poll: Poll;
   readonly locations: JobLocations;
   /**
-   * Registers a delivered last attempt (a job whose next timeout raises an incident). Undefined if the worker may not get one,
-   * for example because this round has delivered other jobs.
+   * Is called when the worker gets a job on its last attempt, whose next timeout raises an incident. Such a job must be delivered
+   * alone, so this is undefined once the round has delivered other jobs, or if the worker may not get such a job at all.
    */
   holdAlone: HoldAlone | undefined;
   remaining: number;

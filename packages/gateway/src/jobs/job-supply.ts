@@ -1,7 +1,7 @@
 /**
- * Tracks whether one partition has jobs for a set of polls that can get the same jobs (ADR 28). There are two sources. The
- * responses to activations determine the state. An announcement of new jobs, or a query that finds some, gives a notice that
- * allows one more activation. The notice is kept apart from the state, so that a late response cannot erase it.
+ * Tracks whether one partition has jobs for a group of similar polls (ADR 28). The responses to past activations determine a
+ * `SupplyState`. In addition, a notice of new jobs, from an announcement or a query, allows one more activation. The notice is
+ * stored separately, so that a late response to an older activation cannot erase it.
  */
 import { invariant } from '@grevy/protocol';
 
@@ -68,7 +68,10 @@ export class JobSupply {
     );
   }
 
-  /** Returns whether the partition may have jobs. A pending notice of new jobs allows only one activation, so this clears it. */
+  /**
+   * Returns whether an activation should be sent, because the partition may have jobs. A notice of new jobs justifies only one
+   * activation, so this call consumes it.
+   */
   claim(takesLastAttempts: boolean): boolean {
     const mayHaveJobs = this.mayHaveJobs(takesLastAttempts);
     this.#become(this.#state, 'none');

@@ -83,8 +83,8 @@ function restore(step: Step, rerunKeys: Set<number>): RestoredElement {
 }
 
 /**
- * Returns the phase in which an element is restored, and records a refusal if it cannot be. After a refusal the result is
- * irrelevant.
+ * Returns the phase in which an element is restored. If it cannot be restored, this records a reason to reject the restart, and
+ * the result is meaningless.
  */
 function settle(step: Step, found: ReturnType<typeof phaseOf>): Phase {
   const { element, findings } = step;
@@ -141,8 +141,8 @@ function hasDeferredCondition({ element, source }: Step): boolean {
 }
 
 /**
- * Whether a scope was canceled before its start event was activated. Until then, only the engine knows which event started it,
- * and with which variables.
+ * Whether the history lacks the event that started a scope. That is so if the scope was canceled before its start event was
+ * activated, because until then the event and its variables exist only in the engine's state.
  */
 function lacksItsEvent({ element }: Step, found: ReturnType<typeof phaseOf>): boolean {
   if (found !== 'BEFORE_INPUTS' && found !== 'START_LISTENERS') return false;

@@ -79,7 +79,8 @@ export class JobSecrets {
       const message = `With the values of ${references}, the job is larger than the message size of ${this.#maxMessageBytes} bytes.`;
       return this.#raiseIncident(activated, message);
     }
-    // Keep the older values too, because the worker of an earlier activation may still send a report that contains them.
+    // The secret values of earlier activations are kept for masking too. The worker of such an activation may still complete or
+    // fail the job with a text that contains them.
     const earlier = this.#given.get(key)?.filter(([name, value]) => values.get(name) !== value) ?? [];
     this.#given.set(key, [...values, ...earlier]);
     return injected;

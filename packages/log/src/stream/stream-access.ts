@@ -156,7 +156,8 @@ export class StreamAccess {
     const [first] = entries;
     if (first === undefined) return [];
     if (first.entry > from) {
-      // A replica that is catching up from empty may still lack older entries, so the stream's leader is queried.
+      // The requested entry may have been compacted, or this replica may be rebuilding its data and not have it yet. The stream's
+      // leader is asked to find out which.
       const answer = await this.#asLeaderHasIt(from);
       if (answer === undefined) return [];
       if (answer.bytes !== undefined) return [{ entry: from, bytes: answer.bytes }];

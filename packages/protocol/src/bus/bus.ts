@@ -83,8 +83,8 @@ export interface CommandRequest<V extends ValueType = ValueType> {
   /** The authenticated sender, or undefined if authentication is disabled. */
   readonly sender?: Sender | undefined;
   /**
-   * Whether the gateway has recently rejected such commands after they waited too long for capacity. This flag is not stored in
-   * the log.
+   * Whether the gateway has recently rejected commands of this kind because they waited too long under back-pressure. This flag
+   * is not stored in the log.
    */
   readonly isGatewayRejecting?: boolean | undefined;
   /**

@@ -11,8 +11,9 @@ import { RecentVariables } from './recent-variables.js';
 import { DEFINITION, mapJobVariables, REFERENCE, scopeKeyOf } from './stored-form.js';
 
 /**
- * A YIELD command that has not been processed yet. The stored command may only refer to variables in earlier records. If the next
- * leader rejects it, the rejection record repeats those references, so the resolved variables are kept until then.
+ * A JOB YIELD command that has not been processed yet. In the log, its variables may be references to earlier records. If a later
+ * leader rejects the command, the rejection repeats those references, so the resolved variables are kept until the command is
+ * processed.
  */
 interface WaitingYield {
   readonly position: number;

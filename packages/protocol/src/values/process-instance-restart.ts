@@ -54,7 +54,7 @@ export const restoredElement = object((field) => ({
    * triggers a conditional event.
    */
   hasEvaluatedConditions: field.boolean(false),
-  /** The assignee of a native user task. If it is empty, the model decides. */
+  /** The assignee of a restored native user task. If it is empty, the task is assigned as its model says. */
   assignee: field.identifier(''),
   completions: field.listOf(taskCompletion),
 }));

@@ -17,8 +17,9 @@ const NEW_VALUES = `
   WHERE v.key = ?1`;
 
 /**
- * Selects the models that are new to a call hierarchy because of the decision evaluations `?1` or the called instances `?2`. Each
- * model is paired with every instance of that hierarchy that existed at position `?3`.
+ * SQL for the process and decision models that a call hierarchy has begun to use since the log position `?3`. `?1` lists the new
+ * decision evaluations, and `?2` the new called instances. The result pairs each such model with every instance that the
+ * hierarchy already had at `?3`.
  */
 const NEW_MODELS = `
   WITH evaluated AS (
@@ -73,8 +74,8 @@ function withNewMaskedValues(database: Database, names: MaskedNames, step: FeedS
 }
 
 /**
- * Returns the instances that have begun to use a model with a constant that equals one of their masked values. A value that the
- * model itself contains is not hidden where it is repeated (ADR 149), so these instances must be exported again.
+ * Returns the instances that have begun to use a model which contains one of their masked values as a constant. Such a value is
+ * not secret, so its copies are no longer hidden (ADR 149), and the instances must be exported again.
  */
 function withNewConstants(database: Database, names: MaskedNames, step: FeedStep): readonly number[] {
   const { decisionInstances = [], processInstances = [] } = step.changed;
@@ -89,8 +90,8 @@ function withNewConstants(database: Database, names: MaskedNames, step: FeedStep
 }
 
 /**
- * Returns the instances in the call trees of the callers. A caller has a lower key than its called instances, so no tree is read
- * twice.
+ * Returns the given instances and all instances that they have called. They are visited in key order, which puts a caller before
+ * its called instances, so that no call tree is read twice.
  */
 function callTreesOf(database: Database, callers: readonly number[]): readonly number[] {
   const called = database.prepare<{ key: number }>(CALLED_INSTANCES);

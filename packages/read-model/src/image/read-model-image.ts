@@ -13,8 +13,8 @@ import { OccasionalThread } from '../thread/occasional-thread.js';
 export interface ReadModelImage {
   readonly byteLength: number;
   /**
-   * Reads any piece of the image, as often as needed. The pages are checked, but rows are compared with their indexes only in a
-   * small file.
+   * Reads a piece of the image. The structure of its pages is checked. The slower comparison of tables with their indexes is made
+   * only if the file is small.
    * @param offset a multiple of the page size
    * @throws when the file is damaged or closed, or the disk has no space for the pages that have changed
    */

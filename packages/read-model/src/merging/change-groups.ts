@@ -26,8 +26,8 @@ interface GrowingGroup {
 export class ChangeGroups {
   readonly #groups: GrowingGroup[] = [];
   /**
-   * The oldest group for each `likeness`. Equal changes need not be adjacent, because an operation sends several commands to each
-   * instance.
+   * The oldest group so far for each kind of change (`likeness`). Changes of one kind may be interleaved with others, because a
+   * batch operation sends several different commands to each instance.
    */
   readonly #oldestByLikeness = new Map<string, GrowingGroup>();
   /** How many of the first groups are known to be complete. */

@@ -1,4 +1,7 @@
-/** The running root instances whose hierarchies have activated most of the newest elements (ADR 266). */
+/**
+ * Finds the running root instances that are the busiest, by how many of the most recently activated elements belong to their call
+ * hierarchies (ADR 266).
+ */
 import type { BusyInstance } from '@grevy/api';
 import { type Access, makeKey, MAX_KEY_COUNTER } from '@grevy/protocol';
 import { BUSIEST_INSTANCES, BUSY_ELEMENTS_PER_PARTITION, BUSY_PERIOD_MS } from '../limits.js';

@@ -9,7 +9,10 @@ import type { Condition, Searchable } from './searchable.js';
 import { join } from './sql-conditions.js';
 import { businessValueCondition, variableCondition } from './variable-filters.js';
 
-/** The condition for the rows that meet all filters. The simpler conditions are built first, and narrow the plan of the others. */
+/**
+ * Returns the SQL condition for the rows that meet all filters. The simple conditions are built first. They tell how many rows
+ * remain as candidates, which decides how the more complex conditions are written.
+ */
 export function conditionOfAll(
   database: Database,
   entity: Searchable,

@@ -11,7 +11,9 @@ import type { Condition, Searchable } from './searchable.js';
 import { ALWAYS, join } from './sql-conditions.js';
 import { compareValues } from './value-order.js';
 
-/** Whether the list can be read group by group. */
+/**
+ * Whether the search's first sort criterion allows reading the results one group at a time, such as one process after the other.
+ */
 export function isGrouped({ groupedBy }: Searchable, [first]: readonly Criterion[]): boolean {
   return first?.of !== undefined && groupedBy?.includes(first.of.column) === true;
 }
@@ -26,8 +28,8 @@ export function keysByGroups(
   if (first?.of === undefined) return [];
   const column = first.of.column;
   const values = others.map(({ value }, index) => `${value} AS s${index + 1}`).join(', ');
-  // Few rows are active, so their partial index is faster than an index with the right order. The plus keeps SQLite from choosing
-  // the latter.
+  // When only active rows are searched, it is faster to read those few rows from their partial index and sort them. A `+` before
+  // a sort column keeps SQLite from using that column's index instead.
   const sign = matching.subset === 'active' ? '+' : '';
   const sorting = others
     .map(({ value, isDescending }) => `${sign}${value}${isDescending ? ' DESC' : ''}`)

@@ -9,7 +9,10 @@ export type { Condition } from './field.js';
 /** The permission that a caller needs to read a row. */
 export interface RowPermission {
   readonly name: Permission;
-  /** The source of the id that the permission is granted for. Undefined if the permission can only be granted for all rows. */
+  /**
+   * Where to find the row's resource id, such as its process id, for which the permission must be granted. Undefined if the
+   * permission can only be granted for all rows.
+   */
   readonly resourceId: Source | undefined;
   /** Returns the condition for rows that the caller may read even without the permission `name`. */
   readonly otherwise?: (permissions: GrantedPermissions, database: Database) => Condition;
@@ -19,10 +22,12 @@ export interface Searchable {
   readonly table: string;
   /** The source of a row's tenant. Undefined if rows belong to no single tenant. */
   readonly tenantId: Source | undefined;
-  /** For rows that may belong to several tenants, the source of the JSON list of those tenants. Null there means all tenants. */
+  /**
+   * For rows that may belong to several tenants, where the JSON list of those tenants is found. A null list means all tenants.
+   */
   readonly tenantIds?: Source;
   readonly permission: RowPermission;
-  /** A condition for the rows that can be found, if the table has other rows too. */
+  /** An SQL condition that limits searches to some of the table's rows. */
   readonly only?: string;
   /** The fields of results, which also serve filters and sorting. */
   readonly fields: Readonly<Record<string, Field>>;
@@ -32,7 +37,7 @@ export interface Searchable {
   readonly isReplicated: boolean;
   /** Whether a search counts all matching rows, however many there are, unless its query has a `maxTotal`. */
   readonly hasExactTotal?: true;
-  /** The date fields that have an index, so that a search can begin with a period. */
+  /** The date fields that have an index, so that a search can first narrow its rows to a period of time. */
   readonly periodFields?: readonly string[];
   /**
    * Describes how a query's `searchDepth` is applied. `rows` and `time` are the SQL for finding the newest rows. `limits` says
@@ -71,18 +76,18 @@ export interface Searchable {
    */
   readonly counters?: {
     readonly table: string;
-    /** A query that is used instead of the table. */
+    /** An SQL query that supplies the counters instead of `table`. */
     readonly rows?: string;
     readonly fields: Readonly<Record<string, Field>>;
   };
   /**
-   * The columns by which `grouped-order.ts` can read a list. Each is an indexed reference to another table, or an enumeration
-   * whose values have many rows or an index.
+   * The columns by which a sorted search can read its results one group at a time (`grouped-order.ts`). Each is an indexed
+   * reference to another table, or an enumeration whose values have many rows or an index.
    */
   readonly groupedBy?: readonly string[];
   /** Returns the overrides of this `Searchable` for a query that searches variables as they were at the end of a user task. */
   readonly atEndOf?: (task: NonNullable<Query['atEndOf']>) => Partial<Searchable>;
-  /** The fields that only `find` returns. */
+  /** The fields that a lookup by key (`find`) returns, but a search does not. */
   readonly whole?: Readonly<Record<string, Field>>;
 }
 
@@ -111,13 +116,19 @@ export interface RelatedField {
   readonly owner: string;
   /** The index on the column `owner`, if there is one. */
   readonly index?: string;
-  /** The partial index of the rows with an incident. SQLite would prefer an index of all rows that has the same columns. */
+  /**
+   * The name of the partial index of the rows with an incident. Queries name it explicitly, because SQLite would otherwise choose
+   * a larger index with the same columns.
+   */
   readonly indexWithIncident?: string;
   /** A condition for the related rows that count. */
   readonly only?: Condition;
   readonly field: Field;
-  /** Whether every related row has this field, so that even a negative comparison requires a related row that meets it. */
+  /**
+   * Whether every related row has this field. A negative comparison such as `$neq` then needs a related row that meets it, and is
+   * not met just because there is no related row.
+   */
   readonly isQualifier?: true;
-  /** Gives a field that has fewer rows to read, if the filters beside the comparison allow that. */
+  /** Returns a cheaper variant of the field, which reads fewer rows, if the search's other filters allow one. */
   readonly narrowed?: (filters: readonly Filter[]) => Field | undefined;
 }

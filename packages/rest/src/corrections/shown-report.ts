@@ -19,7 +19,8 @@ export async function shownReport(
     if (isDryRun) throw error;
     return [];
   });
-  // Report guesses of hidden values as changes even if they are correct, or else a dry run would confirm a guess.
+  // An edit of a masked value is reported as a change even if it sets the value that is already stored. Otherwise a caller could
+  // use dry runs to test guesses at that value.
   const guessed = seesAllValues(call) ? [] : guessedVariables(report, variables, request);
   const hidesEquality = guessed.length > 0;
   const changes: CorrectedVariable[] = [];

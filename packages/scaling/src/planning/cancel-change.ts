@@ -37,8 +37,8 @@ export function cancelChange(
 }
 
 /**
- * Returns the partition count that the pending change may already have announced to the engine. Returns undefined once new
- * instances are routed to all those partitions.
+ * Returns the partition count of a scale-up that the engine may already know about. Returns undefined if there is no such
+ * scale-up, or if it has progressed so far that new instances are routed to all those partitions.
  */
 export function announcedPartitionCount({ pendingChange }: ClusterConfiguration): number | undefined {
   if (pendingChange === undefined) return undefined;

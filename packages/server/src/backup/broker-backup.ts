@@ -129,8 +129,8 @@ export class BrokerBackup {
       case 'plan':
         break;
       case 'begin':
-        // The copying runs in the background, and its failure is ignored here. The step `copy-read-model` waits for it and
-        // reports a failure, because that is the only step that the coordinator repeats.
+        // The checkpoints are copied in the background, and a failure is ignored here. The step `copy-read-model` waits for the
+        // copies and reports the failure. Only that step can take long, because the coordinator repeats it until it is done.
         (this.#copyingStates ??= this.#copyStates()).catch(() => undefined);
         break;
       case 'copy-read-model':
@@ -373,7 +373,8 @@ export class BrokerBackup {
       await part.partition.operate({ kind: 'release-from-backup' }).catch(() => undefined);
       await this.#fail(part, 'a partition did not take part');
     });
-    // The copy of a checkpoint cannot be interrupted, and may take longer than this request.
+    // The cleanup must wait for the copying of checkpoints, which cannot be interrupted. If that takes too long, this request
+    // returns, and the cleanup follows in the background.
     this.#ending ??= Promise.allSettled([this.#copyingStates, this.#openingImages]).then(() => this.#end());
     await isDoneInTime(this.#ending, SYSTEM_RUNTIME);
   }

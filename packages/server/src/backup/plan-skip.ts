@@ -12,7 +12,10 @@ import { type BackupSettings, openBackupStore } from './open-backup-store.js';
 
 export interface SkipOptions {
   readonly backups: BackupSettings | undefined;
-  /** The key counter from `grevy.data.keysAbove`, which may have been set after the last surviving record was written. */
+  /**
+   * The lowest key counter that the setting `grevy.data.keysAbove` allows. The log may not show it, if the setting was made after
+   * the last record that has survived.
+   */
   readonly lowestKeyCounter?: number | undefined;
   /** Whether the server is a restored copy, which only reads the store because that belongs to the original. */
   readonly isCopy?: boolean | undefined;

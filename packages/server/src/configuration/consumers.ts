@@ -1,6 +1,6 @@
 /**
- * Declares which part of the server receives each section of the settings unchanged. A field that its part does not know would
- * have no effect, so it is a compile error.
+ * Declares the options type that each section of the settings is passed to. A setting whose field does not exist in that type
+ * would have no effect, so it is a compile error.
  */
 import type {
   BrokerOptions,

@@ -1,4 +1,4 @@
-/** The masks of a configuration, in the form in which every part of the server takes them. */
+/** Reads from the configuration which variables are masked, in the form that all parts of the server use. */
 import { type Configuration, ConfigurationError, SETTINGS } from '@grevy/configuration';
 import { masksWith } from '@grevy/protocol';
 

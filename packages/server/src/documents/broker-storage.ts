@@ -1,4 +1,4 @@
-/** The built-in storage, as the broker that holds it uses it. */
+/** The built-in document storage of a broker. It refuses uploads when the disk is short of space. */
 import type { Broker } from '@grevy/broker';
 import { MemoryStorage, type ObjectStorage, StorageError } from '@grevy/rest';
 import { MAX_LOG_HEADROOM_BYTES } from '../limits.js';

@@ -79,8 +79,8 @@ export class TaskAudience {
   }
 
   /**
-   * Returns whether the task may be for somebody who has yet to sign in. A similar existing username does not prove a typo,
-   * because such names are common.
+   * Whether the task may be for somebody who has not signed in yet, and is therefore unknown. An unknown username is not taken
+   * for a typo just because it resembles a known one, since similar usernames are common.
    */
   mayReachNewcomer(task: AddressedTask): boolean {
     if (this.directory.isComplete) return false;

@@ -3,9 +3,10 @@
  * replica (ADR 49). The engine never waits for this.
  * Invariants:
  * 1. A damaged, new or incomplete read model answers no query until the other replicas have been asked for a better one.
- * 2. A joining replica counts as caught up only once it has copied the most complete read model. It cannot rebuild the history
- * from the log, and the replica that it replaces is about to delete its own copy (ADR 165).
+ * 2. A joining replica counts as caught up only once it has copied the most complete read model (ADR 165).
  * 3. A gap is filled from the engine's state only if no other replica has supplied its read model when asked.
+ * Replaying the log is no substitute for the copy in invariant 2, and the replica that is being replaced is about to delete its
+ * read model.
  */
 import {
   type BrokerLogger,
@@ -64,7 +65,10 @@ export class ReplicaReadModel {
    * only to the read model and not to the log.
    */
   #isNew: boolean;
-  /** The end (`completeSinceMs`) of the last gap that was accepted, because no other replica had a more complete read model. */
+  /**
+   * The time at which the last accepted gap in the history ends. A gap is accepted when no other replica has a more complete read
+   * model.
+   */
   #acceptedSinceMs = 0;
   #isSuspended = false;
   /** The phase of a joining replica: it copies a read model, then follows the log from that copy, and is finally caught up. */
@@ -122,7 +126,7 @@ export class ReplicaReadModel {
     return this.failure === undefined && (this.#joining === 'caught-up' || !this.isJoining);
   }
 
-  /** Starts the monitoring of the read model. If it needs a repair, the promise resolves after the first one. */
+  /** Starts to monitor the read model. If it needs a repair, the promise resolves after the first attempt to repair it. */
   async start(partition: PartitionPort): Promise<void> {
     this.#partition = partition;
     this.#watchWriting();
@@ -237,7 +241,7 @@ export class ReplicaReadModel {
     if (status.exporting.phase === 'PAUSED') return true;
     if (status.isFollower === true) await partition.operate({ kind: 'update-replica-exporters' });
     else if (this.#isLevelLeader) return true;
-    // The status is read again, because the update above has advanced a follower's position.
+    // The status is read again, because on a follower the operation above may have advanced the confirmed position.
     const position = partition.status.confirmedPosition;
     const isLevel = await readModel.reached(
       this.options.partitionId,
@@ -250,8 +254,8 @@ export class ReplicaReadModel {
 
   async #check(): Promise<void> {
     const { runtime, logger, partitionId, isJoining } = this.options;
-    // Once the replica is a follower, its read model no longer counts as caught up. Back-pressure ignores the read models of
-    // followers, so it may be far behind when the replica leads again.
+    // A follower's read model may fall far behind, because back-pressure ignores it. The flag is therefore cleared, so that the
+    // read model must catch up again when this replica next becomes the leader.
     if (this.#partition?.status.isFollower === true) this.#isLevelLeader = false;
     // A replica with a gap keeps asking the others, because a replica that was down may return with the complete history.
     const isWhole = !this.#isNew && this.#completeSinceMs === 0;

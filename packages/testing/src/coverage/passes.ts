@@ -99,7 +99,8 @@ class PassCounter {
     }
     if (intent === 'SEQUENCE_FLOW_TAKEN') {
       this.#add(definitionKey, passOfFlow(elementId));
-      // A gateway takes its flows while its completion command is processed, so the flows have that source position.
+      // A gateway's flows are taken by the same command that completes it. A flow therefore belongs to the last gateway if both
+      // records have the same source position.
       if (this.#choice?.sourceRecordPosition === sourceRecordPosition) this.#choice.flowIds.push(elementId);
     }
   }

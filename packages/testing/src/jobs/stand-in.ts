@@ -90,7 +90,10 @@ export class StandIn<T extends string = string> {
     return end?.(job) ?? { kind: 'keep' };
   }
 
-  /** @internal Reuses the last outcome for the next job, because the last job was replaced before it could end. */
+  /**
+   * @internal Makes the next job get the same outcome as the last job, which was replaced by a new job before its outcome took
+   * effect.
+   */
   repeatLastEnd(): void {
     this.#next -= 1;
   }

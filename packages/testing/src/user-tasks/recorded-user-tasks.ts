@@ -33,7 +33,7 @@ interface Task {
   readonly endedMs: number | undefined;
 }
 
-/** The task's state after each event. Its attributes change only with an event that ends a transition. */
+/** A user task's state after each event. Undefined means that the event leaves the state unchanged. */
 const STATES: Readonly<Record<EventIntentOf<'USER_TASK'>, State | undefined>> = {
   CREATING: 'CREATING',
   CREATED: 'CREATED',

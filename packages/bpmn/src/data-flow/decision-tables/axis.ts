@@ -16,7 +16,10 @@ export class Axis {
   readonly #isInteger: boolean;
   readonly #constants: readonly FeelValue[];
 
-  /** @param columns all columns with this input expression, such as one for a lower bound and one for an upper bound */
+  /**
+   * Creates the axis for one input expression of a decision table.
+   * @param columns all columns with this input expression, such as one for a lower bound and one for an upper bound
+   */
   constructor(
     readonly name: string,
     readonly columns: readonly Column[],
@@ -34,7 +37,10 @@ export class Axis {
       .filter((value, index, sorted) => index === 0 || compare(sorted[index - 1] ?? null, value) !== 0);
   }
 
-  /** The classes that a cell matches; undefined if the cell depends on more than constants of the column's type. */
+  /**
+   * Returns the equivalence classes of the column's values that a cell of the decision table matches. Returns undefined if the
+   * cell's test uses anything other than constants of the column's type.
+   */
   matchedBy({ nodes, isNegated }: Cell): Intervals | undefined {
     if (nodes.length === 0) return EVERYTHING;
     const intervals = nodes.map((node) => this.#intervalOf(node));
@@ -67,7 +73,10 @@ export class Axis {
     return high === undefined ? `above ${textOf(low)}` : `between ${textOf(low)} and ${textOf(high)}`;
   }
 
-  /** Returns the constant of a class, or undefined if the class is not a single constant. */
+  /**
+   * Returns the value of the equivalence class with this index, or undefined if the class is a range instead of a single
+   * constant.
+   */
   constantAt(index: number): FeelValue | undefined {
     return this.#constants[(index - FIRST_GAP - 1) / 2];
   }

@@ -21,13 +21,13 @@ interface VariableRead {
   readonly name: string;
   readonly found: Field | undefined;
   readonly by: ElementData;
-  /** The model's text that contains the read. It is absent if the reader is a form, a decision or a worker. */
+  /** The expression in the model that reads the variable. It is absent if a form, a decision or a worker reads it. */
   readonly text?: ModelText | undefined;
 }
 
 interface Race {
   readonly writer: ElementData;
-  /** Whether a model or the contract says that the writer writes the variable. */
+  /** Whether a model or the contract file declares that `writer` writes the variable. If not, that is only suspected. */
   readonly isDeclared: boolean;
   readonly isCertain: boolean;
 }
@@ -189,8 +189,8 @@ class ItemHistory {
   }
 
   /**
-   * Yields the points that the item may have passed, nearest first. Each comes with whether the item has been in a wait state
-   * since.
+   * Yields the points in the control flow that an iteration may have passed before `from`, nearest first. Each comes with whether
+   * a wait state lies between it and `from`.
    */
   *#before(
     from: Point,
@@ -205,7 +205,7 @@ class ItemHistory {
       if (this.#isStart(point) || stopsAt(point)) continue;
       for (const before of point.predecessors) {
         const data = this.flow.dataOf(before.element);
-        // A stage that is not a string is the job of an execution listener, so the item waits there.
+        // A `stage` that is not a string stands for an execution listener. The iteration waits there for the listener's job.
         const isWait =
           typeof point.stage !== 'string' || (before.stage === 'active' && !!data && waits(data));
         const known = seen[Number(hasWaited || isWait)];

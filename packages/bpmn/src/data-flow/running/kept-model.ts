@@ -20,7 +20,7 @@ export interface KeptLink {
   readonly calledProcessId: string | null;
   readonly elementId: string;
   readonly kind: 'form' | 'process';
-  /** The ID of the kept form or of the called process. */
+  /** The ID of the old form or old called process that the element keeps after the migration. */
   readonly id: string;
   readonly model: KeptModel;
 }

@@ -14,7 +14,8 @@ export function* findViolations(flow: ContractFlow, exchanges: Exchanges): Gener
   yield* contractGaps(flow, exchanges);
   for (const find of [wrongReads, wrongResults, unmetNeeds, unhandledOptions, lostVariables]) {
     for (const { position, without, message, ...violation } of find(flow, exchanges)) {
-      // An exhausted budget leaves some writes unknown, so correct variables would look unwritten.
+      // If the analysis has run out of its work budget, it has missed some writes. Stop then, because variables would wrongly be
+      // reported as never written.
       if (flow.models.budget.isExhausted) return;
       const path = (position ? flow.reaching.pathTo(position, without) : [])
         .filter((element) => 'incoming' in element || element === position?.point.element)

@@ -14,8 +14,9 @@ export function* wrongResults(flow: ContractFlow): Generator<Violation> {
       const accepted = ACCEPTED_KINDS[text.expected];
       const position = flow.positionOfRead({ by, text });
       if (text.feel === undefined || accepted.length === 0 || position === undefined) continue;
-      // Null is not reported in two further cases. A conditional event simply waits while its condition is null. A variable that
-      // is null because its writer was skipped is reported by another check.
+      // A result of null is accepted where the attribute allows it, and in two more cases. The condition of a conditional event
+      // may be null, because the event then just keeps waiting. And if a variable is null because the element that writes it was
+      // skipped, another check reports that.
       let mayBeNull = NULLABLE.includes(text.expected) || text.name === 'condition';
       const nullable = new Set<string>();
       let isUnproven = false;

@@ -32,7 +32,7 @@ export async function eventOf(
     if (isFound) onMasked();
     return isFound;
   };
-  // Headers are searched for the credential as a part of their value, as in `Bearer KEY` or `a=1; key=KEY`.
+  // A header is dropped even if the credential is only a part of its value, as in `Bearer KEY` or `a=1; key=KEY`.
   const isHarmless = ([, value]: readonly [string, string]): boolean =>
     !credentials.some((credential) => asWords(value).includes(asWords(credential)));
   const cleanBody = credentials.length === 0 ? body : withoutCredentials(body, isCredential);

@@ -1,7 +1,7 @@
 /**
  * Reschedules start timers when a cluster variable that they read changes (spec 12 §12.11.2). Each timer's expression is
- * evaluated directly before and after the change. A later check could not tell whether the variable or an operator had changed
- * the due date.
+ * evaluated just before and just after the change, and the two results are compared. Comparing with the stored due date would not
+ * work, because an operator may have rescheduled the timer.
  */
 import {
   firstOccurrence,

@@ -103,7 +103,8 @@ function pushOrNotify(processing: Processing, jobKey: Key, job: ValueOf<'JOB'>):
   });
   const variables = variablesOfJob(state, job, stream.fetchVariables);
   const secretPlaces = secretPlacesOfJob(state, job, stream.fetchVariables);
-  // An undelivered job returns in a YIELD command, so it may carry a business id only if every broker can read that field.
+  // A pushed job that cannot be delivered is written back to the log in a YIELD command. It may therefore carry a business id
+  // only once every broker can read that field.
   const hasBusinessId = stream.fetchesBusinessIds === true && state.featureLevel.has('ENGINE_OF_8_10');
   const businessId = hasBusinessId ? businessIdOfJob(state, jobKey, job) : '';
   processing.afterCommit({

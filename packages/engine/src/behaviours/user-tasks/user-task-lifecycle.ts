@@ -35,7 +35,7 @@ const REQUESTED_CHANGES = {
   COMPLETING: { name: 'Completion', command: 'COMPLETE', denied: 'COMPLETION_DENIED' },
 } as const;
 
-/** The actions of the updates that may change the assignee. */
+/** The `action` values of the task updates that may also change the assignee. */
 const ASSIGNING_UPDATES = [GROUP_ASSIGNMENT_ACTION, MIGRATION_ACTION];
 
 export function canBeDenied(state: UserTask['state']): state is keyof typeof REQUESTED_CHANGES {

@@ -51,8 +51,8 @@ export const denyClaim: CommandHandler<'BUSINESS_ID_CLAIM'> = {
 };
 
 /**
- * Returns the message of a claim. Returns undefined if the process has received it in the meantime, or if it expired while
- * waiting.
+ * Returns the start message for which a business id was claimed. Returns undefined if the process has received that message in
+ * the meantime, or if the message has expired.
  */
 function messageToStart({ state, now }: Processing, claim: BusinessIdClaimValue): MessageValue | undefined {
   const buffered = state.messages.table.get(claim.messageKey);
@@ -61,8 +61,8 @@ function messageToStart({ state, now }: Processing, claim: BusinessIdClaimValue)
 }
 
 /**
- * Releases the correlation key that a claim had locked without starting an instance, so that the next buffered message with that
- * key can start one.
+ * A start message locks its correlation key while its business id is being claimed. If no instance was started in the end, this
+ * lets the next buffered message with that key start one.
  */
 function passCorrelationKeyOn(processing: Processing, value: BusinessIdClaimValue): void {
   const correlationKey = value.message?.value.correlationKey ?? '';

@@ -37,7 +37,7 @@ export interface RolePlan {
   readonly event: 'ASSIGNED' | 'UNASSIGNED';
   readonly assignments: readonly RoleAssignment[];
   readonly changes: readonly (readonly [IdentityChange, AuthorizationValue])[];
-  /** The scopes for which anything changes. */
+  /** The scopes of the role, such as single processes, in which the plan changes anything. */
   readonly scopes: readonly RoleScope[];
 }
 
@@ -116,8 +116,9 @@ export function allAssignments(identities: Identities): readonly RoleAssignment[
 }
 
 /**
- * Whether the installation is granting its first ready role, and already has the feature level ENGINE_OF_8_10. Its roles are then
- * marked as upgraded at once. Otherwise a later upgrade would restore permissions that were removed in the meantime.
+ * Whether the installation is granting its first ready role, and already has the feature level ENGINE_OF_8_10. Such a role gets
+ * all current permissions from the start, so the one-time upgrade of ready roles is marked as done. If it ran later, it would
+ * restore permissions that an administrator had removed in the meantime.
  */
 function isFirstRoleOf8_10({ identities, featureLevel }: EngineState): boolean {
   if (identities.summary.areReadyRolesUpgraded || !featureLevel.has('ENGINE_OF_8_10')) return false;

@@ -101,8 +101,8 @@ export function belongsToImport(processing: Processing, command: RecordOf<'IMPOR
   const { importKey, hold, lastStepKey } = processing.state.imports.status;
   if (command.value.importKey === importKey && (hold === 'IMPORT' || hold === 'RELEASING')) return true;
   rejectImport(processing, 'Expected the import of this command to be running here');
-  // Acknowledge the command only if its import is over. If the import has not begun on this partition yet, the missing
-  // acknowledgement makes the sender retry.
+  // The rejected command is acknowledged only if its import is already over. If its import has not begun on this partition yet,
+  // the missing acknowledgement makes the sender retry.
   if (command.value.importKey <= lastStepKey) acknowledgeDistribution(processing, command);
   return false;
 }

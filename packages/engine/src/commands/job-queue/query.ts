@@ -36,8 +36,8 @@ function querySecrets(state: EngineState, query: JobQueueValue): JobQueueValue {
     // JOB COMPLETE also takes the key of a native user task, which has no secrets.
     const task = state.userTasks.native.get(query.reportedJobKey)?.value;
     if (task !== undefined) return { ...query, tenantId: task.tenantId };
-    // A job that is not in the state has ended only if this leader has issued its key. A higher key may belong to a running job
-    // that a newer leader has created, so a worker's report for that job must keep its variables.
+    // The job is not in the state. It has certainly ended only if its key is one that this leader has already reached. A higher
+    // key may belong to a running job that a newer leader has created.
     return { ...query, hasJobEnded: counterOfKey(query.reportedJobKey) <= state.keys.counter };
   }
   const names = secretPlacesOfJob(state, job, []).flatMap(({ references }) =>

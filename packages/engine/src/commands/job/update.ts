@@ -23,8 +23,8 @@ export const updateJob = guarded<'JOB', KeyedJob>({
     const changesRetries = changedAttributes.includes('retries');
     const changesTimeout = changedAttributes.includes('timeout');
     const changesPriority = changedAttributes.includes('priority');
-    // The feature level is checked explicitly. A command that sets the priority to the default 0 has no new field, so it would
-    // not be recognized as a new feature.
+    // During a rolling upgrade, a command that needs a newer version is normally recognized by its new fields. A priority of 0 is
+    // the field's default and would go unnoticed, so the feature level is checked explicitly.
     if (changesPriority && !processing.state.featureLevel.has('ENGINE_OF_8_10'))
       return processing.rejectAndRespond('INVALID_STATE', upgradeNotFinishedMessage('The priority of a job'));
     if (!checkLeaseIfSent(processing, job, 'update', value)) return;

@@ -29,7 +29,8 @@ export function retainedBusinessIdRejection(
     processDefinitionKey,
   });
   if (earlier === undefined) return undefined;
-  // A restart may reuse the business id of its source instance, even if that source was itself a restart.
+  // A restarted instance may reuse the business id of the instance that it replaces. All holders of the id are checked, because
+  // that instance may itself be a restart of the first holder.
   const holders = processing.state.idempotencyKeys.takenWith({ idempotencyHash, tenantId }, processing.now);
   if (holders.some(({ processInstanceKey }) => processInstanceKey === restart.sourceKey)) return undefined;
   const rejection = new Rejection(

@@ -34,7 +34,8 @@ export function eventDifferences(
     elementId: target.id,
     source: declaredByElement(source),
     target: declaredByElement(target),
-    // Only a static name is read from the subscription. A computed name is compared by its expression, not by its value.
+    // The subscription's stored message or signal name is compared with the target only if the model had a fixed name. For a
+    // computed name, the two expressions are compared instead.
     stored: {
       ...(name !== undefined &&
         nameOf(source)?.kind === 'static' && { [nameProperty]: one(nameProperty, name) }),

@@ -28,7 +28,7 @@ export interface NewInputs {
 }
 
 export class PartialInputs {
-  /** The targets that are evaluated again, and the contexts around them. */
+  /** The targets of the input mappings that must be evaluated again, and the objects that contain such a target. */
   readonly #outdated = new Set<MappedTarget>();
   readonly #stored = new Map<MappedTarget, JsonText | undefined>();
   /** The targets that are not evaluated again, keyed by the name under which the expression reads their stored value. */

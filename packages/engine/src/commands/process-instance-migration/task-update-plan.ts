@@ -56,8 +56,9 @@ function keepingAssignee(task: UserTaskValue, target: UserTaskProperties): UserT
 }
 
 /**
- * Whether the migration's new input variables change the value of a task attribute. The attribute's expression is evaluated with
- * the old and the new inputs, because they may differ only in fields that it does not read.
+ * Whether the input variables that a migration recomputes change the value of a task attribute. The attribute's expression is
+ * evaluated with both the old and the new inputs. Comparing the inputs is not enough, because they may differ only in fields that
+ * the expression does not read.
  */
 function followsInputs(
   context: ElementContext,

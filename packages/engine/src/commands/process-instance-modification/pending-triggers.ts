@@ -55,8 +55,8 @@ export function dropUntakenTriggers(
     const triggers = scope.eventScope.triggers.filter(
       ({ targetElementId }) => targetElementId === handler.startEvent.id,
     );
-    // Triggers are stored in the same order as the instances that they start, so the nth waiting instance owns the nth trigger.
-    // An instance that a client has activated has no trigger.
+    // Triggers are stored in the order of the event sub-process instances that they start, so the nth waiting instance owns the
+    // nth trigger. An instance that a client has activated has none, so a trigger is dropped only if there is one to spare.
     const own = triggers[waiting.filter((child) => child.key < key).length];
     if (own !== undefined && triggers.length > waiting.length)
       writeTriggered(contextOfInstance(root, scope), own);

@@ -9,8 +9,9 @@ import { MAX_CHILDREN_PER_BATCH_COMMAND } from '../../limits.js';
 import type { ElementInstance } from '../../state/element-instance.js';
 
 /**
- * Terminates an instance without listeners. A batch command continues with the elements that do not fit into this batch. During a
- * rolling upgrade that command cannot be written, so each further cancellation terminates the next part.
+ * Terminates a process instance without running listeners. If its elements do not fit into one batch, a PROCESS_INSTANCE_BATCH
+ * command continues the work. During a rolling upgrade, older brokers could not read that command, so the client has to cancel
+ * again for each further part.
  */
 export function forceTermination(processing: Processing, { key, value }: ElementInstance): void {
   const { state } = processing;

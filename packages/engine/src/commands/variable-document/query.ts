@@ -78,7 +78,8 @@ export function queryVariableChange(
     } finally {
       state.rollback();
     }
-    // For a user task with listeners, the response is stored until they have run, so it is read from the awaited results.
+    // A change of a user task with listeners gets no immediate response. Its response is stored until the listeners have run, so
+    // the dry run takes it from there.
     const [record] = [...(processing.newAwaitedResults?.values() ?? [])].flatMap(
       ({ response }) => response ?? [],
     );

@@ -103,7 +103,8 @@ class StrayVariable {
         : this.#holderAt(scope, source);
       if (holder !== undefined) return holder;
     }
-    // A failed activation has not stored the mapped variable, so its source variables are searched instead.
+    // If the element's activation has failed, the input mapping has not created its variable. The variables that the mapping
+    // reads are searched instead.
     if (localValue(scope, name) === undefined)
       return sources.flatMap((source) => this.#holderAt(scope, [source]) ?? [])[0];
     const holder = this.#holderAt(scope, [name]);

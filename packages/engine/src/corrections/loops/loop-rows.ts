@@ -31,8 +31,8 @@ export interface Row {
 
 export interface Listing {
   /**
-   * The items of each list that the input collection reads. The last entry holds the items that the collection's expression
-   * computes itself.
+   * The items of each list variable from which the input collection takes items. A last, extra entry holds the items that the
+   * collection's expression creates itself.
    */
   readonly lists: readonly (readonly Row[])[];
   /**

@@ -15,8 +15,8 @@ export interface ChangedRow {
   /** The parts of the list item that the requested edits affect. */
   readonly parts: readonly Part[];
   /**
-   * Whether the row changes or an edit names it. An edit without effect counts too, so that a guess of a masked value is not
-   * confirmed.
+   * Whether the list item changes, or an edit refers to it. An edit that sets the value which the item already has counts too.
+   * Otherwise the result would tell the caller whether a guess at a masked value was right.
    */
   readonly isEdited: boolean;
   readonly isReplaced?: boolean;

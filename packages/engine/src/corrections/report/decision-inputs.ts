@@ -15,9 +15,9 @@ type Words = ReadonlySet<string> | undefined;
 const wordsByDecision = memoize((_processing: Processing) => new Map<string, Words>());
 
 /**
- * Whether a decision may read the changed parts of a variable. This is judged by searching the decision's deployed files for the
- * variable's name. A use as `count(name)` is ignored unless the number of items may change. A name that is not a plain word can
- * be written in several ways, so it is always assumed to be read.
+ * Whether a decision may read the changed parts of a variable. This is judged by searching the decision's files for the
+ * variable's name. An occurrence as `count(name)` counts only if the number of items may change. If the name is not a plain word,
+ * the result is always true, because such a name can be written in several ways.
  */
 export function mayReadVariable(
   scope: ElementContext,

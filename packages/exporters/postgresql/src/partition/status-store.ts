@@ -108,7 +108,7 @@ export class StatusStore {
 
 function statusOf(row: TargetRow): StoredStatus | undefined {
   if (row.position === null) return undefined;
-  // A newer release may have been copying a table that this one does not know.
+  // The stored table name may be unknown if a newer release has written it. The full copy then starts over.
   const table = EXPORTED_TABLE_NAMES.find((name) => name === row.copying_table);
   const cursor = table === undefined ? START_OF_COPY : { table, afterKey: Number(row.copying_after) };
   return {

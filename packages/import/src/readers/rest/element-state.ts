@@ -25,8 +25,8 @@ export async function stepOf(searched: SearchedElement, derivation: Derivation):
   if (incident !== undefined && state === undefined) {
     const reason = `Searches do not show whether the incident of ${nameOf(searched)} has stopped its start or its end.`;
     derivation.report('unsearchable-state', reason);
-    // It is unknown whether the activation or the completion has failed, so the activation is assumed. The element waits for no
-    // event in either state, so a wrong guess causes no findings about missing subscriptions.
+    // It is unknown whether the activation or the completion has failed, so the activation is assumed. Either guess avoids false
+    // reports of missing subscriptions, because an element has no subscriptions in these two states.
     return { state: 'ELEMENT_ACTIVATING' };
   }
   if (state === 'ELEMENT_ACTIVATING') reportEventVariables(searched, derivation);
@@ -37,8 +37,8 @@ export async function stepOf(searched: SearchedElement, derivation: Derivation):
 }
 
 /**
- * Returns the id of the event sub-process that has interrupted a scope, or ''. A sub-process that a modification has activated,
- * or has given siblings, has not interrupted its scope.
+ * Returns the id of the event sub-process that has interrupted a scope, or '' if there is none. If a modification may have
+ * started it instead of an event, that uncertainty is reported.
  */
 async function interruptionOf(
   scope: SearchedElement,
@@ -58,8 +58,8 @@ async function interruptionOf(
   const isStillSubscribed = ofStartEvents.some(
     ({ messageSubscriptionState: state }) => state === 'CREATED' || state === 'MIGRATED',
   );
-  // An interruption closes the subscriptions of all event sub-processes. Searches show only message subscriptions, so only those
-  // can prove an interruption.
+  // An interruption closes the subscriptions of all event sub-processes of the scope. The REST API shows only message
+  // subscriptions, so an interruption can be proven only if one of those was deleted, or has triggered the event sub-process.
   const showsInterruption = ofStartEvents.some(
     ({ elementId, messageSubscriptionState: state }) => state === 'DELETED' || elementId === startEvent.id,
   );
@@ -207,7 +207,8 @@ async function hasDoneItsWork(
   if (isScope) return (await history.childrenOf(keyText)).length > 0;
   if (element.elementType === 'RECEIVE_TASK') return subscriptions.length > 0;
   if (jobs.some(({ kind }) => kind === 'BPMN_ELEMENT')) return true;
-  // A migration may have changed a completed task from native to job-based, or the other way round.
+  // The model does not tell whether the task was native or job-based, because a migration may have changed that since. The
+  // history is therefore searched for a user task in any case.
   if (element.elementType === 'USER_TASK') return history.hasUserTask(keyText);
   return 'job' in element && element.elementType !== 'AD_HOC_SUB_PROCESS' ? false : undefined;
 }

@@ -1,6 +1,7 @@
 /**
- * Keeps the audit entries of the process instances whose history is gone (ADR 127). Such an instance leaves a row in
- * `auditedInstances`, so that a deletion never makes its entries expire sooner than they would have.
+ * Keeps the audit entries of process instances whose history has been removed (ADR 127). Such an instance leaves a row in
+ * `auditedInstances`, from which the expiry of its entries is computed. Deleting an instance thus never makes its entries expire
+ * sooner.
  */
 import type { Tables } from '../../projection/tables.js';
 import { IN_INSTANCES } from '../../retention/table-rule.js';

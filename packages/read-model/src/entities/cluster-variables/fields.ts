@@ -5,7 +5,10 @@ import { searchableOf } from '../../search/searchable-of.js';
 
 const METADATA = '(SELECT metadata FROM clusterVariableMetadata m WHERE m.key = clusterVariables.key)';
 
-/** The API has no key for a cluster variable, so `find` looks for this id. The name of a variable cannot contain a slash. */
+/**
+ * Builds the id by which a cluster variable is looked up, because the API has no key for it. A slash is a safe separator, because
+ * a variable's name cannot contain one.
+ */
 export function clusterVariableId(tenantId: string | null, name: string): string {
   return `${name}/${tenantId ?? ''}`;
 }

@@ -79,8 +79,8 @@ export class CommandLog {
   /** The positions of the commands that were sent since the start and have no result yet. */
   readonly #pending = new Set<number>();
   /**
-   * The last position that was in the file at startup. No index lists the stored commands without a result, so a command up to
-   * this position is looked up when a record names it as its source.
+   * The position of the last command that was stored before this process started. Such older commands are not in `#pending`, so
+   * the database is asked whether they still lack a result.
    */
   readonly #lastStoredPosition: number;
   readonly #lookedUp = new Set<number>();

@@ -1,5 +1,6 @@
 /**
- * Restores correlations after a gap in the history. They are not in the engine's state, so they can come only from an older file.
+ * Restores the records of correlated messages after a gap in the history. The engine's state does not keep them, so they can only
+ * be copied from an older database file of the read model.
  */
 import { HISTORY, ONLY_HISTORY, type Restoring } from '../../restoring/restoring.js';
 import type { CorrelationTables } from './row.js';

@@ -8,8 +8,9 @@ const INHERIT = `INSERT ${INTO_REFERENCES} SELECT ?1, document, proof, tenantId,
   WHERE holder = ?2 AND releasedMs IS NULL ${RENEW_REFERENCE}`;
 
 /**
- * The SQL condition for a document reference that is old enough to be trimmed. It must also be older than all former variable
- * values that are still kept. Those may be truncated, so they cannot be searched for the reference.
+ * The SQL condition for a document reference that is old enough to be dropped. It must also be older than all former variable
+ * values that the history still keeps. A newer reference might come from one of those values, and that cannot be checked, because
+ * they may be truncated.
  */
 const IS_OLD = `holder = ?1 AND releasedMs IS NULL AND writtenMs < ?2 AND writtenMs < (
   SELECT coalesce(min(former.changedMs), ?2) FROM variables v CROSS JOIN formerValues former ON former.variable = v.key
@@ -24,8 +25,8 @@ export function inheritReferences({ statements }: Tables, caller: number, called
 }
 
 /**
- * Releases a running instance's old document references, unless a current variable still contains the document. The caller must
- * first remove the instance's old variable values from the read model.
+ * Marks a running instance's old document references as no longer in use, unless a current variable still refers to the document.
+ * The caller must first remove the instance's old variable values from the read model.
  */
 export function releaseTrimmedReferences({ statements }: Tables, instance: number, beforeMs: number): void {
   if (!statements.prepared(`SELECT 1 FROM documentReferences WHERE ${IS_OLD}`).get(instance, beforeMs))

@@ -8,7 +8,7 @@ export interface GlobalListenerRow {
   readonly key: number;
   readonly id: string;
   readonly type: string;
-  /** A JSON list. */
+  /** The event types that the listener handles, as a JSON list. */
   readonly eventTypes: string;
   readonly retries: number;
   readonly afterNonGlobal: number;

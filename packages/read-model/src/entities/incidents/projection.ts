@@ -41,7 +41,7 @@ function created(tables: Tables, event: ProjectedEvent<'INCIDENT'>): void {
   tables.incidentCounts.add(1, value.processDefinitionKey, Math.floor(timestamp / HOUR_MS));
 }
 
-/** Adds an active incident, without reporting it as a new one. */
+/** Adds an active incident, without notifying anybody of it or counting it in the statistics of new incidents. */
 export function addIncident(tables: Tables, event: ProjectedEvent<'INCIDENT'>): void {
   const { key, value } = event;
   putWithCause(tables, activeRowOf(tables, event), event);

@@ -1,11 +1,16 @@
-/** The facts that the events of an instance need, and that no other table keeps. */
+/**
+ * The rows for job timeouts, signals and modifications. An instance's list of events shows them, and no other table keeps them.
+ */
 
 export interface InstanceNoteTables {
   readonly instanceNotes: InstanceNoteRow;
   readonly signalSenders: SignalSenderRow;
 }
 
-/** The kinds of notes. These numbers are stored in the file, so they must not change. */
+/**
+ * The kinds of notes, which record what has happened to an instance. The numbers are stored in the database, so they must not
+ * change.
+ */
 export const NoteKind = { JOB_TIMEOUT: 0, SIGNAL: 1, MODIFICATION: 2 } as const;
 
 export interface InstanceNoteRow {
@@ -14,7 +19,7 @@ export interface InstanceNoteRow {
   readonly kind: number;
   readonly notedMs: number;
   readonly definition: number;
-  /** The element instance of the job, or the scope that has waited for the signal. */
+  /** For a job timeout, the job's element instance. For a signal, the scope that has waited for it. */
   readonly elementInstance: number | null;
   /** The key of the job or of the signal. */
   readonly subject: number | null;

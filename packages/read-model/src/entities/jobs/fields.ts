@@ -59,7 +59,8 @@ export const JOB_FIELDS = searchableOf('jobs', {
     listenerEventType: enumeration('listenerEventType', JOB_LISTENER_EVENT_TYPES),
     state: {
       ...stateAmong(JOB_STATES),
-      // SQLite does not recognize that `state IN (2)` implies the condition `state = 2` of a partial index.
+      // Supplies a redundant condition that lets SQLite use a partial index. SQLite does not recognize by itself that `state IN
+      // (2)` implies the index's condition `state = 2`.
       implied: (state) =>
         OPEN_STATES.has(JOB_STATES[Number(state)]) ? IS_OPEN_JOB : `state = ${Number(state)}`,
     },

@@ -14,7 +14,10 @@ import {
 } from '../shared-fields.js';
 import { SUBSCRIPTION_STATES } from './row.js';
 
-/** The subscription of a start event stays `CREATED` when a message starts an instance. Older releases have stored `CORRELATED`. */
+/**
+ * SQL for a subscription's state. An open subscription of a start event is always reported as `CREATED`, although older releases
+ * stored `CORRELATED` once it had started an instance.
+ */
 const STATE = `iif(instance IS NULL AND isOpen = 1, ${SUBSCRIPTION_STATES.indexOf('CREATED')}, state)`;
 
 const isAlwaysOpen = (state: SqlValue): boolean =>

@@ -26,8 +26,8 @@ const KEEP_SUBMITTED_VALUE = `
     SELECT 1 FROM instanceStarters s CROSS JOIN processInstances i ON i.key = s.instance WHERE s.instance = ?2 AND i.since > ?3)`;
 
 /**
- * Marks the variables of the scope `?2` with the names `?3` as dropped. Only variables from before the position `?4` are marked,
- * because the same write may contain a later variable of such a name.
+ * SQL that marks the variables with the names `?3` in the scope `?2` as removed. Only variables that were created before the log
+ * position `?4` are marked, because the same transaction may have created one with such a name again afterwards.
  */
 const DROP_INPUTS = `
   INSERT OR IGNORE INTO droppedInputs (variable, instance, since)

@@ -19,7 +19,7 @@ type Source = { readonly label: ValueMatch } | { readonly variable: number };
 
 export interface Candidate {
   readonly instance: number;
-  /** The sources of each searched word. */
+  /** For each search word, the places where the instance contains it. */
   readonly sources: readonly (readonly Source[])[];
 }
 
@@ -29,7 +29,10 @@ interface LabelRow {
   readonly tags: string | null;
 }
 
-/** The rule of `namingText` in SQL: a value can name a case if it is an integer or a non-blank string. */
+/**
+ * Returns the SQL condition that a variable's value can serve as an instance's display name, which requires an integer or a
+ * non-blank string. It mirrors `namingText`.
+ */
 const namesCase = (row: string) => `NOT ${row}.isTruncated
   AND (${row}.value NOT GLOB '*[^0-9-]*' OR ${row}.value GLOB '"*' AND trim(${row}.value, '" ') <> '')`;
 

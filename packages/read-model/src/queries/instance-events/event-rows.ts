@@ -87,9 +87,9 @@ const AUDIT_POSITION = `coalesce(iif(batch IS NULL, NULL, (
   WHERE instance = l.instance AND sentMs = l.timestampMs AND position < l.key % ${KEYS_PER_PARTITION})), key % ${KEYS_PER_PARTITION})`;
 
 /**
- * The SQL condition for audit entries that are listed as events of an instance. Entries for creations, completions, resolutions
- * and finished cancellations are not, because they only tell who caused another event. If a command has changed several
- * variables, only the first of its entries is listed.
+ * The SQL condition for audit entries that appear in an instance's list of events. Creations, completions, incident resolutions
+ * and finished cancellations do not appear, because the list already has an entry for their effect. If one command has changed
+ * several variables, only its first audit entry appears.
  */
 const IS_AUDIT_EVENT = `description LIKE '${DENIED_BY_LISTENER}%' AND ${isAbout('USER_TASK')} OR ${SUCCEEDED} AND CASE
   WHEN ${IS_VARIABLE_ENTRY} THEN NOT EXISTS (
@@ -126,7 +126,8 @@ const SELECTIONS: Readonly<Record<Exclude<EventSource, 'miss'>, string>> = {
     FROM incidents n LEFT JOIN incidentResolutions ON incident = n.key WHERE ${IS_READABLE} AND until IS NOT NULL`,
   element: `until, key, instance, endedMs, ${IS_FOLDED_ELEMENT}
     FROM elementInstances e WHERE ${IS_READABLE} AND endedMs IS NOT NULL`,
-  // An imported instance may be suspended without an audit entry.
+  // A suspension is normally listed through its audit entry. An instance that was imported as suspended has no such entry, so it
+  // is listed here.
   suspension: `0, instance, instance, suspendedMs, 0 FROM suspendedInstances s WHERE instance IN tree
     AND (SELECT since FROM processInstances WHERE key = s.instance) = 0
     AND NOT EXISTS (SELECT 1 FROM auditLog WHERE instance = s.instance AND ${isOperation('SUSPEND')} AND ${SUCCEEDED})`,

@@ -123,7 +123,7 @@ function candidatesQuery(
 }
 
 function explained(pages: Pages, found: Candidates): MessageOverview {
-  // Every partition has a subscription for each start event.
+  // Every partition has its own subscription for each start event, so the duplicates are removed.
   const startEvents = new Map(
     found.startEvents.map((each) => [
       JSON.stringify([each.tenantId, each.processDefinitionId, each.elementId]),
@@ -153,7 +153,10 @@ function explained(pages: Pages, found: Candidates): MessageOverview {
   };
 }
 
-/** Each shard has compared its entries with its own rows only, so the merged entries are compared again. */
+/**
+ * Merges the overviews of all shards. It searches again for messages that almost matched a subscription, because each shard has
+ * compared only its own messages and subscriptions.
+ */
 async function mergeOverviews(
   query: MessageOverviewQuery,
   shards: QueryShards<MessageOverviewQuery, MessageOverview>,

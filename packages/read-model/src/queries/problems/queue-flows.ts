@@ -13,8 +13,8 @@ export interface QueueFlowsQuery extends Pick<ProblemGroupsQuery, 'limit'> {
    */
   readonly latestSinceMs: number;
   /**
-   * A departed job counts as having left the queue only if it was at least this old at `sinceMs`. A younger job has bypassed the
-   * backlog, so its departure does not shorten it.
+   * A job that has ended counts as having left the queue only if it was at least this old at `sinceMs`. A younger job was never
+   * part of the backlog, so its end does not shorten it.
    */
   readonly minAgeMs: number;
 }

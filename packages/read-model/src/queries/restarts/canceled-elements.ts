@@ -33,9 +33,9 @@ export const UNLISTED_CONTENT: readonly BpmnElementType[] = ['MULTI_INSTANCE_BOD
 const LISTED = '(SELECT value FROM json_each(?2))';
 
 /**
- * Selects the log position at which the cancellation took effect. Normally that is where the termination began, which may be
- * later than the cancellation's command. If a modification ended the instance, it ended the elements first, so its command's
- * position is used.
+ * SQL for the log position at which an instance's cancellation took effect. Normally that is where the process began to
+ * terminate. If a modification ended the instance, its elements were terminated before the process, so the position of the
+ * modification's command is used.
  */
 const CANCELLATION = `
   SELECT iif(EXISTS (SELECT 1 FROM elementInstances WHERE instance = ?1 AND until > n.since), n.since, commandPosition) AS position,

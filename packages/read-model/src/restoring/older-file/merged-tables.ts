@@ -1,4 +1,7 @@
-/** Lists the tables that an older file contributes, and the columns with numbers that each file assigns by itself. */
+/**
+ * Describes how the tables of an older database file are merged into the read model: which tables are copied, and which columns
+ * hold ids that are valid only within one file.
+ */
 import { MERGE_RULES } from '../../entities/table-rules.js';
 import type { MergeRule, NumberedTable } from '../restoring.js';
 
@@ -9,7 +12,7 @@ function tablesOf(kind: MergeRule['kind']): readonly string[] {
 export const HISTORY_TABLES = tablesOf('history');
 export const SUM_TABLES = tablesOf('sums');
 
-/** The tables whose rows each file numbers independently. A table comes after the tables that it refers to. */
+/** The tables whose row ids are valid only within one database file. Each is listed after the tables that it refers to. */
 export const NUMBERED_TABLES: Readonly<Record<string, NumberedTable>> = Object.fromEntries(
   Object.entries(MERGE_RULES).flatMap(([table, rule]) => (rule.kind === 'numbered' ? [[table, rule]] : [])),
 );

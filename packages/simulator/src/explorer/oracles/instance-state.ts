@@ -15,7 +15,8 @@ const LASTING_TABLES = new RegExp(
   `^(${[
     '(process|decision|form|resource|tagged)-(definitions|requirements|requirements-versions|versions)',
     'decisions|forms|resources|deleted-resources',
-    // These tables also hold the rows of start events. Rows that belong to instances are recognized by their owners instead.
+    // These tables may be non-empty because they also hold the rows of start events. Leftover rows of instances are found by a
+    // separate check of each row's owner.
     'message-start-event-subscriptions|(signal|conditional)-subscriptions|timers|paused-schedules',
     'messages|idempotency-keys|ended-.*|batch-operations|history-deletion.*|cluster-variables.*|global-listeners',
     'job-(policies.*|queues|permit-.*)',

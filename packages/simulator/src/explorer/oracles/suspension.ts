@@ -30,8 +30,8 @@ export function suspensionOracle(product: Product): Oracle {
   /** The deleted definitions, each as `<partition> <definition key>`. */
   const deleted = new Set<string>();
   /**
-   * For each partition, the position of the last migration command that removed tokens from sequence flows. That command also
-   * takes sequence flows to place the tokens again, which does not count as progress of a suspended instance.
+   * For each partition, the position of the last migration command that removed tokens from sequence flows. That command writes
+   * SEQUENCE_FLOW_TAKEN to put the tokens back, which must not be reported as progress of a suspended instance.
    */
   const tokenMigrations = new Map<number, number>();
   /**

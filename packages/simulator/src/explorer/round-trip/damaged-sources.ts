@@ -39,7 +39,8 @@ export function drawDamage(records: readonly AnyRecord[], random: () => number):
       record.partitionId === partitionId ? record.position < position : record.timestamp < timestamp;
     return { name: `nothing before position ${position} of partition ${partitionId}`, isNumbered, isDeleted };
   }
-  // Records are only deleted if a later record has the same type, because only its sequence number can reveal the gap.
+  // A record is deleted only if a later record has the same value type. Sequence numbers count per value type, so without such a
+  // record the import could not notice the gap.
   const end = position + Math.ceil(random() * MAX_PAGE_RECORDS);
   const laterTypes = new Set(
     records

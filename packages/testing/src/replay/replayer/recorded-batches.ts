@@ -15,7 +15,7 @@ export interface RecordedBatch {
   /** The batch's events. An input that the engine writes after its effects is moved to the front. */
   readonly events: readonly [AnyRecord, ...AnyRecord[]];
   readonly inputs: ReadonlySet<AnyRecord>;
-  /** Whether the source had processed all follow-up commands of the instance when this batch began. */
+  /** Whether the recorded engine had processed all follow-up commands of the instance when this batch began. */
   readonly beginsAtRest: boolean;
 }
 
@@ -148,8 +148,8 @@ function inputsOf(
     const isInput =
       late.includes(event) ||
       ALWAYS_INPUTS.has(kindOf(event)) ||
-      // For a job-based user task, these events are inputs themselves, because it has no listeners and each change writes only
-      // one event.
+      // A job-based user task has no listeners, so a change writes only ASSIGNED or UPDATED. That event is then the input that a
+      // replay must repeat.
       (jobKeys.has(event.key) && /^USER_TASK (ASSIGNED|UPDATED)$/.test(kindOf(event))) ||
       // A batch operation updates a job's retries and resolves its incident in the same record batch. Both events are inputs that
       // a replay must repeat, so a resolved incident counts even if other inputs precede it.

@@ -72,7 +72,8 @@ class FormReader {
     this.#allow(this.#placeOf(field, 'readonly'), [false]);
     this.#allow(this.#optionsVariableOf(field), [OPTIONS]);
     const rows = this.#placeOf(field, 'dataSource');
-    // The data source stays empty, because an invented document could not be loaded.
+    // Apart from tables, only document previews have a data source. It stays empty, because an invented document could not be
+    // loaded.
     if (field.type !== 'table') return this.#allow(rows, [[]]);
     this.#expressions.read(expressionOf(field, 'dataSource') ?? '', 'list');
     const columns = propertyOf(field, 'columns');

@@ -36,7 +36,10 @@ function mayMeetAnyway(one: TokenNode, other: TokenNode): boolean {
   return (one.isRepeatable && other.isRepeatable) || waitsAtJoin(one) || waitsAtJoin(other);
 }
 
-/** Describes the consequence if both tokens continue, or returns undefined if that does no harm. */
+/**
+ * Determines which steps would run twice if both tokens continued in the target process. Returns undefined if having both tokens
+ * does no harm.
+ */
 function consequenceOf(one: TokenNode, other: TokenNode): UnjoinedTokens | undefined {
   const [ofOne, ofOther] = [closure([one], 'later'), closure([other], 'later')];
   const common = [...(ofOne.has(other) ? ofOther : ofOne)].filter(
@@ -44,7 +47,8 @@ function consequenceOf(one: TokenNode, other: TokenNode): UnjoinedTokens | undef
   );
   const repeatedIds = common.flatMap(({ stepIds }) => stepIds);
   const matters = (node: TokenNode) => node.stepIds.length > 0 || node.gateway !== undefined;
-  // An element without incoming flows exists only for migrated tokens, so it is not an alternative to other paths.
+  // Normally the two tokens are on alternative paths, of which only one should run. That does not apply to an element without
+  // incoming flows, which can get a token only through a migration.
   const areAlternatives = one.previous.length > 0 && other.previous.length > 0;
   const later = areAlternatives
     ? [...ofOne, ...ofOther].filter((node) => node !== one && node !== other)

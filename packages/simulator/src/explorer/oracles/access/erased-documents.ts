@@ -24,6 +24,6 @@ export async function isDeniedForDocuments(
     operation: 'POST /grevy/process-instances/erasure-dry-run',
     body: { filter: request.path ?? {}, ...objectOf(request.body) },
   });
-  // Kept documents count too: a document that is shared with another case is not erased, but still needs the permission.
+  // A document that another process instance also uses is kept and not erased, but the erasure still needs the permission for it.
   return ['erased', 'kept'].some((part) => Number(objectOf(objectOf(preview.body)[part])['documents']) > 0);
 }

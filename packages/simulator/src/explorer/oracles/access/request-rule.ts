@@ -27,7 +27,9 @@ type EntityRule = (entity: Entity, rights: Rights) => Verdict;
 
 export const IN_INSTANCE: readonly EntityKind[] = ['instance', 'part of instance', 'job'];
 
-/** The path, the resource type and the ID field of the entities that have members, and the kinds of their members. */
+/**
+ * Groups, roles and tenants, each with its REST path, its resource type, its ID field and the kinds of members that it can have.
+ */
 export const CONTAINERS = [
   ['groups', 'GROUP', 'groupId', ['users', 'clients', 'mapping-rules']],
   ['roles', 'ROLE', 'roleId', ['users', 'clients', 'mapping-rules', 'groups']],
@@ -51,8 +53,8 @@ export function anywhere(resourceType: string, permission: string): Rule {
 }
 
 /**
- * Returns a rule that permits a request if `rule` does, and is otherwise undecided. The checks of the effects and of the
- * response's items then apply.
+ * Returns a rule that permits a request if `rule` does, and gives no verdict otherwise. Without a verdict, only the request's
+ * effects and the items in its response are checked.
  */
 export function sufficient(rule: Rule): Rule {
   return (context) => (rule(context) === true ? true : undefined);
@@ -130,8 +132,8 @@ export function onTask(permission: TaskPermission): Rule {
 export const migratesToTarget = onDefinition('UPDATE_PROCESS_INSTANCE', 'targetProcessDefinitionKey');
 
 /**
- * Returns the rule for selecting items by a filter. A filter on business data is denied if the caller may not read any resource
- * of the type.
+ * Returns the rule for a request that selects items with a filter. If the filter compares business data, the caller needs the
+ * permission on at least one resource of the type.
  */
 export function selects(resourceType = 'PROCESS_DEFINITION', permission = 'READ_PROCESS_INSTANCE'): Rule {
   return ({ rights, fields }) =>
