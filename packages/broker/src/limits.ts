@@ -1,8 +1,8 @@
 /** All limits of the broker, in one place. */
 
 /**
- * The number of steps that other commands may take for each step of a postponed command. Large chains of follow-up commands thus
- * get a quarter of a busy partition's steps (ADR 266).
+ * The follow-up commands of a long-running loop are postponed in favour of other commands. Those may take this many steps for
+ * each postponed step, so the loop still gets a quarter of a busy partition's capacity (ADR 266).
  */
 export const STEPS_PER_POSTPONED_STEP = 3;
 
@@ -25,7 +25,10 @@ export const MAX_POSTPONED_COMMANDS = 100_000;
  */
 export const MAX_REMEDY_BYTES = 128 * 1024 * 1024;
 
-/** Bytes of records after which one turn of the partition's loop ends and is appended. */
+/**
+ * The partition's processing loop works in turns, and appends each turn's records to the log together. A turn ends once its
+ * records have this many bytes.
+ */
 export const TURN_BYTES = 200 * 1024;
 
 /**
@@ -40,7 +43,7 @@ export const TURN_WHOLE_BYTES = 1024 * 1024;
  */
 export const LARGE_VARIABLES_LENGTH = 1024;
 
-/** A write buffer that has grown beyond this many bytes is not reused for the next turn. */
+/** A write buffer that has grown beyond this many bytes is not reused for the partition's next batch of records. */
 export const KEPT_WRITER_BYTES = 1024 * 1024;
 
 /**
@@ -78,8 +81,8 @@ export const JOB_OFFERS = {
    */
   maxExaminedJobs: 100,
   /**
-   * After a gateway has declined this many job offers in a row, or answered them too late, its subscription gets only one offer
-   * per `restMs`.
+   * If a gateway has declined this many offers of new jobs in a row, or answered them too late, it gets only one offer per
+   * `restMs`.
    */
   missesBeforeRest: 5,
   restMs: 250,
@@ -98,8 +101,8 @@ export const LEADERSHIP_TIMEOUT_MS = 10_000;
 export const CONGESTED_SHARE = 0.3;
 
 /**
- * Congestion ends when commands queue for less than this share of an interval. It is below `CONGESTED_SHARE`, because shedding
- * itself shortens the queue.
+ * Congestion ends when commands are waiting for less than this share of the time. The value is below `CONGESTED_SHARE`, because
+ * rejecting starts shortens the queue even while the overload continues.
  */
 export const RELIEVED_SHARE = 0.1;
 
@@ -457,7 +460,10 @@ export const MAX_POSITIONS_OF_BATCH = 2 ** 32 - 1;
 /** The bytes of log that a partition thread sends to the broker in one message during a backup. */
 export const LOG_PIECE_BYTES = 1024 * 1024;
 
-/** The maximum number of refused records that are retried in one step. A step also has a limit in bytes. */
+/**
+ * Records that an export target has refused can be retried later. This is the maximum number of them per step of such a retry; a
+ * step also has a limit in bytes.
+ */
 export const RETRIED_RECORDS_PER_STEP = 1_000;
 export const RETRIED_BYTES_PER_STEP = 1024 * 1024;
 

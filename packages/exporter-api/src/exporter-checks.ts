@@ -36,8 +36,8 @@ export class ExporterChecks {
   /** The last position of the log when exporting began. An earlier run of the exporter cannot have seen a later record. */
   logEnd = Infinity;
   /**
-   * An exporter position that was rejected at an earlier start, because it was beyond the end of the log. It is still rejected
-   * after the log has grown past it.
+   * A position that the exporter reported at an earlier start, and that was rejected because it was beyond the end of the log. It
+   * stays invalid even if the log has since grown past it, because the exporter never saw those records.
    */
   rejectedPosition: number | undefined;
   /** The highest position that the exporter has received through `export`. */

@@ -77,5 +77,5 @@ export const CLOSE_TIMEOUT_MS = 5000;
 /** Pause before a write that has found the disk full is retried. */
 export const FULL_DISK_RETRY_MS = 250;
 
-/** Bytes that a scrub reads in one slice. */
+/** The bytes of the log that the background check for damage (the scrub) reads between two pauses. */
 export const VERIFIED_BYTES_PER_STEP = 256 * 1024;

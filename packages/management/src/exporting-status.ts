@@ -37,8 +37,8 @@ export interface ExporterStatus {
   /** The number of records that the target has permanently refused since the start. They are in the file of refused records. */
   readonly refusedRecords?: number;
   /**
-   * The number of refused records that have been neither retried nor discarded. It is stored with the position, so it outlives
-   * their files.
+   * The number of records that the export target has refused, and that have been neither retried nor discarded. It is stored with
+   * the exporter's position, so it is still known if the files with those records are lost.
    */
   readonly unresolvedRecords?: number;
   /** Why this exporter has stopped. It stays stopped until the partition is reopened, while the other exporters continue. */

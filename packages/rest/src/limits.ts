@@ -107,7 +107,10 @@ export const MAX_RENEWAL_BACKOFF_MS = 60_000;
 /** How long a person may take at the issuer of tokens to sign in, in s. */
 export const SIGN_IN_TIMEOUT_S = 600;
 
-/** How long after a sign-out the next sign-in demands the password, in s. Browsers keep no cookie for longer. */
+/**
+ * For this many seconds after a sign-out, the next sign-in asks for the password again. It is the longest time for which browsers
+ * keep a cookie.
+ */
 export const REAUTHENTICATION_COOKIE_AGE_S = 400 * 86_400;
 
 /** The timeout of a request to the issuer, in seconds. */

@@ -10,10 +10,13 @@ import { sleep } from './sleep.js';
 
 export type HousekeepingKind = keyof typeof HOUSEKEEPING_BUDGETS;
 
-/** The amount of work in one slice. */
+/** The amount of work that a background task has done since its last pause, counted in units such as bytes or rows. */
 export type Work = { readonly [Unit in keyof typeof HOUSEKEEPING_COSTS_MS]?: number };
 
-/** A task awaits this function after each slice. @throws once the task has been stopped */
+/**
+ * A background task awaits this function after each short slice of work, and is paused as needed.
+ * @throws once the task has been stopped
+ */
 export type Pace = (done: Work) => Promise<void>;
 
 /** Takes the amount of work that a background task has just done, and returns for how many milliseconds the task must pause. */
@@ -65,8 +68,8 @@ export class Housekeeping {
   }
 
   /**
-   * Lets commands run between the slices of a checkpoint. Checkpoints have no budget and do not queue, because memory would fill
-   * up if they fell behind the load.
+   * Lets commands run between two slices of a checkpoint. Unlike other background work, checkpoints are neither throttled nor
+   * queued, because memory would fill up if they fell behind the load.
    */
   yieldToCommands(): Promise<void> {
     return new Promise((resume) => this.runtime.defer(resume));

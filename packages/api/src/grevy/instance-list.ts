@@ -1,4 +1,4 @@
-/** The list of process instances that the monitor shows, each with the name of its case. */
+/** The list of process instances that the monitor shows, each with its display name. */
 import { processInstanceResource } from '../resources/process-instances.js';
 import { listOf, object } from '../schema/composites.js';
 import { type Result, typedAs } from '../schema/result.js';

@@ -1,4 +1,7 @@
-/** Converts the schemas of a contract to shapes. Constraints such as `minimum` and `pattern` have no shape. */
+/**
+ * Converts the JSON schemas of a contract to shapes, the static types of the data-flow analysis. Constraints such as `minimum`
+ * and `pattern` are ignored.
+ */
 import type { Budget } from './budget.js';
 import {
   referencedSchema,

@@ -122,7 +122,10 @@ export class ExporterProgress {
     this.#acknowledge(this.#exportedPosition, metadata, deliveredPosition);
   }
 
-  /** Changes the metadata but not the position, as a retry of refused records does. */
+  /**
+   * Changes the exporter's metadata but not its position. That is needed after retrying records that the export target had
+   * refused.
+   */
   replaceMetadata(metadata: Uint8Array | undefined): void {
     if (metadata === undefined) return;
     this.#acknowledged = { ...this.#acknowledged, metadata };

@@ -60,7 +60,7 @@ export interface Replica {
   >;
   /** The current checkpoint store. Installing a snapshot replaces the store. */
   readonly checkpoints: Checkpoints;
-  /** The log as the scrubber reads it; undefined unless the log is in this broker's files. */
+  /** The log's files, for the background check for damage. Undefined unless the log is in this broker's files. */
   readonly scrubbedLog?: ScrubbedStore | undefined;
   /** Takes a checkpoint now, and compacts the records that are no longer needed. */
   checkpoint(): Promise<void>;

@@ -39,7 +39,7 @@ export interface ReplicaExportingOptions {
   readonly settings: PartitionSettings['exporting'];
   /** The positions of the leader's exporters, which all replicas share. */
   readonly sharedPositions: PositionStore;
-  /** The positions of this replica's own exporters. */
+  /** The positions of the exporters that run on every replica, such as the read model. Each replica stores its own. */
   readonly ownPositions: PositionStore;
   /** The partition's directory. A file in it keeps exporting paused across restarts and role changes. */
   readonly directory: string | undefined;
@@ -59,9 +59,9 @@ export class ReplicaExporting {
   #change: Promise<void> = Promise.resolve();
   #isChanging = false;
   #committedPosition = 0;
-  /** The replica's own exporters have been notified of the commits up to this position. */
+  /** The position up to which the exporters that run on every replica have been notified of commits. */
   #notifiedPosition = 0;
-  /** The timer that delays the notification of the replica's own exporters about a commit. */
+  /** The timer that delays notifying the exporters that run on every replica of a commit. */
   #ownDelay: Timer | undefined;
   #onAdmission: () => void = () => undefined;
 
@@ -98,7 +98,9 @@ export class ReplicaExporting {
     });
   }
 
-  /** Closes the replica's own exporters and deletes their positions, so that they read the whole log after `resume`. */
+  /**
+   * Closes the exporters that run on every replica and deletes their positions, so that they read the whole log after `resume`.
+   */
   suspend(): Promise<void> {
     this.#isSuspended = true;
     return this.#inTurn(async () => {
@@ -139,7 +141,7 @@ export class ReplicaExporting {
     this.#ownDelay ??= this.#options.runtime.after(delayMs, () => this.notifyOwn());
   }
 
-  /** Notifies the replica's own exporters of all commits, without the usual delay. */
+  /** Notifies the exporters that run on every replica, such as the read model, of all commits without the usual delay. */
   notifyOwn(): void {
     this.#ownDelay?.cancel();
     this.#ownDelay = undefined;
@@ -152,7 +154,7 @@ export class ReplicaExporting {
     return this.#led?.lowestPosition() ?? -1;
   }
 
-  /** The position up to which the replica's own exporters allow compaction; -1 while they are closed. */
+  /** The position up to which the exporters that run on every replica allow compaction; -1 while they are closed. */
   get ownPosition(): number {
     return this.#own?.lowestPosition() ?? -1;
   }
@@ -181,8 +183,8 @@ export class ReplicaExporting {
       ...led,
       phase,
       exporters: [...led.exporters, ...own.exporters],
-      // Only the failure of the replica's own exporters is reported here, because it stops searches. Each of the leader's
-      // exporters reports its own failure.
+      // Only a failure of the exporters that run on every replica is reported here, because they write the read model and
+      // searches depend on it. Each of the leader's exporters reports its own failure.
       failure: own.failure,
     };
   }
@@ -282,7 +284,7 @@ export class ReplicaExporting {
         positions,
         partitionDirectory: directory,
         // An uncaught error in a user's exporter must not end the process, because it would then crash each new leader in turn.
-        // The replica's own exporters are built in, and need no such protection.
+        // The exporters that run on every replica are built in, and need no such protection.
         confinesErrors: !isForEachReplica,
       },
       exporters: this.#specs(isForEachReplica),

@@ -20,7 +20,7 @@ export class BrokerRoutes {
     return [...this.#routes.values()].some((route) => route.password === password);
   }
 
-  /** Returns the addresses at which a server is dialled with a password other than the given password. */
+  /** Returns the addresses of a NATS server for which the known password is not the given one. */
   outdatedAddresses(serverId: string, password: string): readonly string[] {
     return [...this.#routes]
       .filter(([, route]) => route.serverId === serverId && route.password !== password)

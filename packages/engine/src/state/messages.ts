@@ -133,7 +133,7 @@ export class Messages {
     return value !== undefined && key !== undefined && isKey(key) ? { key, value } : undefined;
   }
 
-  /** Returns the index groups that together contain all messages of an address. */
+  /** Returns the index groups that together contain all messages with this name, correlation key and tenant. */
   #groupsOf(address: MessageAddress): readonly Group[] {
     const text = addressText(address);
     return [
@@ -150,7 +150,7 @@ export class Messages {
     this.table.put(messageKey, { ...message, correlatedProcessIds });
   }
 
-  /** Returns the keys of the messages of an address that a process has received. */
+  /** Returns the keys of the messages with this name, correlation key and tenant that a process has received. */
   markedFor(address: MessageAddress, bpmnProcessId: string): readonly Key[] {
     const keys = this.#groupsOf(address).flatMap(([index, group]) =>
       index.headsOf(group).flatMap((head) => {

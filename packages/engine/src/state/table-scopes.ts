@@ -1,13 +1,12 @@
 /** The names of all tables, and what a partition that is added gets of each (ADR 165). A table that is missing here does not compile. */
 
 /**
- * Global tables have the same content on every partition:
- *  - `copied`: row by row, see commands/scale/global-state.ts.
- *  - `derived`: the appliers of the copied rows fill it.
- *  - `announced`: it comes with SCALE ANNOUNCE.
- *  - `start events`: only the rows of process definitions are global.
- *
- * A `local` table starts empty.
+ * How a newly added partition gets the content of a table:
+ * - `copied`: it is copied row by row (commands/scale/global-state.ts).
+ * - `derived`: it is filled as a side effect of applying the copied rows.
+ * - `announced`: it comes with the command SCALE ANNOUNCE.
+ * - `start events`: only the rows of start events are copied.
+ * - `local`: the table starts empty.
  */
 type TableScope = 'copied' | 'derived' | 'announced' | 'start events' | 'local';
 

@@ -63,7 +63,7 @@ export class FeelLocalTime {
   }
 }
 
-/** Nanoseconds since midnight after a duration, modulo one day. */
+/** Adds a duration to a time of day, wrapping around at midnight. All values are in nanoseconds. */
 export function wrapToDay(nanoOfDay: number, nanoseconds: bigint): number {
   const sum = nanoOfDay + Number(nanoseconds % BigInt(NANOS_PER_DAY));
   return ((sum % NANOS_PER_DAY) + NANOS_PER_DAY) % NANOS_PER_DAY;

@@ -30,8 +30,8 @@ export const importStatus = administratorCommand((_request: undefined, caller, s
 );
 
 /**
- * Returns the hold of partition 1, where every hold begins. It needs no permission, so that any caller can see why commands are
- * rejected.
+ * Returns whether the cluster is on hold for an import or export. It asks partition 1, where every hold begins. It needs no
+ * permission, so that any caller can see why commands are rejected.
  */
 export const currentHold: UnaryCommand<undefined, Pick<PartitionImportStatus, 'hold' | 'sinceMs'>> = {
   permission: 'none',
@@ -77,7 +77,10 @@ export const beginImport = administratorCommand(
   },
 );
 
-/** Finishes an import and ends its hold. The request is the bundle id, or empty for whichever bundle is being imported. */
+/**
+ * Finishes an import, so that the engine takes commands again. The request is the bundle id, or empty for whichever bundle is
+ * being imported.
+ */
 export const releaseImport = administratorCommand(async (bundleId: string, caller, services) => {
   const incomplete = (await statusesOf(caller, services)).find((status) => status.incompleteHierarchies > 0);
   if (incomplete !== undefined)
@@ -97,8 +100,8 @@ export const liftHold = administratorCommand((_request: undefined, caller, servi
 );
 
 /**
- * Begins the hold for an export, and waits until all partitions are idle. Two consecutive polls must see the same positions,
- * because a single poll could miss a command in transit between partitions.
+ * Pauses the engine for an export, and waits until all partitions are idle. They count as idle once two consecutive polls see the
+ * same positions, because a single poll could miss a command in transit between partitions.
  */
 export const holdForExport = administratorCommand(async (_request: undefined, caller, services) => {
   let before = await takeStep('HOLD', {}, 'EXPORT', caller, services);
@@ -129,8 +132,8 @@ export async function queryPartition(
 }
 
 /**
- * Returns the import status of every partition. A hold affects all tenants, so this also checks that the caller belongs to all of
- * them.
+ * Returns the import status of every partition. An import pauses the engine for all tenants, so this also checks that the caller
+ * belongs to all of them.
  */
 async function statusesOf(caller: Caller, services: CommandServices): Promise<ImportStatuses> {
   const statusOf = async (partitionId: number) => ({

@@ -56,7 +56,10 @@ export class InitialData {
   }
 }
 
-/** Replaces each grant of a ready role by its authorizations, for older brokers that do not know ready roles. */
+/**
+ * Replaces each grant of a ready role (a predefined set of permissions) by its authorizations, for older brokers that do not know
+ * ready roles.
+ */
 export function withoutReadyRoles(entities: readonly IdentityEntity[]): readonly IdentityEntity[] {
   const authorizations = entities.flatMap((entity) => {
     if (entity.type !== 'AUTHORIZATION') return [];

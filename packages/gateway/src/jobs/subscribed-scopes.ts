@@ -1,6 +1,6 @@
 /**
- * Tells the brokers which kinds of jobs this gateway's polls are waiting for, so that they offer new jobs before appending them
- * to the log (ADR 28).
+ * Tells the brokers which kinds of jobs this gateway's polls are waiting for. A broker can then offer such a job as soon as it is
+ * created, even before it is appended to the log (ADR 28).
  */
 import { type Bus, type JobStreamHandle, partitionOfKey, type Runtime, type Timer } from '@grevy/protocol';
 import { SUBSCRIPTION_LINGER_MS } from '../limits.js';

@@ -207,8 +207,9 @@ function completedListenersOf({ canceled: { jobs }, element, source, findings }:
 }
 
 /**
- * Returns the variables to restore on an element. For the process itself, these are only the variables that changed after its
- * start. The new instance is created with the original start variables, so that it can later be restarted from the beginning too.
+ * Returns the variables to restore on an element. For the process itself, the new instance is first created with the original
+ * start variables, so only the variables that changed later are returned. Keeping the start variables allows the new instance to
+ * be restarted from the beginning too.
  */
 function changedVariablesOf({ canceled, source }: Step): CanceledElement['variables'] {
   if (canceled.scopeKey !== null) return canceled.variables;

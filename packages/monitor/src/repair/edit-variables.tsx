@@ -64,7 +64,7 @@ export function EditVariables({
   const added = useNewVariables(processInstanceKey, fields, isAdding);
   const edits = [...entries.edits, ...added.edits];
   const isComplete = loaded.value !== undefined && entries.isValid && added.isValid && edits.length > 0;
-  // The request goes to the innermost edited scope, because it can change that scope and the scopes around it.
+  // The request is sent to the innermost scope that was edited. One request to a scope can also change the scopes around it.
   const edited = [...scopes.keys()].filter((key) => edits.some(({ scopeKey }) => scopeKey === key));
   const path = `/grevy/element-instances/${edited.at(-1) ?? processInstanceKey}/variable-edits`;
   // "Force" applies only to the exact edits whose rejection the user has read. Any further edit clears it.

@@ -26,7 +26,10 @@ export interface Alternatives {
    * property of the task names the user.
    */
   readonly task?: TaskPeople;
-  /** Whether the ready role `support` is enough too. It must be granted for the process that the first permission names. */
+  /**
+   * Whether the predefined role `support` also allows the action. The role must be granted for the process that the first
+   * required permission names.
+   */
   readonly isRepair?: true;
 }
 

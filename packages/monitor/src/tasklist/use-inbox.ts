@@ -63,7 +63,8 @@ export interface InboxState {
 
 export function useInbox(list: ListState | undefined, person: Person): InboxState {
   const listId = JSON.stringify([person.username, list]);
-  // The search ID ignores the page number, so that all pages of one search use the same search depth.
+  // The search depth is the number of tasks that a text search examines. It is kept under an ID without the page number, so that
+  // all pages of one search use the same depth.
   const searchId = JSON.stringify([person.username, { ...list, page: 1 }]);
   const steps = useSearchDepth(searchId, FIRST_SEARCH_DEPTHS.doneTasks);
   const isInSteps = list?.view === 'done' && list.search !== '' && steps.depth < MAX_SEARCHED_TASKS;

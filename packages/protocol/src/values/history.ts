@@ -35,7 +35,7 @@ export const HISTORY_ENTRIES = {
   ELEMENT_INSTANCE: object((field) => ({
     key: field.key(),
     value: field.object(processInstance),
-    /** The start time; 0 if the source does not know it. */
+    /** The start time; 0 if the installation from which the entry is imported does not know it. */
     startedMs: field.long(0),
     endedMs: field.long(),
     isTerminated: field.boolean(false),
@@ -58,7 +58,7 @@ export const HISTORY_ENTRIES = {
   INCIDENT: object((field) => ({
     key: field.key(),
     value: field.object(incident),
-    /** `createdMs` and `resolvedMs` are 0 if the source does not know the time. */
+    /** `createdMs` and `resolvedMs` are 0 if the installation from which the incident is imported does not know the time. */
     createdMs: field.long(),
     resolvedMs: field.long(0, STORED_ONLY_SINCE_1_1),
   })),
@@ -74,7 +74,7 @@ export const HISTORY_ENTRIES = {
     evaluatedMs: field.long(),
     isFailed: field.boolean(false),
   })),
-  /** The start time of an element instance, job, user task or incident that was still open in the source. */
+  /** The start time of an element instance, job, user task or incident that had not ended when the history was imported. */
   START: object((field) => ({
     key: field.key(NO_KEY, STORED_ONLY_SINCE_1_1),
     processInstanceKey: field.key(NO_KEY, STORED_ONLY_SINCE_1_1),
@@ -86,7 +86,8 @@ export type HistoryEntry = VariantOf<typeof HISTORY_ENTRIES>;
 export type HistoryEntryOf<T extends HistoryEntry['type']> = Infer<(typeof HISTORY_ENTRIES)[T]>;
 
 /**
- * Returns the key that the entry has in the source. The partition of that key gets the entry, unless the entry is a definition.
+ * Returns the key that the entry had in the installation from which it is imported. The entry goes to the partition of that key,
+ * except for definitions, which go to all partitions.
  */
 export function keyOfHistoryEntry({ type, value: entry }: HistoryEntry): Key {
   if (type === 'PROCESS') return entry.value.processDefinitionKey;

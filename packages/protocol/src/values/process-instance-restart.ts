@@ -40,7 +40,10 @@ export const restoredElement = object((field) => ({
   /** The number of start or end listeners of the element's phase that have completed, and so do not run again. */
   completedListeners: field.int(0),
   variables: field.document(EMPTY_DOCUMENT),
-  /** The initial variables that the source instance no longer had. It is only set for the process itself. */
+  /**
+   * The names of the start variables that the original instance no longer had when it was canceled. It is only set for the
+   * process itself.
+   */
   removedVariables: field.identifiers(),
   /** One entry for each token that waits at a join in this scope. */
   sequenceFlowIds: field.identifiers(),
@@ -50,8 +53,8 @@ export const restoredElement = object((field) => ({
   endedEventIds: field.identifiers(),
   subscriptions: field.listOf(restoredSubscription),
   /**
-   * Whether the source instance has already evaluated its conditions with the current values, so that only the next change
-   * triggers a conditional event.
+   * Whether the original instance has already evaluated its conditions with the current values. If so, only the next change of a
+   * variable triggers a conditional event.
    */
   hasEvaluatedConditions: field.boolean(false),
   /** The assignee of a restored native user task. If it is empty, the task is assigned as its model says. */
@@ -60,7 +63,9 @@ export const restoredElement = object((field) => ({
 }));
 export type RestoredElement = Infer<typeof restoredElement>;
 
-/** An activity that the source has completed and can still compensate, or a completed scope around such an activity. */
+/**
+ * An activity that the original instance has completed and can still compensate, or a completed scope around such an activity.
+ */
 const completedActivity = object((field) => ({
   elementId: field.identifier(),
   /** The index of the activity's flow scope in the concatenation of the restored elements and the completed activities. */
@@ -77,8 +82,8 @@ const restoredActivity = object((field) => ({
 export type RestoredActivity = Infer<typeof restoredActivity>;
 
 /**
- * The progress that a restored element had made in the source instance. It is recorded because the new instance has no jobs that
- * would show it.
+ * How far a restored element had come in the original instance. It is recorded because the restarted instance lacks the earlier
+ * jobs from which that could be derived.
  */
 const restoredProgress = object((field) => ({
   key: field.key(),
@@ -140,7 +145,9 @@ export const processInstanceRestart = object((field) => ({
 }));
 
 export const processInstanceRestartIntents = {
-  /** This event follows the records of all copied variables. */
+  /**
+   * The instance was restarted. This event is written after the records of all variables that were copied to the new instance.
+   */
   RESTARTED: event(0),
   /** Restores the state of an element instance that no other event carries. The record has the element instance's key. */
   ELEMENT_RESTORED: event(1),

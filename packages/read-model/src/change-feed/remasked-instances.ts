@@ -39,8 +39,8 @@ const NEW_MODELS = `
 export interface RemaskedInstances {
   readonly byChanges: readonly number[];
   /**
-   * The instances in whose call hierarchy some history was deleted. A masked value may have been deleted with it, which changes
-   * what is hidden in these instances' rows, so those rows are exported again.
+   * The instances in whose call hierarchy some history was deleted. Their exported rows may repeat a masked value from that
+   * history, so the rows that are subject to masking are exported again.
    */
   readonly byDeletions: readonly number[];
 }

@@ -32,7 +32,10 @@ export interface ImageOptions {
   readonly onClosed: () => void;
 }
 
-/** All images share one thread, so that a backup of many partitions takes at most one core. */
+/**
+ * All images (point-in-time views of read model files) share one thread, so that a backup of many partitions takes at most one
+ * core.
+ */
 const thread = new OccasionalThread();
 let imageCount = 0;
 

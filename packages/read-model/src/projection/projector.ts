@@ -1,4 +1,4 @@
-/** The part of an entity that turns records into rows. */
+/** A projector turns log records into the rows of one kind of entity in the read model. */
 import type { AnyRecord, RecordFor, RecordOf } from '@grevy/protocol';
 
 /** The value types that name the read model among their `consumers`. */

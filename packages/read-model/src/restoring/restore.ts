@@ -1,4 +1,4 @@
-/** Recovers the read model of a partition from a gap in its records. */
+/** Rebuilds the read model of a partition after it has missed records that the log no longer has. */
 import type { AnyRecord } from '@grevy/protocol';
 import { ALL_ENTITIES } from '../entities/entities.js';
 import { deleteHistory } from '../projection/history-deletion.js';

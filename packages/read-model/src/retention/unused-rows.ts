@@ -45,8 +45,8 @@ export function* removeUnusedRows(projection: Projection, retention: Retention, 
 }
 
 /**
- * Drops the partition's cached ids, so that a sweep that waits for it can continue. The projection must have written all its
- * changes.
+ * Drops the row ids that the partition has cached, so that the cleanup of unused rows can continue. The projection must have
+ * written all its changes.
  */
 export function releaseIds({ tables, partitionId }: Projection): void {
   const { changes } = tables.statements
@@ -55,10 +55,7 @@ export function releaseIds({ tables, partitionId }: Projection): void {
   if (changes > 0) tables.forgetIds();
 }
 
-/**
- * Removes the files of deleted resources after their retention. Such a resource then looks as if it was deleted with its history
- * (ADR 125).
- */
+/** Removes the BPMN, DMN and other files of deleted resources once their retention period has passed (ADR 125). */
 function* removeDeletedFiles(
   { tables, partitionId }: Projection,
   { deletedResourcesMs = null }: Retention,

@@ -20,7 +20,7 @@ export interface RowPermission {
 
 export interface Searchable {
   readonly table: string;
-  /** The source of a row's tenant. Undefined if rows belong to no single tenant. */
+  /** Where to find a row's tenant. Undefined if rows belong to no single tenant. */
   readonly tenantId: Source | undefined;
   /**
    * For rows that may belong to several tenants, where the JSON list of those tenants is found. A null list means all tenants.

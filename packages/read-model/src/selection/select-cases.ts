@@ -23,16 +23,19 @@ export interface SelectedCases {
    * these keys finds the same cases again.
    */
   readonly caseKeys: readonly string[];
-  /** Called instances come before their callers, so that a canceled erasure can be repeated with the same filter. */
+  /**
+   * The instances to erase. Called instances come before their callers, so that if the erasure is canceled halfway, the same
+   * filter still finds the rest.
+   */
   readonly instances: readonly BatchOperationItem[];
   readonly skipped: readonly SkippedInstance[];
-  /** The tenants in which a skipped case is still running. */
+  /** The tenants of the instances that were skipped and are still running. */
   readonly tenantsOfRunningCases: ReadonlySet<string>;
 }
 
 /**
- * Selects the cases that a filter matches.
- * @throws {QueryError} as a search with the filter does, or if the filter selects too much
+ * Selects the cases (root instances with all instances that they have called) that a filter matches.
+ * @throws {QueryError} if the filter is invalid, or selects too much
  */
 export async function selectCases(
   readModel: ReadModel,

@@ -70,7 +70,7 @@ interface PartitionBackup {
   /** The progress of the upload. The total grows with the log and the documents, whose sizes are not known in advance. */
   readonly uploaded: { doneBytes: number; totalBytes: number };
   report?: ReportProgress;
-  /** The progress of the read model when its image was opened. */
+  /** How far the read model had come when its point-in-time view was opened for the backup. */
   progress?: Progress | undefined;
 }
 
@@ -286,7 +286,8 @@ export class BrokerBackup {
   async #copyPartition(part: PartitionBackup): Promise<void> {
     const { partition, manifest, image } = part;
     const directory = this.#copyOf(partition);
-    // The read model's image is uploaded first, because it takes more disk space the longer it is open.
+    // The read model is uploaded first. Its point-in-time view has to save each page that changes, so it takes more disk space
+    // the longer it is open.
     if (image !== undefined)
       await this.#upload(part, READ_MODEL_FILE, piecesOf(image)).finally(() => image.close());
     const snapshotFiles = await readdir(directory);

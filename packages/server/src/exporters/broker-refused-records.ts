@@ -1,6 +1,6 @@
 /**
- * One broker's part in handling refused records. Their files stay on the broker that led the partition when they were refused.
- * Only the current leader has a running exporter, so the leader fetches the records from that broker in pieces.
+ * Handles the records that an export target has refused, on one broker. Their files stay on the broker that led the partition at
+ * that time. Only the current leader has a running exporter, so to retry them, it fetches them from that broker in pieces.
  */
 import { type Broker, RefusedBacklog } from '@grevy/broker';
 import type { RefusedRecordsFile } from '@grevy/management';
@@ -25,8 +25,8 @@ export interface BrokerRefusedRecordsOptions {
   /** Returns the partitions that are open on this broker. */
   readonly partitions: () => readonly OpenPartition[];
   /**
-   * Returns the IDs of all partitions of the cluster. The open partitions are not enough, because a broker briefly keeps the
-   * refused records of a partition that has moved away.
+   * Returns the IDs of all partitions of the cluster, not only of those that are open here. After a partition has moved away,
+   * this broker may still briefly have files with its refused records.
    */
   readonly partitionIds: () => readonly number[];
   readonly exporterIds: readonly string[];
@@ -56,7 +56,7 @@ export class BrokerRefusedRecords {
     return [...this.#byPartition.values()].flat();
   }
 
-  /** Lists the files that contain refused records. */
+  /** Lists the files with the records that export targets have refused. */
   async list(): Promise<readonly RefusedRecordsFile[]> {
     const files = await Promise.all(
       this.#backlogs.map(async ({ file, backlog }) => ({

@@ -1,12 +1,10 @@
 /**
  * The read model of one replica. If it is damaged, new or has a gap in its history, it is replaced with a copy from another
- * replica (ADR 49). The engine never waits for this.
+ * replica (ADR 49, ADR 165). The engine never waits for this.
  * Invariants:
  * 1. A damaged, new or incomplete read model answers no query until the other replicas have been asked for a better one.
- * 2. A joining replica counts as caught up only once it has copied the most complete read model (ADR 165).
+ * 2. A joining replica is caught up only once it has copied the most complete read model; replaying the log is not enough.
  * 3. A gap is filled from the engine's state only if no other replica has supplied its read model when asked.
- * Replaying the log is no substitute for the copy in invariant 2, and the replica that is being replaced is about to delete its
- * read model.
  */
 import {
   type BrokerLogger,
@@ -167,8 +165,8 @@ export class ReplicaReadModel {
   }
 
   /**
-   * Opens an image for another replica.
-   * @throws {ReadModelUnavailableError} in the same cases as `offer`
+   * Opens a point-in-time view of the read model's file, from which another replica can copy it.
+   * @throws {ReadModelUnavailableError} if this read model needs a repair itself
    */
   async openImage(): Promise<ReadModelImage> {
     this.offer();
@@ -257,7 +255,8 @@ export class ReplicaReadModel {
     // A follower's read model may fall far behind, because back-pressure ignores it. The flag is therefore cleared, so that the
     // read model must catch up again when this replica next becomes the leader.
     if (this.#partition?.status.isFollower === true) this.#isLevelLeader = false;
-    // A replica with a gap keeps asking the others, because a replica that was down may return with the complete history.
+    // A replica with a gap in its history keeps asking the other replicas for their read models. One that was down may return
+    // with the complete history.
     const isWhole = !this.#isNew && this.#completeSinceMs === 0;
     const needsRepair = !isWhole || this.#isBroken;
     if ((needsRepair || isJoining()) && runtime.monotonicMs() >= this.#nextAttemptMs) {
@@ -358,8 +357,8 @@ export class ReplicaReadModel {
   }
 
   /**
-   * Replaces the file with one of the offers. The exporter is suspended meanwhile, so the log keeps the records that the fetched
-   * file will need.
+   * Replaces the read model's file with one that another replica offers. The exporter is suspended meanwhile, so the log keeps
+   * the records that the fetched file has yet to process.
    * @returns the offer that was fetched
    */
   async #replace(offers: readonly Offer[]): Promise<Offer | undefined> {
@@ -371,7 +370,7 @@ export class ReplicaReadModel {
     const fetched = await this.#fetchFirst(offers, arriving);
     await this.#started.close();
     if (fetched !== undefined) {
-      // The replaced file is kept if the fetched one has a gap of its own, because it may hold the missing history.
+      // If the fetched file has a gap in its history too, the replaced file is kept, because it may contain that missing history.
       replaceReadModel(file, arriving, { keepsReplaced: fetched.completeSinceMs > 0, nowMs: runtime.now() });
     }
     this.#started = await startFile();
@@ -383,7 +382,7 @@ export class ReplicaReadModel {
     return fetched;
   }
 
-  /** Tries the offers in order, and returns the first one that could be fetched. */
+  /** Tries in order to download the read models that other replicas offer, and returns the first offer that succeeded. */
   async #fetchFirst(offers: readonly Offer[], target: string): Promise<Offer | undefined> {
     const { others, logger, partitionId } = this.options;
     for (const offer of offers) {

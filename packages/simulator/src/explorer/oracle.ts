@@ -15,8 +15,9 @@ export interface Exchange {
 /** The error that an oracle throws when the product breaks a rule. */
 export class Violation extends Error {
   /**
-   * @param rule names the broken rule and the operation or entity, without keys or other values. Shrinking assumes that two
-   * scenarios which break the same rule show the same bug.
+   * Creates the error.
+   * @param rule names the broken rule and the operation or entity, without keys or other values. When a failing scenario is
+   * minimized, a smaller one counts as showing the same bug if it breaks the same rule.
    */
   constructor(
     readonly rule: string,

@@ -1,4 +1,7 @@
-/** READY_ROLE GRANT and REVOKE: change the authorizations of an owner, and remember which ready roles it has (spec 32 §5, ADR 205). */
+/**
+ * READY_ROLE GRANT and REVOKE: a ready role is a predefined set of permissions. These commands change the authorizations of a
+ * user, group or other owner, and remember which ready roles it has (spec 32 §5, ADR 205).
+ */
 import {
   assignmentOfEntity,
   authorizationsOfAssignment,
@@ -87,7 +90,10 @@ function changeReadyRole(
   });
 }
 
-/** Adds newly introduced permissions to the authorizations of ready roles. A manually deleted authorization stays deleted. */
+/**
+ * Adds newly introduced permissions to the authorizations of ready roles, which are predefined sets of permissions. A manually
+ * deleted authorization stays deleted.
+ */
 export const upgradeReadyRoles: CommandHandler<'READY_ROLE'> = {
   process(processing) {
     const { identities } = processing.state;

@@ -35,8 +35,8 @@ export class PartialInputs {
   readonly #kept = new Map<string, MappedTarget>();
 
   /**
-   * Marks the inputs that must be evaluated again.
-   * @param renamedVariables the element's local variables whose names have another meaning in the target
+   * Determines which input mappings must be evaluated again after the migration.
+   * @param renamedVariables the element's local variables whose names have another meaning in the target process
    */
   constructor(
     private readonly context: ElementContext,

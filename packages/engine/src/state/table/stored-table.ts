@@ -5,7 +5,7 @@ import type { TableChange } from './table-change.js';
 
 export interface StoredTable {
   readonly name: string;
-  /** The index parts that checkpoints store besides the entities. A table without any has to be loaded completely at a start. */
+  /** The parts of the table's indexes that checkpoints store. If there are none, all entities have to be loaded at a start. */
   readonly indexParts: readonly IndexPart[];
   /** How many entities the table holds, evicted ones included. */
   readonly size: number;

@@ -19,7 +19,7 @@ export interface PartitionStatus {
 }
 
 export interface StoredStatus extends PartitionStatus {
-  /** The time of the last check, which every transaction of a leader updates. */
+  /** The last time at which a leader's exporter has written this row. Every transaction of the exporter updates it. */
   readonly checkedAt: string;
   /** The time since `checkedAt`, by PostgreSQL's clock. */
   readonly silenceMs: number;

@@ -15,7 +15,10 @@ export interface FindingGroup extends Pick<Finding, 'kind' | 'verdict' | 'remedy
   readonly isAccepted: boolean;
 }
 
-/** The verdicts for one process. It counts only root instances, because called instances share their root's verdict. */
+/**
+ * The number of a process's instances with each verdict. Only root instances are counted, because called instances share their
+ * root's verdict.
+ */
 export interface ProcessReport {
   readonly bpmnProcessId: string;
   readonly tenantId: string;

@@ -1,6 +1,6 @@
 /**
- * Reports the source's job policies, which a bundle cannot contain. Without this warning, paused and limited jobs would start
- * unnoticed as soon as the target server is released after the import.
+ * Warns about the job policies of the installation that is imported, because an import bundle cannot contain them. Without the
+ * policies, jobs that were paused or limited would start running as soon as the import is finished.
  */
 import type { JobPolicy } from '@grevy/api';
 import { formatPolicy, formatPolicyName } from '@grevy/api/job-policy-words';

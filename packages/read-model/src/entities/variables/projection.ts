@@ -76,7 +76,7 @@ export function applyVariable(tables: Tables, event: VariableEvent, author = UNK
       return applyWholeList(tables, event, author);
     case 'ITEM_UPDATED': {
       const stored = tables.lists.cached(event.key) ?? tables.lists.load(event.key);
-      // Ignore the item if its list is missing or too short, which can happen after a gap in the history.
+      // Ignore the item if its list is missing or too short, which can happen if the read model has missed earlier records.
       if (stored === undefined || event.value.itemIndex > stored.list.size) return;
       return writeItem(tables, event, author, stored, event.value.value);
     }

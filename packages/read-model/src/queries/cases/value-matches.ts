@@ -53,8 +53,8 @@ export class ValueMatches {
   readonly #words: readonly SearchWord[];
   readonly #maskedIds: readonly number[];
   /**
-   * For each word, the share of instances that contained it in the last read. The rarest word is searched first, which leaves few
-   * candidates for the others.
+   * For each search word, the share of instances that contained it in the previous page. The rarest word is searched first, which
+   * leaves few candidates for the other words.
    */
   readonly #shares = new Map<SearchWord, number>();
 
@@ -74,7 +74,7 @@ export class ValueMatches {
    */
   candidatesAmong(keys: readonly number[]): readonly Candidate[] {
     const found = new Map<SearchWord, ReadonlyMap<number, readonly Source[]>>();
-    // SQLite finds neighbouring rows faster in ascending order.
+    // The keys are sorted, because SQLite looks up rows faster in ascending key order.
     let remaining = keys.toSorted((one, other) => one - other);
     const shareOf = (word: SearchWord) => this.#shares.get(word) ?? 0;
     for (const word of this.#words.toSorted((one, other) => shareOf(one) - shareOf(other))) {

@@ -42,7 +42,7 @@ export interface EventRow {
   readonly position: number;
   /** An index in `EVENT_SOURCES`. */
   readonly source: number;
-  /** The key of the row in the source's table. For a failure or a timeout, it is the key of the job. */
+  /** The key of the row that the event comes from. For a job's failure or timeout, it is the key of the job. */
   readonly key: number;
   readonly instance: number;
   readonly ms: number | null;

@@ -31,7 +31,10 @@ const TABLES: Readonly<Record<ExportContent, Table>> = {
   'event-log': EVENT_LOG_TABLE,
 };
 
-/** The event log names the assignees of those user tasks that the caller may read. */
+/**
+ * An export of user tasks or of the event log also depends on the permission to read user tasks, because it shows their
+ * assignees.
+ */
 const READS_INSTANCES_AND_TASKS = perResource(
   ...READS_INSTANCES.perResource,
   ...READS_USER_TASKS.perResource,

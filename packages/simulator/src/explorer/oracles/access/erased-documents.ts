@@ -1,4 +1,7 @@
-/** Checks the rule that an erasure also needs `DELETE` on `DOCUMENT` if a case has documents (docs/guides/erasure.md). */
+/**
+ * Checks the rule that erasing process instances with documents also needs the permission `DELETE` on `DOCUMENT`
+ * (docs/guides/erasure.md).
+ */
 import type { Exchange } from '../../oracle.js';
 import { ADMINISTRATOR, type Product } from '../../product.js';
 import type { Directory } from './directory.js';
