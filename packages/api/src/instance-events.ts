@@ -88,7 +88,8 @@ export function sentenceOf(event: InstanceEvent, names = IDS): EventSentence {
       if (event.signalName !== null) return [`The signal ${event.signalName} arrived at `, name, sender];
       if (element?.type.endsWith('_EVENT') === true) return ['Reached ', name, ''];
       if (element?.type.endsWith('_GATEWAY') === true) return ['Passed ', name, ''];
-      // The assignee of a task is not always the person who has completed it.
+      // If no user is recorded as having completed the task, the sentence only says who was assigned, because somebody else may
+      // have completed it.
       if (actor?.kind === 'USER' || assignee === null) return done('completed', name, worker);
       return done('completed', name, `${worker} while it was assigned to ${names.user(assignee)}`);
     case 'ELEMENT_CANCELED':

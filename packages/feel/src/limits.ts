@@ -18,7 +18,7 @@ export const MAX_CALL_DEPTH = 200;
 /** Deepest accepted nesting of a JSON document that becomes a value, or of a value that becomes JSON. */
 export const MAX_VALUE_DEPTH = 500;
 
-/** Steps that take about a millisecond of CPU time. `bench/feel/budget.mjs` measures it for each kind of work. */
+/** The number of evaluation steps that take about a millisecond of CPU time. `bench/feel/budget.mjs` measures the real rate. */
 export const STEPS_PER_MS = 5_000;
 
 /** Steps of one evaluation when the caller names no budget: five seconds, as on a server by default. */
@@ -57,7 +57,8 @@ export const JSON_CACHE_LIMITS = {
   minVariableLength: 2_048,
   minPartLength: 512,
   /**
-   * The number of reads before a variable is cached, so that rarely read variables leave the memory to variables read in loops.
+   * How often a variable is read before it gets cached. This keeps rarely read variables out of the cache, and leaves its memory
+   * to variables that are read in loops.
    */
   uncachedReads: 4,
   /** The cache's memory limit, estimated in the same way as for an evaluation. It fits about 250,000 objects in lists. */

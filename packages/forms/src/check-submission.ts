@@ -108,7 +108,10 @@ export function withKeptValues({
   );
 }
 
-/** Returns a function that resolves the placeholder at a JSON Pointer to the value that it replaces, or to null. */
+/**
+ * A submitted form has placeholders for the values that were hidden from the user. This returns a function that takes a
+ * placeholder's JSON Pointer, and returns the original value or null.
+ */
 function keptValuesIn(
   variables: (name: string) => Value,
   keptValues: string,

@@ -53,7 +53,8 @@ export class FilledForm {
   update(nowMs = this.feel.nowMs): void {
     this.feel.nowMs = nowMs;
     this.feel.budget.steps = FORM_UPDATE_STEPS;
-    // Each field that reads a later field can delay the final values by up to two rounds.
+    // Each round evaluates the fields in order. A field that reads a field further down the form can need up to two extra rounds
+    // to get its final value.
     const settlingRounds = 2 * (this.layout.fields.length + 1);
     for (let round = 0; ; round++) {
       const changed = this.#evaluateRound();

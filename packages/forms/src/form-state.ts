@@ -132,8 +132,8 @@ export class Scope {
   }
 
   /**
-   * Returns whether any part of the node is left after hidden fields are removed. It does not read field values. Otherwise a
-   * condition on `a.b` would be recorded as depending on `a.c` too.
+   * Returns whether any part of the node is left after hidden fields are removed. It avoids reading field values, because each
+   * read is recorded as a dependency: a condition on `a.b` would then also depend on `a.c`.
    */
   #remains(node: Branch | Binding | undefined, variable: Value): boolean {
     if (node === undefined || (node instanceof Map && variable instanceof Masked)) return true;
@@ -159,7 +159,7 @@ export function isListBranch([first]: Branch, variable: Value): boolean {
   return first !== undefined && isIndex(first[0]) && !(variable instanceof FeelContext);
 }
 
-/** A field or a list in one scope. */
+/** The state of one form field or dynamic list in one scope, which is either the form itself or one row of a list. */
 export class FieldInstance implements FieldContext {
   readonly field: FormField;
   readonly feel: FormFeel;

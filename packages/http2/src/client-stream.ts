@@ -10,7 +10,7 @@ export interface ResponseReceiver {
   /** The receive window that the response currently needs, in bytes. It is ignored if it is below HTTP/2's default. */
   readonly windowBytes?: number;
   /**
-   * @param status the HTTP status code
+   * Called when the response's headers have arrived.
    * @param isWhole whether these headers end the stream, and so are also its trailers
    */
   headers(status: number, headers: HeaderFields, isWhole: boolean): void;

@@ -25,7 +25,8 @@ export class LocalLeadership {
   }
 
   /**
-   * Tries to become the log's writer after the cursor. Concurrent calls run one after the other.
+   * Tries to become the log's writer, which succeeds only if the log ends at the cursor `at`. Concurrent calls run one after the
+   * other.
    * @throws {LogError} LOST, DISK_FULL, IO_FAILED
    */
   lead(at: LogCursor): Promise<Leadership> {

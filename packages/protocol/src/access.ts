@@ -44,7 +44,10 @@ export function hasAccessToTenant({ tenants }: Access, tenantId: string): boolea
   return tenants.kind === 'all' || tenants.tenantIds.includes(tenantId);
 }
 
-/** Returns the owner that a request is charged to for scheduling and memory. All unauthenticated callers count as one caller. */
+/**
+ * Returns the tenants and the caller under which a request's use of CPU time and memory is accounted. All unauthenticated callers
+ * count as one caller.
+ */
 export function ownerOf({ tenants, sender }: Access): readonly [tenants: string, caller: string] {
   return [
     tenants.kind === 'all' ? '' : tenants.tenantIds.join(),

@@ -115,8 +115,8 @@ export const DOCUMENT_SWEEP_PERIOD_MS = 60_000;
 export const CONTROLLED_DOCUMENT_SWEEP_PERIOD_MS = 2_000;
 
 /**
- * How far each sweep for the documents of removed cases overlaps the previous one, because replicas remove cases at different
- * times.
+ * The sweep that deletes the documents of removed process instances looks back this far into the period of the previous sweep.
+ * The overlap is needed because replicas remove an instance at different times.
  */
 export const CASE_SWEEP_OVERLAP_MS = 5 * 60_000;
 
@@ -145,11 +145,12 @@ export const BACKUP_PROGRESS_PERIOD_MS = 2_000;
 /** The maximum number of documents that a backup reads concurrently. Together they must fit into `BACKUP_SLICE_BYTES`. */
 export const BACKUP_DOCUMENTS_AT_ONCE = 64;
 
-/** The schedule that removes deleted values from the files (ADR 278). */
+/** The timing of the erasure passes, which remove the remains of deleted values from the files on disk (ADR 278). */
 export const ERASURE = {
   passesPerDeadline: 4,
   /**
-   * The interval of the check for due passes. The minimum applies while a pass is unfinished, and while the clock can be moved.
+   * How often the server checks whether an erasure pass is due. The minimum interval applies while a pass is unfinished, or if
+   * clients can move the server's clock.
    */
   checkMs: { min: 1_000, max: 60_000 },
   maxRetryMs: 15 * 60_000,
@@ -167,8 +168,8 @@ export const ERASURE = {
 export const DOCUMENT_FAILOVER_TIMEOUT_MS = 20_000;
 export const DOCUMENT_RETRY_DELAY_MS = 200;
 /**
- * The maximum headroom that is kept above the free disk space which commands need. Document uploads may not use it, and old
- * notifications are dropped once the free space falls into it.
+ * The upper limit of a safety margin of free disk space, on top of the minimum that the broker needs to accept commands. Document
+ * uploads may not use this margin, and old notifications are dropped once the disk fills into it.
  */
 export const MAX_LOG_HEADROOM_BYTES = 1024 ** 3;
 /** How often a gateway with uploads asks the brokers that hold documents for their free space, and how long it waits for them. */
@@ -241,8 +242,8 @@ export const USER_TASK_SEARCH_CATCH_UP_MS = 5_000;
 export const NOTIFICATION_CATCH_UP_MS = 10_000;
 
 /**
- * The maximum groups of incidents, jobs or instances that a problem check reads from each shard. At this limit, the kind of
- * problem is reported as unchecked.
+ * The maximum number of groups of incidents, jobs or instances that the check for problems reads from each shard. If the limit is
+ * reached, that kind of problem is reported as not checked.
  */
 export const MAX_PROBLEM_GROUPS = 20_000;
 
@@ -254,15 +255,18 @@ export const MAX_LISTED_PROBLEMS = 200;
 /** The maximum length of a connector's or the server's error message in an alert. */
 export const MAX_STORED_ALERT_MESSAGE_LENGTH = 400;
 
-/** Time that a check of problems waits for the read model. A stuck history must be listed before the command line gives up after 10 s. */
+/**
+ * How long the check for problems waits for the read model to catch up. It is well below the command line's timeout of 10 s, so
+ * that a stuck read model is reported as a problem before the request times out.
+ */
 export const MAX_PROBLEM_LAG_MS = 5_000;
 
 /** The maximum number of hourly samples that a broker keeps for predicting when its disk will be full. */
 export const MAX_DISK_SAMPLES = 100 * 24;
 
 /**
- * The timing of a survey of workers: how long it waits for the other gateways, how long its result is reused, and how long a
- * gateway's response stays valid.
+ * The timing of a gateway's request to the other gateways for their connected job workers: how long it waits for responses, how
+ * long it reuses the combined result, and how long one gateway's response stays valid.
  */
 export const WORKER_SURVEY = { waitMs: 250, reusedMs: 2_000, keptMs: 45_000 } as const;
 
@@ -281,7 +285,10 @@ export const RESTORE_CONFIRMATION_TIMEOUT_MS = 30_000;
 /** The maximum number of concurrent reads on one partition by waits for a next step. Further reads queue in the gateway. */
 export const STEP_READS_IN_FLIGHT = 8;
 
-/** How long a wait for a next step lets the read model catch up, and its backoff after a failed read, in ms. */
+/**
+ * The timing of a request that waits for a process instance's next step, in ms: how long it waits for the read model to catch up,
+ * and how long it pauses after a failed read.
+ */
 export const STEP_CATCH_UP_MS = 5_000;
 export const STEP_RETRY_MS = 500;
 

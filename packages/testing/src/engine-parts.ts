@@ -32,8 +32,8 @@ export interface EngineParts {
 }
 
 /**
- * Creates the parts of a test engine.
- * @param rested resolves when the engine and the application are idle
+ * Creates the components of a test engine, such as its virtual clock and the bus between its partitions.
+ * @param rested waits until the engine and the application under test are idle
  */
 export function engineParts(
   options: TestEngineOptions,

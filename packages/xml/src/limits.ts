@@ -7,7 +7,10 @@ export const XML_LIMITS = {
   maxDepth: 512,
   /** Most attributes (namespace declarations included) of one element. */
   maxAttributes: 10_000,
-  /** How many characters of a text or an attribute value count as one lookup of an `XmlMeter`. */
+  /**
+   * An `XmlMeter` measures the work of reading a document in lookups. This many characters of a text or an attribute value count
+   * as one lookup.
+   */
   charactersPerLookup: 16,
 } as const;
 

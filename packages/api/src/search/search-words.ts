@@ -36,8 +36,9 @@ const PATTERNS: Readonly<Record<string, string>> = {
 const LETTER_OR_TRANSCRIPTION = /AA|[AOU]E|./gsu;
 
 /**
- * Matches a run of two or more of the letters A, Ä and Å, except for exactly `AA` and runs of only Ä. Each letter of such a run
- * is searched as a plain `a`. Treating Å and AA as equal there would cause exponential backtracking.
+ * Matches two or more of the letters A, Ä and Å in a row, unless they are exactly `AA` or all Ä. A search normally treats Å and
+ * AA as equal, but in such a run that would make its regular expression backtrack exponentially. Each letter of the run therefore
+ * matches just one A, Ä or Å.
  */
 const RUN_OF_A = /(?!(?:AA|Ä+)(?![AÄÅ]))[AÄÅ]{2,}/g;
 
@@ -94,7 +95,10 @@ export class SearchWord {
   readonly isPunctuation: boolean;
   readonly #pattern: RegExp;
 
-  /** @param text the `text` of a result of `wordsIn` */
+  /**
+   * Compiles the pattern that finds one word or phrase of a search.
+   * @param text the normalized word, as in the `text` of a word that `wordsIn` has returned
+   */
   constructor(readonly text: string) {
     const pieces = text.split(TYPED_GAP).filter((piece) => piece !== '');
     this.isPunctuation = pieces.length === 0;
@@ -134,7 +138,10 @@ export class SearchWord {
   }
 }
 
-/** @param gap the pattern of a character that may stand between two letters */
+/**
+ * Returns the regular expression for a part of a search word that contains no punctuation.
+ * @param gap the pattern of a separator that the searched text may have between two letters
+ */
 function patternOfPiece(piece: string, gap: string): string {
   const letters =
     piece.replace(RUN_OF_A, (run) => 'a'.repeat(run.length)).match(LETTER_OR_TRANSCRIPTION) ?? [];

@@ -1,4 +1,7 @@
-/** Matches the elements with the contract: which variables each one receives from outside the models, and which it must supply. */
+/**
+ * Matches BPMN elements with the entries of the project's contract file. These entries declare which variables an element
+ * receives from workers and other programs, and which it must supply to them.
+ */
 import type { ExecutableProcess, ProcessElement } from '../model/elements.js';
 import type { Expression } from '../model/expression.js';
 import type { JobDefinition } from '../model/job-definition.js';

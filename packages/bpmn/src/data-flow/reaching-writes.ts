@@ -25,7 +25,7 @@ export interface Position {
   readonly hidden?: VariableScope;
 }
 
-/** A writer whose variables are not listed: a called process, or a program that may send any. */
+/** A source of variables whose names are not declared: a called process, or an external program that may send any variable. */
 export interface UnlistedWriter {
   readonly scopeOf: (name: string) => VariableScope;
   /** For a called process, the position at its end. */

@@ -31,7 +31,7 @@ export interface Value {
   readonly chosenBy: readonly string[];
   /** Whether the value comes from a variable that the engine has stored, rather than from the target of an earlier mapping. */
   readonly isStored?: boolean;
-  /** The variables that gateways have tested on the path to this read. */
+  /** The variables that gateway conditions have tested on the path to the element that reads this value. */
   readonly tested: readonly string[];
 }
 

@@ -18,8 +18,8 @@ import type { Moment } from './moment.js';
 import { Period } from './period.js';
 
 /**
- * The last chunk of a selection that the scheduler has seen. `sinceMs` is monotonic, so that a change of the wall clock cannot
- * cause a timeout.
+ * The items of a batch operation are selected in chunks. This is the last chunk that the scheduler has seen, and since when. The
+ * time is monotonic, so that a change of the wall clock cannot cause a timeout.
  */
 interface SeenChunk {
   readonly chunkNumber: number;
@@ -37,8 +37,8 @@ export class BatchOperationScheduler {
     private readonly outlet: CheckOutlet,
     at: Moment,
   ) {
-    // Delay the first step if another partition coordinates a running batch operation. While this partition had no leader, the
-    // coordinator may have accepted a suspension or a cancellation that has not arrived here yet.
+    // This code runs when the partition gets a leader. Another partition may coordinate a running batch operation, and may have
+    // accepted its suspension or cancellation meanwhile. The first step is delayed, so that this command can arrive first.
     const mayHaveMissedStop = [...state.batchOperations.withDuty('execute')].some(
       ({ value }) => partitionOfKey(value.batchOperationKey) !== state.partitionId,
     );

@@ -43,7 +43,8 @@ export class InboxReceiver {
   receive(command: SequencedCommand, at: Moment, accept: (command: SequencedCommand) => void): void {
     const { sequence, previousSequence } = command.delivery;
     if (sequence <= this.#acceptedSequence) {
-      // The sender has missed the acknowledgement, or has a new leader.
+      // This command is a duplicate, so it is only acknowledged again. The sending partition has missed the first
+      // acknowledgement, or has a new leader.
       this.#acknowledgeSoon(at);
     } else if (previousSequence > this.#acceptedSequence) {
       // A sender never has more than this many commands in flight, so a full buffer contains leftovers from a sender that has

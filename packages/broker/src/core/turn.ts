@@ -75,7 +75,7 @@ export interface TurnStart {
   readonly firstPosition: number;
   readonly at: Moment;
   readonly lastRequestId: RequestId;
-  /** Tasks that do not come from a command. */
+  /** The tasks to run after this turn's commit, besides those that its commands add. */
   readonly tasks: readonly PostCommitTask[];
   readonly count: CountEvent;
   /** Is called with the records of each command, before the next command changes the state. */
@@ -263,7 +263,10 @@ export class Turn {
   }
 }
 
-/** The result of two turns that share a batch. The later turn has continued the payload of the earlier one. */
+/**
+ * Combines the results of two turns of the partition's loop whose records go into the same log batch. The later turn's payload
+ * already includes the earlier one's.
+ */
 export function joinTurns(earlier: TurnResult, later: TurnResult): TurnResult {
   return {
     firstPosition: earlier.firstPosition,

@@ -12,7 +12,10 @@ export interface ExporterSpec {
   readonly args?: ConfigurationShape;
   /** The format version of the records that the exporter gets; `8.3` by default. */
   readonly recordFormat?: RecordFormat;
-  /** Whether `recordFormat` applies only to a new exporter. If so, an exporter that has already run keeps its stored format. */
+  /**
+   * Whether `recordFormat` is only a default for an exporter that has never run. If so, an exporter that has run before keeps the
+   * format that it used then.
+   */
   readonly isFormatImplied?: boolean;
   /** Whether `JOB COMPLETED` keeps its variables in the record format 8.10. */
   readonly hasJobVariables?: boolean;
@@ -28,11 +31,14 @@ export interface ExporterSpec {
    */
   readonly mayShareThread?: boolean;
   /**
-   * Whether the exporter is a third-party module that does not ship with the server. A failure of such an exporter never prevents
-   * a start.
+   * Whether the exporter is a third-party module that does not ship with the server. The broker still starts if such an exporter
+   * fails.
    */
   readonly isCustom?: boolean;
-  /** Whether the exporter writes the read model. No setting offers this, because a projection also sees internal fields. */
+  /**
+   * Whether the exporter is the projection that writes the read model. Users cannot configure this, because such an exporter also
+   * receives the internal fields of records.
+   */
   readonly isProjection?: boolean;
   /** A file that the exporter writes without syncing. The broker syncs the file before storing the exporter's position. */
   readonly unsyncedFile?: string;

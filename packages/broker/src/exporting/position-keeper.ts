@@ -15,7 +15,7 @@ import type { PositionStore, StoredPosition, StoredPositions } from './position-
 const NEVER_ACKNOWLEDGED: StoredPosition = { position: -1, metadata: undefined };
 
 export interface PositionKeeperOptions {
-  /** The loops of the exporters. The list must be filled before `restore` is called. */
+  /** The export loop of each exporter. The list must be filled before `restore` is called. */
   readonly loops: readonly ExporterLoop[];
   readonly store: PositionStore;
   readonly runtime: Runtime;
@@ -126,8 +126,8 @@ export class PositionKeeper {
 }
 
 /**
- * Deletes all stored positions. Without exporters, the log is compacted beyond them, so an exporter that was added again could
- * not resume there.
+ * Deletes all stored exporter positions, for a partition that has no exporters. Its log will be compacted beyond these positions,
+ * so an exporter that is added again later could not resume from its old position.
  */
 export async function forgetPositions(store: PositionStore, log: ExporterLog): Promise<void> {
   const stored = await store.load();

@@ -21,7 +21,7 @@ import { WorkerBacklog } from './worker-backlog.js';
 interface InFlight {
   readonly acceptedMs: number;
   readonly admission: Admission;
-  /** The entry that tracks the load of the command's process; undefined unless the command starts new work. */
+  /** The load statistics of the process that the command belongs to; undefined unless the command starts new work. */
   readonly share: Share | undefined;
 }
 
@@ -49,7 +49,7 @@ export class CommandLimiter {
   #received = 0;
   #refused = 0;
 
-  /** @param settings the back-pressure settings; undefined disables back-pressure */
+  /** Creates the limiter. Back-pressure is disabled if `settings` is undefined. */
   constructor(
     settings: FlowControlSettings | undefined,
     private readonly state: EngineState,
@@ -111,7 +111,10 @@ export class CommandLimiter {
     share.addWork(1);
   }
 
-  /** Records an interval during which commands have waited for a turn to begin or to end. */
+  /**
+   * Records a time span during which commands had to wait for the partition's processing loop, which is used to detect
+   * congestion.
+   */
   queued(fromMs: number, untilMs: number): void {
     this.#advance(fromMs);
     this.#congestion.queued(untilMs - fromMs);

@@ -10,13 +10,14 @@ export type ShedReason = 'limit' | 'backlog' | 'history';
 export interface ShedProcess extends WorkOwner {
   readonly reason: ShedReason;
   readonly forMs: number;
-  /** How long a gateway has been rejecting these starts instead of only delaying them. */
+  /** For how long a gateway has been rejecting new instances of this process, instead of only delaying them. */
   readonly rejectedForMs: number;
 }
 
 /**
- * A period during which starts are shed or rejected. On a slow disk, shedding comes in waves with pauses between them. A pause
- * therefore ends the period only if the waves have filled less than `SHEDDING.leastShare` of the recent time.
+ * A period during which the broker delays or rejects new process instances (load shedding). On a slow disk, shedding comes in
+ * waves. A pause between two waves ends the period only if shedding has filled less than `SHEDDING.leastShare` of the recent
+ * time.
  */
 class Period {
   #startMs = -Infinity;
@@ -45,8 +46,8 @@ class Period {
   }
 
   /**
-   * Returns the time from the period's beginning to its last shed start. It is zero if the period has ended, or if the period is
-   * pausing and has not lasted for `SHEDDING.lastingMs` yet.
+   * Returns how long this period of load shedding has lasted, up to the last process start that was shed. Returns zero if the
+   * period has ended, or if it is in a pause and was shorter than `SHEDDING.lastingMs`.
    */
   durationMs(nowMs: number): number {
     const durationMs = this.#lastMs - this.#startMs;

@@ -16,7 +16,7 @@ import { ResumptionWait } from './resumption-wait.js';
 import { WaitingRequests, type Respond } from './waiting-requests.js';
 
 interface Leader {
-  /** Schedules a turn. */
+  /** Schedules the next turn of the partition's processing loop. */
   wake(): void;
   fail(error: unknown): void;
   isStateDamaged(): boolean;
@@ -86,7 +86,10 @@ export class ClientRequests {
     (requestId < 0 ? this.#heldRequests : this.#requests).forget(requestId);
   }
 
-  /** Sends a durable response. The response to a distributed command or a resumption first waits for the other partitions. */
+  /**
+   * Sends the response to a command whose results are durable. If the command is distributed to other partitions, or resumes a
+   * process instance, the response is held until the work that follows from it is done.
+   */
   respond(response: EngineResponse, position: number): void {
     this.#resumptionWait.add(response, position);
   }

@@ -36,7 +36,7 @@ export interface CommonPartitionSettings {
   readonly state?: StateSettings;
   /** How commands are taken and processed. */
   readonly processing?: CoreSettings;
-  /** The log settings for a partition that has a directory. */
+  /** The log settings for a partition that is stored on disk. */
   readonly log?: SegmentLogSettings;
   /** The log settings for a partition that is kept in memory. */
   readonly memoryLog?: VolatileLogSettings;

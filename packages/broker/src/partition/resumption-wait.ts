@@ -1,7 +1,7 @@
 /**
  * Delays the response to a resume command until the process instance has caught up on what it missed while suspended (ADR 106).
- * Until then, some of its message subscriptions may be closed. A client that published a message without a time to live right
- * after an earlier response would lose it.
+ * Until then, some of its message subscriptions may be closed. If the response came earlier, the client could publish a message
+ * without a time to live, and that message would be lost.
  */
 import type { EngineResponse, EngineState } from '@grevy/engine';
 import type { AnyRecord, Key, Runtime, Timer } from '@grevy/protocol';
@@ -9,7 +9,10 @@ import { DISTRIBUTION_TIMEOUT_MS } from '../limits.js';
 
 export interface ResumptionWaitEvents {
   respond(response: EngineResponse, position: number): void;
-  /** Called when an evicted entity cannot be read from the checkpoint. */
+  /**
+   * Called if reading the engine's state fails, because an entity that was evicted from memory cannot be loaded from the
+   * checkpoint.
+   */
   failed(error: unknown): void;
 }
 
@@ -62,8 +65,8 @@ export class ResumptionWait {
   }
 
   /**
-   * Returns the key of the root instance if the instance's call hierarchy is still catching up after a resumption, and otherwise
-   * undefined.
+   * After a suspended instance is resumed, its call hierarchy catches up on the timers and commands that it has missed. This
+   * returns the key of the root instance while that is still going on, and otherwise undefined.
    */
   #runningCatchUp(processInstanceKey: Key): Key | undefined {
     try {

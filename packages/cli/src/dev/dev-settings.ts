@@ -23,7 +23,7 @@ interface User {
 export interface DevSettings extends LoadedConfiguration {
   readonly options: DevOptions;
   readonly envFiles: EnvFiles;
-  /** The variables of the shell and of the files. */
+  /** The environment variables of the shell, together with those from the `.env` files. */
   readonly environment: NodeJS.ProcessEnv;
   /** The initial users that the application and the connectors use to sign in. */
   readonly programUsers: readonly User[];

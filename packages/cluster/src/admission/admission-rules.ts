@@ -37,7 +37,7 @@ export interface Observations {
   readonly createdWith: ClusterDimensions | undefined;
   /** The version of the configuration that a replica has reported; undefined until a replica has responded. */
   readonly storedVersion?: number | undefined;
-  /** Whether the directory of this broker says that the cluster has changed. */
+  /** Whether this broker's data directory records that the cluster has been changed since it was created. */
   readonly hasSeenChange?: boolean;
   readonly sinceStartMs: number;
   /** The time since the first message from any other broker or replica. */
@@ -84,8 +84,8 @@ export function admissionVerdict(own: Candidate, observations: Observations): Ve
       `${formatDimensions(own.shape)}. Give all brokers the same settings.`;
     return { kind: 'refuse', reason };
   }
-  // After the timeout, a broker with data joins without confirmation, because it is already a voter, and the other brokers may
-  // need it for a majority.
+  // After the timeout, a broker with data joins even though no majority has confirmed its settings. It is already a Raft voter,
+  // and the other brokers may be unable to form a majority without it.
   if (own.hasData && outvoting === undefined && sinceStartMs >= ADMISSION_TIMEOUT_MS) return { kind: 'join' };
   return { kind: 'wait', reason: whoIsMissing(own, alike, peers) };
 }
@@ -132,8 +132,8 @@ function verdictOnDuplicate(own: Candidate, duplicate: Peer): Verdict {
 }
 
 /**
- * Looks for a group of peers whose settings outvote this broker's, and returns the cluster dimensions of that group. The group
- * must be a majority of its cluster, and larger than the group that shares this broker's settings.
+ * Returns the cluster dimensions of a group of peers that agree with each other and outvote this broker, or undefined. Such a
+ * group is a majority by its own cluster size, and is larger than the group `alike`, which shares this broker's settings.
  */
 function outvotingConfiguration(
   alike: readonly Candidate[],

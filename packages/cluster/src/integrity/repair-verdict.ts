@@ -52,7 +52,8 @@ export function repairVerdict(own: DamagedReplica, { reports, silentNodeIds }: P
     ({ states, verified }) => states[own.name]?.isLeader === true && verified?.isIntact !== true,
   );
   if (leader !== undefined) return wait(leader.nodeId, 'leads with a damaged replica');
-  // Any peer may have become the leader by the time of the rebuild, so every peer must have verified all blocks that it can.
+  // The rebuild copies the leader's data, and any peer may be the leader by then. So it waits until every peer has verified its
+  // older blocks too.
   const kind = withUnchecked('older-blocks') === undefined ? 'rebuild' : 'verify-more';
   if (own.isQuarantined) return { kind };
   const first = reports.find(

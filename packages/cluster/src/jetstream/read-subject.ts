@@ -12,9 +12,10 @@ export interface ReadRequest {
 }
 
 /**
- * Reads the next batch of messages from any replica. In the middle of a stream with several subjects, use `readNext` instead: for
- * each batch, `nats-server` counts the subject's remaining messages, which loads up to half of such a stream.
- * @throws if the end of the batch does not arrive in time; the messages before that are valid
+ * Reads the next batch of a subject's messages from any replica. Use `readNext` instead in the middle of a stream with several
+ * subjects. There this call is slow, because `nats-server` loads up to half of the stream to count the subject's remaining
+ * messages.
+ * @throws if the batch does not end in time; the messages that were yielded before are valid
  */
 export async function* readOnce(
   connection: NatsConnection,

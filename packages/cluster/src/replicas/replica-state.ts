@@ -144,7 +144,8 @@ async function endsBefore(log: PartitionLog, position: number): Promise<boolean>
   try {
     return (await log.find(position + 1)).position < position;
   } catch (error) {
-    // The position has been compacted. Only records that exist can be compacted, so the log does not end before the position.
+    // If the lookup fails because the position has been compacted away, the log once contained it. So the log does not end before
+    // that position.
     if (isTrimmed(error)) return false;
     throw error;
   }

@@ -30,8 +30,8 @@ export class AutoRebalance {
    */
   #backoff = 1;
   /**
-   * Whether the preferred replica has never led. There is then no failure to wait out, so it gets the leadership as soon as
-   * possible (ADR 35).
+   * Whether the preferred replica has never been the leader. The usual delay protects against a replica that has just failed, so
+   * it is skipped in this case (ADR 35).
    */
   #isFirstTransferDue = false;
 

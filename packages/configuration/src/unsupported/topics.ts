@@ -60,7 +60,7 @@ const SUPPORTED: NamesByTopic = [
   ['notifications', ['grevy.notifications']],
 ];
 
-/** Sections in which every name that is not supported belongs to the topic. */
+/** The configuration sections of each topic. Any unsupported setting within such a section is reported under that topic. */
 const SECTIONS: NamesByTopic = [
   [
     'security',

@@ -12,7 +12,7 @@ export interface Toolbox {
   readonly tools: readonly Tool[];
   /** The ids of the MCP gateway elements, each of which stands for the tools of one MCP server. */
   readonly gatewayIds: readonly string[];
-  /** The ids of all elements, both tools and MCP gateways. */
+  /** The IDs of all BPMN elements that the agent can activate: the tools, and the elements that stand for MCP servers. */
   readonly elementIds: readonly string[];
 }
 

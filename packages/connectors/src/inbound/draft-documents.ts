@@ -12,7 +12,10 @@ import { isAcceptance, type Verdict } from './event-reader.js';
 /** The placeholder for the document ID and the store ID of a document that is not stored yet. */
 const DRAFT_ID = 'grevy-draft';
 
-/** The reference that the document would get, as far as an activation condition can test it. */
+/**
+ * Returns a provisional reference for a document that is not stored yet, with placeholder IDs. An activation condition can test
+ * its metadata before the document is stored.
+ */
 export function draftOf({
   content,
   contentType = 'application/octet-stream',

@@ -35,7 +35,10 @@ export class StatusReporter {
     this.#reporting = this.#run();
   }
 
-  /** Stops reporting. Call it after `stopped` was aborted, and before the listeners are retired. */
+  /**
+   * Waits for the reporting loop to end, and sends a last report. Call it after the signal `services.stopped` was aborted, but
+   * while the listeners still exist, because the report lists them.
+   */
   async stop(): Promise<void> {
     const listeners = this.setup.listeners();
     const last = async (): Promise<void> => {

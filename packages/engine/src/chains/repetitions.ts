@@ -1,7 +1,7 @@
 /**
- * Distinguishes a chain's repeated activations from its first activations (ADR 266).
- *
- * Invariant: a chain has finitely many first activations, because a model and the items of a multi-instance activity are finite.
+ * A chain is a command with all its follow-up commands. This file tells whether a chain activates an element for the first time,
+ * or repeats it in a loop or recursion (ADR 266).
+ * Invariant: a chain has only finitely many first activations, because models and multi-instance collections are finite.
  */
 import { type Key, NO_KEY, type ProcessInstanceValue } from '@grevy/protocol';
 import { MAX_OBSERVED_SCOPES } from '../limits.js';
@@ -19,8 +19,8 @@ interface FiniteScope {
 }
 
 /**
- * What is tracked for a scope. A scope that is itself a repetition needs no details, because everything inside it counts as
- * repeated.
+ * The data that loop detection keeps for a scope. A scope that a loop has activated again is just marked `repeated`, because
+ * every activation inside it is a repetition too.
  */
 type Scope = FiniteScope | 'repeated';
 
@@ -35,13 +35,13 @@ export class Repetitions {
   /** The virtual scope that contains all root instances. */
   readonly #top: FiniteScope = { processIds: [], activatedIds: new Set() };
   /**
-   * The scopes that were tracked first. They are never evicted, so that a loop is still detected if it encloses an activity with
-   * very many scopes.
+   * The scopes that were tracked first, which are never evicted. Otherwise a large multi-instance activity inside a loop would
+   * evict the loop's scope, and the loop would go undetected.
    */
   readonly #oldestScopes = new Map<Key, Scope>();
   readonly #recentScopes = new RecentMap<Key, Scope>(MAX_OBSERVED_SCOPES);
 
-  /** Whether activating the element now would be a repetition. */
+  /** Whether activating the element now would repeat an earlier activation, as happens in a loop or a recursion. */
   isRepetition(value: ProcessInstanceValue, state: EngineState): boolean {
     return repeatsIn(this.#scopeOf(parentKeyOf(value), state), value);
   }
@@ -50,7 +50,10 @@ export class Repetitions {
     if (!this.#oldestScopes.delete(key)) this.#recentScopes.take(key);
   }
 
-  /** Records an activation, and returns whether it is a repetition. */
+  /**
+   * Records the activation of an element, and returns whether it repeats an earlier activation, as happens in a loop or a
+   * recursion.
+   */
   activate(key: Key, value: ProcessInstanceValue, state: EngineState): boolean {
     const parent = this.#scopeOf(parentKeyOf(value), state);
     const isRepeated = repeatsIn(parent, value);

@@ -25,8 +25,9 @@ export interface PendingSubscription {
 }
 
 /**
- * Yields the unacknowledged commands that have to be resent. Those of message subscriptions come first, then those of message
- * queues, of catch-ups after a suspension, and of claims on business ids (ADR 106). The state may change between two yields.
+ * Yields the commands between partitions that have not been acknowledged and must be resent. They concern message subscriptions,
+ * message queues, the resumption of suspended instances and the claims on business IDs, in that order (ADR 106). The caller may
+ * change the state between two yields.
  */
 export function* pendingSubscriptions(state: EngineState): Generator<PendingSubscription, void, undefined> {
   for (const { key, state: subscriptionState, value } of state.processMessageSubscriptions.pending()) {

@@ -23,7 +23,8 @@ interface Computed {
 }
 
 /**
- * The input element of a multi-instance activity. Its value is a row of the collection, which `loops/loop-rows.ts` determines.
+ * The local variable that holds a multi-instance activity's current item (its input element). `loops/loop-rows.ts` determines
+ * which item of the collection that is.
  */
 export interface LoopItem extends Computed {
   readonly isLoopItem: true;
@@ -33,13 +34,16 @@ export interface MappedCopy extends Computed {
   readonly isLoopItem: false;
   /** Whether the copy's expression reads the clock or random numbers. */
   readonly isVolatile: boolean;
-  /** Evaluates the copy from the given variables, and returns undefined if they give no value. */
+  /** Evaluates the input mapping's expression with the given variables, and returns undefined if it has no value. */
   readonly compute: (variables: Lookup) => FeelValue | undefined;
 }
 
 export type Copy = LoopItem | MappedCopy;
 
-/** Returns the scope's copies in the order in which an activation computes them, so each may read the earlier copies. */
+/**
+ * Returns the local variables that a scope derives from outer variables: its multi-instance item and the targets of its input
+ * mappings. They are in the order in which an activation computes them, so each may read the earlier ones.
+ */
 export function inputCopiesOf(scope: ElementContext): readonly Copy[] {
   return isFlowNode(scope) ? [...loopItemOf(scope), ...targetsOf(scope, scope.element.inputMappings)] : [];
 }
@@ -108,8 +112,9 @@ export function textOf(scope: ElementContext, value: FeelValue | undefined): Jso
 }
 
 /**
- * Whether a stored copy differs from the current result of its expression, in a part that comes from other variables. Fields that
- * a worker has added and generated IDs are ignored.
+ * Whether the stored value of a mapped input or multi-instance item differs from the value that it would get now. Of a mapped
+ * input, only the parts that come from other variables are compared, so generated IDs and fields that a worker has added are
+ * ignored.
  */
 export function isOutdated(
   { processing }: ElementContext,

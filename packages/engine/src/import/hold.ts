@@ -92,7 +92,7 @@ export function holdViolation(
   const { hold } = imports.status;
   const allowed: Readonly<Partial<Record<ValueType, boolean>>> = IS_ALLOWED;
   if (hold === 'NONE' || allowed[valueType] === true) return undefined;
-  // YIELD is allowed during an export, so that a gateway can return the jobs that were on their way to a worker when the hold
-  // began.
+  // The server is on hold during an export, but a job's YIELD is still allowed. A gateway can then return the jobs that were on
+  // their way to a worker when the export began.
   return hold === 'EXPORT' && intent === 'YIELD' ? undefined : holdReason(hold === 'EXPORT');
 }

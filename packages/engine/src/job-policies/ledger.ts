@@ -12,8 +12,8 @@ export function balanceOf({ balances }: PermitLedger, partitionId: number): Perm
 }
 
 /**
- * Adds a partition's report to the ledger. Activations get the time of their report, so that only the coordinator's clock
- * matters.
+ * Adds a partition's report about its job permits to the coordinator's ledger. New activations are dated with the time at which
+ * the report arrives, so that the rate limit depends on the coordinator's clock alone.
  */
 export function withReport(
   ledger: PermitLedger,
@@ -36,8 +36,9 @@ export function withReport(
 }
 
 /**
- * Takes one job activation off the count of a rate limit. Activations are counted by the report that announced them, so the first
- * report at or after `activationMs` is decremented. Nothing changes if the activation is older than the rate period.
+ * Removes one job activation from the count of the rate limit. The ledger stores activations under the time at which they were
+ * reported, so it decrements the first report at or after `activationMs`. An activation that is older than the rate period no
+ * longer counts, and is ignored.
  */
 export function withRefund(
   ledger: PermitLedger,
@@ -69,7 +70,10 @@ export function allocated(ledger: PermitLedger, policy: JobPolicyValue, nowMs: n
   return { ...ledger, balances, activations };
 }
 
-/** Returns the time at which permits can next be granted without a further report, or Infinity if there is no such time. */
+/**
+ * Returns the time at which the coordinator can next grant job permits as the rate limit frees up. Returns Infinity if time alone
+ * changes nothing, for example because all slots are taken until a partition reports finished jobs.
+ */
 export function nextAllocationMs(ledger: PermitLedger, policy: JobPolicyValue, nowMs: number): number {
   if (!mayGrant(ledger, policy) || !ledger.balances.some(lacksPermits) || freeSlots(ledger, policy) <= 0)
     return Infinity;

@@ -84,7 +84,10 @@ export class CompactProcessing extends Processing {
   }
 }
 
-/** The value types of requests whose batch size depends on the process instance, so that their sender cannot reduce it. */
+/**
+ * The value types of requests that operate on a running process instance. The size of their result depends on that instance, so a
+ * client cannot avoid an oversized batch by sending less data.
+ */
 const REPAIRS: readonly ValueType[] = [
   'AD_HOC_SUB_PROCESS_INSTRUCTION',
   'INCIDENT',

@@ -84,7 +84,7 @@ export class Identities {
     return [...this.#byOwner.keysOf(id)].sort((a, b) => a - b).flatMap((key) => this.#entityAt(key) ?? []);
   }
 
-  /** The entries that have changed after an event, oldest first. */
+  /** Yields the identity entries that were changed after the event with the key `lastKey`, oldest first. */
   *changedAfter(lastKey: Key): Generator<readonly [Key, IdentityEntry]> {
     if (this.summary.lastChangeKey <= lastKey) return;
     const keys = [...this.#all.keysOf(ALL)].filter((key) => key > lastKey).sort((a, b) => a - b);

@@ -33,8 +33,8 @@ export function dropTokens(scope: ChangedInstance): void {
 }
 
 /**
- * Places the tokens for an element that a client activates by a start instruction or a modification. A joining gateway then fires
- * once, without consuming the tokens that already wait there.
+ * Adds the incoming tokens for an element that a client activates directly, by a start instruction or a modification. A parallel
+ * gateway gets one token on each incoming flow, so it fires once and leaves the tokens that already wait there.
  */
 export function placeToken(state: EngineState, scope: ElementInstance, element: FlowNode): void {
   const { hasInclusiveJoin } = state.processModel(scope.value.processDefinitionKey);

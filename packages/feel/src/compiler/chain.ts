@@ -53,8 +53,8 @@ function compileQualifiedName(name: string, nodes: readonly ChainStep[], steps: 
   return (scope) => {
     const mark = heldBytes();
     const variable = readVariable(name, scope);
-    // Reading the loop variable `partial` copies a list, which is charged to the memory budget. The charge is released, because
-    // the result of a filter or path does not keep the copy.
+    // Reading FEEL's loop variable `partial` copies a list, which counts against the memory budget. That amount is given back
+    // here, because the filter or path that follows does not keep the copy.
     release(mark);
     return variable === undefined
       ? applySteps(null, steps, scope, pathLength)

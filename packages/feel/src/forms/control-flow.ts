@@ -63,8 +63,8 @@ export function compileFormFilter(filter: Node, compile: Compile): Step {
 }
 
 /**
- * Compiles a variable in a form. The name may also refer to a function of a context, as in `{cheaper: function(a, b) …, sorted:
- * sort(rows, cheaper)}`.
+ * Compiles a variable reference in a form's FEEL expression. The name may also refer to a function that a context defines, as
+ * `cheaper` does in `{cheaper: function(a, b) …, sorted: sort(rows, cheaper)}`.
  */
 export function compileFormVariable({ name }: VariableNode): Evaluator {
   return (scope) => {

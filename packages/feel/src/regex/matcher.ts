@@ -31,8 +31,8 @@ type LoopTest = Extract<Instruction, { op: 'loop test' }>;
 
 const FAIL = -1;
 /**
- * Marks a backtracking entry as an ordinary choice. It is stored in the entry's fourth slot, where a `repeat set` instruction
- * stores its retry state.
+ * Marks an entry of the backtracking stack as an ordinary alternative. The marker takes the entry's fourth number, in which a
+ * repetition of a character set would store its progress.
  */
 const PLAIN = -1;
 const CHOICE_SIZE = 4;
@@ -57,8 +57,8 @@ export class Matcher {
     private readonly text: string,
   ) {
     this.#registers = new Int32Array(program.registerCount);
-    // A long text gets a higher step limit, but only as far as the remaining budget allows. The budget is charged only after the
-    // search, so it could not stop the search itself.
+    // The search has its own step limit, because the evaluation's budget is charged only afterwards and so cannot interrupt it. A
+    // long text gets a higher limit, but no more than the remaining budget would allow.
     const affordable = (currentBudget()?.steps ?? 0) / STEPS.regexStep;
     this.#maxSteps = Math.max(
       MAX_STEPS,
@@ -300,7 +300,7 @@ export class Matcher {
   }
 
   #set(register: number, value: number): void {
-    // The old value is needed only for backtracking, which requires an open choice.
+    // The register's old value is needed only for backtracking, so it is saved only if there is an alternative to go back to.
     if (this.#choices.length > 0) {
       this.#undoLog.push(register);
       this.#undoLog.push(this.#register(register));

@@ -126,8 +126,9 @@ export class OidcAuthentication implements TokenSignIn {
   }
 
   /**
-   * Whether the username claim is trusted. With `trustsUnverifiedEmail`, an unverified e-mail address is accepted as a username,
-   * because a company's directory may assign such usernames. This does not apply to claims whose name ends in `email`.
+   * Whether the token's username claim can be trusted. An unverified e-mail address is normally not trusted. The setting
+   * `trustsUnverifiedEmail` accepts it, because a company's directory may assign such usernames, unless the claim's own name ends
+   * in `email`.
    */
   #isNameTrusted(claims: object, nameClaim: string): boolean {
     if (this.identityData.trustsUnverifiedEmail === true && !lastNameOf(nameClaim).endsWith('email'))

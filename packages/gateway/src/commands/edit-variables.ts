@@ -1,6 +1,6 @@
 /**
- * Edits the variables of a scope by path, and reports the places that keep an old value. `correct-variables.ts` reuses its
- * helpers.
+ * Edits a scope's variables at given paths, such as `order.total`, and reports where copies of the old values remain.
+ * `correct-variables.ts` reuses the helpers of this file.
  */
 import {
   type Access,

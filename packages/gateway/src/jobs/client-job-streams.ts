@@ -34,7 +34,10 @@ interface SharedStream {
   readonly handle: JobStreamHandle;
 }
 
-/** The fraction of a job's lease after which an undelivered job is no longer yielded, but left to time out. */
+/**
+ * A pushed job that reaches no worker is normally yielded back to the broker. Once this fraction of its lease has passed, it is
+ * left to time out instead.
+ */
 const LATEST_YIELD = 0.5;
 
 export class ClientJobStreams {

@@ -1,8 +1,8 @@
 /**
- * Isolates last attempts, the jobs whose next timeout raises an incident, so that a job that crashes its worker does not fail
- * other such jobs with it (spec 38 §2).
- * Invariant: a worker holds at most one last attempt from this gateway. It still gets other jobs meanwhile, because the last
- * attempt may hang.
+ * A job is on its last attempt if its next timeout raises an incident. A job that crashes its worker makes the worker's other
+ * jobs time out too, so last attempts are kept apart from each other (spec 38 §2).
+ * Invariant: a worker holds at most one last attempt from this gateway. It still gets other jobs meanwhile, so that a hanging
+ * last attempt does not block it.
  */
 import type { Key, Runtime } from '@grevy/protocol';
 import { HELD_JOB_CHECK_MS } from '../limits.js';
@@ -15,7 +15,10 @@ export type HoldAlone = (jobKey: Key) => void;
 export class LastAttempts {
   /** The last attempt that each worker holds, keyed by `workerIdOf`. */
   readonly #held = new Map<string, HeldJob>();
-  /** The workers that have a running activation round which is allowed to fetch a last attempt. */
+  /**
+   * The workers that are in the middle of a job activation which may fetch a last attempt (a job whose next timeout raises an
+   * incident).
+   */
   readonly #asking = new Set<string>();
   #isClosed = false;
 
@@ -38,9 +41,9 @@ export class LastAttempts {
   }
 
   /**
-   * Runs a round of job activation. A worker may hold only one last attempt (a job whose next timeout raises an incident), so
-   * only one of its rounds at a time may fetch one.
-   * @param round is called with undefined if it must skip last attempts
+   * Runs one round of job activation for a worker. A last attempt is a job whose next timeout raises an incident, and a worker
+   * may hold only one such job. So only one of the worker's concurrent rounds is allowed to fetch a last attempt.
+   * @param round runs the activation; its argument is undefined if it must not fetch a last attempt
    */
   async during<Result>(
     request: PollRequest,

@@ -3,7 +3,10 @@ import { invalidArgument } from '../errors.js';
 import { TenantFilter } from '../grpc/messages.js';
 import type { TenantSelection } from '../tenants.js';
 
-/** @throws GrpcError if `tenantFilter` has an unknown value, which a newer client can send */
+/**
+ * Returns whether a request asks for the tenants that it lists, or for those that are assigned to the caller.
+ * @throws GrpcError if `tenantFilter` has an unknown value, which a newer client can send
+ */
 export function tenantSelectionOf(request: {
   readonly tenantFilter: number;
   readonly tenantIds: readonly string[];

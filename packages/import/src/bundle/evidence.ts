@@ -9,13 +9,13 @@ export interface Evidence {
   /** The value types whose entities the source shows. For any other type, the source may have entities that the bundle lacks. */
   readonly valueTypes: readonly string[];
   /**
-   * For each partition, the key from which on no records are missing. A key with the counter 0 means the partition's beginning. A
-   * partition without a key here may lack records up to its end.
+   * For each partition, the key from which on the source has all records. A key whose counter part is 0 stands for the
+   * partition's beginning. If a partition has no key in this list, any of its records may be missing.
    */
   readonly completeFrom: readonly Key[];
   /**
-   * The keys of the resources that `--models` added without a checksum to compare, and of the instances that changed while being
-   * read.
+   * The keys whose data could not be verified: resources from the option `--models` for which the source has no checksum, and
+   * process instances that changed while they were being read.
    */
   readonly unverifiedKeys: readonly Key[];
 }

@@ -258,8 +258,8 @@ export class CompletenessCheck {
   }
 
   #unseen(needs: Iterable<Need>): Finding[] {
-    // A global listener may have been created long before the instance. It can therefore be ruled out only if the source has all
-    // records since the installation began.
+    // A global listener may have been created long before the process instance. The import can be sure that there is none only if
+    // the source still has all records since the installation began.
     const isShown = (type: ValueType): boolean =>
       type === 'GLOBAL_LISTENER' ? this.#evidence.showsAll(type) : this.#evidence.shows(type);
     return [...needs]

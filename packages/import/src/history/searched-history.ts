@@ -41,8 +41,8 @@ const SCOPES: ReadonlySet<string> = new Set([
 ]);
 
 /**
- * Reads the history from the source's searches into the plan.
- * @throws UnreadableSource if the searches cannot be read
+ * Reads the history of process instances through the source's REST search API, and adds it to the import plan.
+ * @throws UnreadableSource if a search fails
  */
 export async function readSearchedHistory(
   connection: ServerConnection,

@@ -18,7 +18,8 @@ export class RoundingCheck {
   }
 
   /**
-   * Finishes the check after a partition's last record has been read.
+   * Checks, after a partition's last record, whether its keys were rounded to even numbers, as happens when they are read as
+   * doubles.
    * @throws UnreadableSource if the partition's keys have been rounded
    */
   end(partitionId: number): void {

@@ -19,9 +19,12 @@ export interface ImportState {
   readonly importId: string | undefined;
   readonly bundleId: string | undefined;
   readonly stored: ImportCounts;
-  /** The counts that `apply` has announced. They are undefined unless `apply` has begun the import. */
+  /**
+   * The numbers of resources, hierarchies and messages that the `apply` command announced when it began the import. Undefined if
+   * the import was not begun by that command.
+   */
   readonly expected: ImportCounts | undefined;
-  /** Whether the server has all that is expected. */
+  /** Whether the server has stored as many resources, hierarchies and messages as were announced at the start of the import. */
   readonly isComplete: boolean;
   readonly status: ImportStatus;
 }

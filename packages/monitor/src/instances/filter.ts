@@ -18,7 +18,7 @@ export interface ParsedFilter {
   readonly validationError: string | undefined;
 }
 
-/** The terms whose value is the id of an element. */
+/** The names of the search terms whose value is the ID of a BPMN element, as in `at:review`. */
 export const ELEMENT_TERMS: readonly string[] = ['at', 'blocked', 'element'];
 
 /** The filter of a list whose URL has none: only active instances are shown. */

@@ -4,7 +4,8 @@ import { useEffect, useRef } from 'preact/hooks';
 
 export function useScrollArea<Area extends HTMLElement>(): RefObject<Area | null> {
   const ref = useRef<Area>(null);
-  // Every render may have changed the content. A new observer measures once, and again after each resize.
+  // The effect runs after every render, because the content may have changed. It creates a new `ResizeObserver`, which checks for
+  // overflow at once and after each resize.
   useEffect(() => focusableWhileScrolling(ref.current));
   return ref;
 }

@@ -161,8 +161,8 @@ function Report({ definition, allVersions, period, concerns }: ReportProps) {
 }
 
 /**
- * Loads the report's data. The result includes the requested intervals, because the period moves with the clock while the page is
- * open.
+ * Loads the report's data, and returns it with the time intervals that were requested. The page cannot compute those again later,
+ * because a period such as the last day moves with the clock.
  */
 async function reportOf(key: string, allVersions: boolean, period: Period, signal: AbortSignal) {
   const ranges = intervalsOf(period);

@@ -28,8 +28,8 @@ export function StartTimers({
       {timers?.items
         .toSorted((one, other) => one.elementId.localeCompare(other.elementId))
         .map((timer) => {
-          // If the process has only one timer, the whole process's schedule is paused, so that the pause still applies if a later
-          // version changes the timer's ID.
+          // If the process has only one timer, the button pauses the whole process's schedule instead of that timer. The pause
+          // then still applies if a later version changes the timer's ID.
           const elementId = timers.items.length === 1 && !timer.paused ? undefined : timer.elementId;
           const scope = { tenantId, processDefinitionId, elementId };
           return (

@@ -19,7 +19,7 @@ import { signOut } from './sign-out.js';
 
 type Granted = NonNullable<SignedInUser['permissions']>;
 
-/** The description of each of the three roles that decide access on a server that does not check permissions. */
+/** The description of each role. A server that does not check fine-grained permissions decides access by these three roles. */
 const MAY: Readonly<Record<SignedInUser['role'], string>> = {
   viewer: 'You have read-only access.',
   operator: 'You may start, repair and end instances.',

@@ -13,9 +13,8 @@ export const VIEWS_KEY = `grevy.monitor.views${BASE_PATH}` as const;
 /** The storage key of the name that the user typed on a server without sign-in. */
 export const PERSON_KEY = 'grevy-person';
 /**
- * On a server without sign-in, the browser stores a list of started instances for each name that the user types. This is the
- * prefix of those storage keys. The lists survive a change of name, because testers switch between roles, and everybody may read
- * the instances anyway.
+ * The prefix of the storage keys for the instances that a person has started. On a server without sign-in, the browser keeps one
+ * list for each name that the user types. The lists are kept when the name changes, because testers switch between roles.
  */
 export const REQUESTS_PREFIX = `grevy-requests${BASE_PATH}:` as const;
 const OWNER_KEY = `grevy-owner${BASE_PATH}`;

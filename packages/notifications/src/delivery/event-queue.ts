@@ -1,4 +1,7 @@
-/** The events of the records that the exporter has been given but has not acknowledged. The log keeps these records. */
+/**
+ * Queues the user task events that the notification exporter has received but not yet acknowledged. The log retains their records
+ * until then.
+ */
 import { MAX_QUEUED_RECORDS } from '../limits.js';
 import type { TaskEvent } from '../tasks/task-event.js';
 

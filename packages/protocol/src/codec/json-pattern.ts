@@ -24,7 +24,7 @@ export class JsonPattern {
   readonly #places: readonly Place[];
   #bytes = new Uint8Array();
 
-  /** @param texts the constant texts before, between and after the integers, which are 0 until they are set */
+  /** Creates a JSON template with one integer between each two of the constant `texts`. The integers are 0 until they are set. */
   constructor(texts: readonly string[]) {
     this.#texts = texts.map(utf8Bytes);
     this.#places = texts.slice(1).map(() => ({ value: 0, isKey: false, end: 0 }));
@@ -65,8 +65,8 @@ export class JsonPattern {
   }
 
   /**
-   * Overwrites digits from right to left, until the remaining digits of both numbers are equal.
-   * @returns whether the new number fits exactly into the digits of the old number
+   * Changes the number `from` to `to` in place in the encoded JSON, where its digits end at the offset `end`. Only the trailing
+   * digits that differ are overwritten. Returns false if the new number needs a different number of digits.
    */
   #changeDigits(end: number, from: number, to: number, hasLeadingZeros: boolean): boolean {
     const bytes = this.#bytes;

@@ -59,8 +59,8 @@ export class JobVariableWriter {
         copied = end;
         this.#omittedLength += end - start;
       } else if (recordType === 'EVENT') {
-        // Only an event marks a value as the target of later references. A command does not, because a rejection copies the
-        // command, and would then mark the value a second time.
+        // A large value is stored once with a marker, and later records refer to it. Only events get the marker. A rejection is a
+        // copy of its command, so a marker in a command could appear in the log twice.
         stored += `${variables.slice(copied, start)}${DEFINITION}${scopeText(scopeKey, job)}:`;
         copied = start;
         this.#recent.set(scopeKey, name, variables.slice(start, end) as JsonText, position);

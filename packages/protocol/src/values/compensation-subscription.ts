@@ -15,7 +15,7 @@ export const compensationSubscription = object((field) => ({
   compensableActivityScopeKey: field.key(NO_KEY),
   /** The ID of the compensation handler. It is empty for a scope that has no handler itself, but contains activities that do. */
   compensationHandlerId: field.identifier(''),
-  /** This field and the next two are set in the event TRIGGERED and in all later events. */
+  /** The key of the handler's element instance. It and the two `throwEvent…` fields are set from the record TRIGGERED on. */
   compensationHandlerInstanceKey: field.key(NO_KEY),
   throwEventId: field.identifier(''),
   throwEventInstanceKey: field.key(NO_KEY),

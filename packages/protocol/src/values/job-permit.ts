@@ -8,7 +8,7 @@ import { STORED_ONLY_SINCE_1_2 } from '../schema/since.js';
 export const permitBalance = object((field) => ({
   partitionId: field.int(0),
   granted: field.long(0),
-  /** Permits that were used or returned. */
+  /** The total number of job permits that the partition has used or returned. */
   settled: field.long(0),
   used: field.long(0),
   activeJobs: field.int(0),
@@ -46,7 +46,7 @@ export const jobPermit = object((field) => ({
 export type JobPermitValue = Infer<typeof jobPermit>;
 
 export const jobPermitIntents = {
-  // These intents are written on every partition.
+  // These intents are used on every partition, unlike those below, which only the coordinating partition uses.
   REPORTED: event(0),
   GRANT: command(1),
   GRANTED: event(2),

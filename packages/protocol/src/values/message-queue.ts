@@ -28,7 +28,9 @@ export type MessageQueueValue = Infer<typeof messageQueue>;
 
 export const messageQueueIntents = {
   ENQUEUED: event(0),
-  /** Delivers the first message of a queue, or writes BLOCKED and sends FLUSH. */
+  /**
+   * Delivers the first message of a queue. If that is not possible yet, it writes BLOCKED and sends FLUSH to another partition.
+   */
   DELIVER: command(1),
   BLOCKED: event(2),
   /** Asks another partition to reply with DELIVER. That reply arrives after the partition's replies to all earlier commands. */

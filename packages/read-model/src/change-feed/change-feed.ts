@@ -198,7 +198,10 @@ export class ChangeFeed {
   }
 }
 
-/** The keys are sorted, so that partitions lock the rows of shared definitions in the same order. */
+/**
+ * Merges the changed keys of several writes, and sorts them. All partitions then lock shared rows, such as those of definitions,
+ * in the same order, which prevents deadlocks in the target database.
+ */
 function united(writes: readonly ChangedKeys[]): ChangedKeys {
   const changed: ChangedKeys = {};
   for (const kind of CHANGED_KINDS) {

@@ -36,8 +36,8 @@ export function ofElement(source: Source): Source {
 }
 
 /**
- * The tenant of a row with the column `element`. There are fewer elements than instances, so this is faster than going through the
- * instance.
+ * The tenant of a row that has the column `element`. It is looked up through the table of model elements, which is faster than
+ * going through the much larger table of instances.
  */
 export const TENANT_OF_ELEMENT = ofElement(ofDefinition('definition', TENANT_ID));
 export const PROCESS_OF_ELEMENT = ofElement(ofDefinition('definition', PROCESS_ID));
@@ -71,8 +71,9 @@ function rootKey(source: Source): Field {
 }
 
 /**
- * The business id that the instance had when a row was created (ADR 106).
- * @param createdKey the column with the key that was issued then
+ * Returns a search field for the business ID that the process instance had when the row was created (ADR 106). The field is null
+ * if the ID was assigned later.
+ * @param createdKey the column with a key that was generated when the row was created
  */
 export function businessIdAtCreation(table: string, createdKey = 'key'): Field {
   const source = `(SELECT owner.businessId FROM processInstances owner WHERE owner.key = ${table}.instance AND NOT EXISTS (
@@ -103,7 +104,10 @@ export function callTree(processInstanceKey: string): string {
   ) SELECT key FROM tree`;
 }
 
-/** The fields that locate a row with the columns `element` and `instance`. */
+/**
+ * The search fields for the element, process instance, definition and tenant of a row that has the columns `element` and
+ * `instance`.
+ */
 export const PLACE = {
   elementId: text(ofElement('elementId')),
   processInstanceKey: { ...key('instance'), isRequired: true },

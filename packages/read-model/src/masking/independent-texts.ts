@@ -42,7 +42,8 @@ export function independentTextsIn(
         return texts().filter((text) => isOrdinary(text) && !wholeValues.isIn(text));
       case 'process':
         return computedNames.has(name) && ORDINARY_NUMBER.test(value) ? texts() : [];
-      // A restart copies values without their origin, so they may be copies of masked values.
+      // A restarted instance gets its values without a record of who wrote them. They may be copies of masked values, so none
+      // counts as independent.
       case 'restart':
       case 'unknown':
         return [];

@@ -1,9 +1,8 @@
 /**
- * The queries of a read model, without the values of the variables that the caller's `Access` masks. Every read model extends
- * this class, so none can ignore the masks.
- *
- * Invariant: no result shows such a value, under its own name or repeated elsewhere, and no filter or sort spells one
- * out. A search by the whole of a text that repeats the value can at most confirm a guess.
+ * The base class of all read models. It hides the values of masked variables (see `Access`) in every query, so no read model can
+ * forget to do so.
+ * Invariant: no result shows a masked value, even if it is repeated in another field. Filters and sorting do not reveal it piece
+ * by piece either. A search for a complete text that contains the value can at most confirm a guess.
  */
 import type { RowOf, WholeRowOf } from '@grevy/api';
 import { type Access, withAllPermissions, withoutMasks } from '@grevy/protocol';
@@ -93,8 +92,8 @@ export abstract class MaskingReadModel implements Pick<ReadModel, 'search' | 'fi
 
   #maskingFor(access: Access, signal?: AbortSignal): Masking {
     const names = new MaskedNames(access.maskedVariables);
-    // The values are read with all permissions, because a task or a decision can repeat a value of an instance that the caller
-    // may not read.
+    // The values to mask are looked up with all permissions. A task or a decision may repeat a masked value from an instance that
+    // the caller may not read, and that value must be hidden too.
     const unmasked = withAllPermissions(withoutMasks(access));
     const reader: UnmaskedReader = {
       search: (kind, query) => this.search(kind, query, unmasked, signal),

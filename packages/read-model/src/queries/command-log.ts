@@ -85,8 +85,8 @@ export function commandLog(
 }
 
 /**
- * Returns the condition for the commands that the caller may read. A command without an instance needs the permission for `*`;
- * permissions for all existing processes are not enough.
+ * Returns the SQL condition for the commands that the caller may read. A command without a process instance requires the wildcard
+ * permission `*`, even if the caller has a permission for each existing process.
  */
 export function readableCommands(database: Database, access: Access): Condition {
   // A rejected command may name an instance that does not exist. The process ID is therefore looked up for each row, and is null
@@ -128,7 +128,10 @@ export function commandDate(database: Database, { partitionId, position }: Comma
   return row && dateOf(row.sentMs);
 }
 
-/** Merges the newest entries of all shards. The page starts after an entry that only one of the shards may have. */
+/**
+ * Merges the newest command log entries of all shards into one page. The page cursor `before` is an entry in just one shard, so
+ * its date is looked up first and passed to all shards.
+ */
 async function mergeCommandLog(
   query: CommandLogQuery,
   shards: QueryShards<CommandLogQuery, readonly CommandLogEntry[]>,
@@ -151,7 +154,10 @@ async function mergeCommandLog(
     .slice(0, limit);
 }
 
-/** Queries all shards for the date, because the partition comes from the caller and may not exist. */
+/**
+ * Returns the date of a command. All shards are queried, because the partition ID comes from the client, and there may be no
+ * shard for it.
+ */
 async function dateInAnyShard(
   place: CommandPlace,
   shards: QueryShards<CommandPlace, string | undefined>,

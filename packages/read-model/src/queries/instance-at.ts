@@ -70,7 +70,10 @@ export interface PointInTimeState {
   readonly elements: string;
   readonly flows: string;
   readonly variables: string;
-  /** The positions of the instance's changes. If the list is incomplete, it has one entry more than a result may have. */
+  /**
+   * The log positions at which the instance changed. If there are more than the result's limit, one extra position is included to
+   * signal that.
+   */
   readonly positions: readonly number[];
 }
 

@@ -1,6 +1,6 @@
 /**
- * Defines how an entity recovers from a gap in the records: first from the engine's state, and later from an older file if there
- * is one (ADR 49).
+ * Defines how an entity's rows in the read model are restored after log records were missed. They are first rebuilt from the
+ * engine's state, and later completed from an older database file, if there is one (ADR 49).
  */
 import type { Database } from '../storage/sqlite.js';
 import type { Restoration } from './restoration.js';
@@ -14,8 +14,8 @@ export interface Restoring<Rows> {
   /** Ends or removes the open rows of the older file that the current file lacks. The current file is attached as `newer`. */
   readonly trimOlderFile?: (older: Database, nowMs: number) => void;
   /**
-   * Removes the rows of the current file whose end was only guessed, if the older file (attached as `older`) knows how they
-   * really ended.
+   * After a gap in the records, the end of some rows in the current database file was only guessed. This removes such a row if
+   * the older database file (attached as `older`) has its real end.
    */
   readonly removeGuesses?: (database: Database) => void;
   /** Completes the rows of the current file after the missing rows were added. The older file is still attached. */
@@ -39,10 +39,10 @@ export type MergeRule<Column extends string = string> =
   /** The table describes the current state, which the current file already has from the engine. */
   | { readonly kind: 'present' };
 
-/** A table of history, from which the current file takes the rows that it lacks. */
+/** The merge rule for a table of historical rows: the current database file copies the rows that it lacks from the older file. */
 interface HistoryTable<Column extends string> {
   readonly kind: 'history';
-  /** A further condition for the older row `o`. */
+  /** An SQL condition that limits the rows which are copied from the older database file. It refers to such a row as `o`. */
   readonly only?: string;
   /** Whether the current file assigns a new `key`. Nothing may refer to that key, and the rows need another unique key. */
   readonly hasOwnKey?: true;
@@ -64,5 +64,5 @@ export interface NumberedTable<Column extends string = string> {
 export const HISTORY = { kind: 'history' } as const;
 export const PRESENT = { kind: 'present' } as const;
 
-/** The `fromState` reason for an entity that is not part of the engine's state. */
+/** The explanation that an entity gives in `fromState` if its rows cannot be restored from the engine's state. */
 export const ONLY_HISTORY = "The engine's state has no trace of these rows.";

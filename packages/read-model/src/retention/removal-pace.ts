@@ -1,12 +1,15 @@
 /**
- * Decides how many rows the cleanup removes in one step. New records have to wait during a step, and removing a row can take
- * several times as long, for example on a slow disk. So the steps shrink while they are slow.
+ * Decides how many expired rows the cleanup removes in one step. New records have to wait during a step, so it must be short. The
+ * steps therefore shrink while removal is slower than usual, for example on a slow disk.
  */
 import { MAX_REMOVAL_MS, MIN_REMOVAL_SHARE } from '../limits.js';
 import { type SetBound, USUAL_BOUND } from './bounded-set.js';
 
 export class RemovalPace {
-  /** The fraction of `USUAL_BOUND`, the usual size of one removal step, that is estimated to fit into `MAX_REMOVAL_MS`. */
+  /**
+   * The size of the next removal step, as a fraction of the usual size `USUAL_BOUND`. It is chosen so that the step takes at most
+   * about `MAX_REMOVAL_MS`.
+   */
   #share = 1;
 
   /**

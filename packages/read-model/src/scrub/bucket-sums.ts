@@ -16,7 +16,10 @@ export function entrySql({ terms }: IndexDefinition, key: readonly string[]): st
   return `concat_ws(',', ${key.join()}, ${terms})`;
 }
 
-/** SQL that joins entries into one blob, because passing each to JavaScript would cost more than hashing it. */
+/**
+ * Returns SQL that concatenates index entries into one blob. Passing each entry to JavaScript separately would cost more than
+ * hashing it.
+ */
 export function joinedSql(entry: string): string {
   return `CAST(group_concat(${entry}, x'${SEPARATOR.toString(16)}') AS BLOB)`;
 }

@@ -1,6 +1,6 @@
 /**
- * Searches for process instances whose only filter is a business value or a tag. The total needs one pass through the candidates
- * anyway, so that pass also lists their keys, and the page is taken from that list.
+ * A fast path for a process instance search whose only filter is a business value or a tag. Counting the results takes one pass
+ * through the candidates anyway. That pass also collects their keys, so the page needs no second search.
  */
 import type { ValueFilter } from '@grevy/api';
 import type { Access } from '@grevy/protocol';
@@ -79,7 +79,8 @@ function* ownersOfValue(
     if (each.isBroad === true) yield* ownersOfBroad(database, each);
     else if (each.sql !== NEVER.sql) yield ownersInIndexOrder(each);
   }
-  // Tags are searched last, because no index finds a tag. For a frequent value, the list is full before they are read.
+  // Tags are searched last, because they have no index and are slow to search. If the value is frequent, the earlier queries
+  // already reach the limit, and the tags are never read.
   yield* labeled(TAGGED, tags);
 }
 

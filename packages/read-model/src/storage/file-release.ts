@@ -11,7 +11,10 @@ let collectGarbage: (() => void) | undefined;
 let released = Promise.resolve();
 let isScheduled = false;
 
-/** Schedules a garbage collection. Connections that are closed in the same turn of the event loop share one collection. */
+/**
+ * Schedules a garbage collection, which releases the files that closed SQLite connections still hold open. Connections that are
+ * closed in the same turn of the event loop share one collection.
+ */
 export function releaseClosedFiles(): void {
   if (isScheduled) return;
   isScheduled = true;

@@ -73,7 +73,7 @@ export function shownStep(
       return input.isChanged && !(isConnector && isCredential(leaf)) ? input : undefined;
     },
   );
-  // A connector reads only its mapped inputs.
+  // For a connector task, only its local variables are listed, because a connector reads nothing but its mapped inputs.
   const inputs = collect(
     leavesOf(step.inputs, (variable, { path }) =>
       isConnector && variable.scopeKey !== step.elementInstanceKey ? [] : inputPaths(variable, path, false),
@@ -136,8 +136,8 @@ function* inputPaths(
   if (skipsUnchanged && !reached.some((part) => isWithin(path, part) || isWithin(part, path))) return;
   const [old, next] = [before.shown?.at(path), after.shown?.at(path)];
   const isParentOpen = path.length === 0 || isOpen(before.shown?.at(path.slice(0, -1)));
-  // The caller cannot see a value at this path. It may be hidden or missing, or the path may name a field of all items of a list.
-  // An existing hidden value keeps its path; otherwise the parent path is used.
+  // The caller sees no value at this path. If the value exists but is masked, the path is still yielded. Otherwise the value is
+  // missing, or the path names a field in all items of a list, and the parent path is used instead.
   if (
     old === undefined &&
     !(isParentOpen && fits(before.shown?.at(path.slice(0, -1)), path.at(-1))) &&
@@ -176,7 +176,7 @@ function inputAt(leaf: Leaf, hidesEquality: boolean): StepInput {
       : before.real?.at(path)?.text !== after.real?.at(path)?.text;
   const old = before.textAt(path) ?? null;
   const next = after.textAt(path) ?? null;
-  // A value that replaces a masked value is always hidden too.
+  // If the old value is masked, its replacement is hidden from the caller too.
   return {
     path: pathOf(leaf),
     before: old,

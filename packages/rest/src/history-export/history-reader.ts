@@ -30,7 +30,8 @@ export class HistoryReader {
 
   /** The matching instances, the oldest first. There is at least one page, which may be empty. */
   async *instances(filter: Filter): AsyncGenerator<readonly ProcessInstance[]> {
-    // Sort by the field whose index serves the period. With another order, every page would sort all remaining instances.
+    // Sort by the date field that the filter restricts, so that one index serves both. With another order, the database would
+    // sort all remaining instances for every page.
     const field = limitsEndDate(filter) ? 'endDate' : 'startDate';
     const search = (order: SortField['order'], page: PageRequest) =>
       this.#search('process-instances', filter, [{ field, order }], page);

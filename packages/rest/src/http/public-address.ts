@@ -46,7 +46,8 @@ function requestedAddressOf(
   proxies: TrustedProxies,
 ): PublicAddress {
   const forwarded = proxies.has(socket.remoteAddress) ? headers : {};
-  // `x-forwarded-proto` is accepted from anybody, because it only makes the sender's own cookies and links stricter.
+  // `x-forwarded-proto` is accepted even from an untrusted sender. A false `https` only affects that sender, who then gets secure
+  // cookies and HTTPS links.
   const isEncrypted = 'encrypted' in socket || firstOf(headers['x-forwarded-proto']) === 'https';
   const scheme = isEncrypted ? 'https' : 'http';
   const url = `${scheme}://${firstOf(forwarded['x-forwarded-host']) ?? headers.host ?? ''}`;

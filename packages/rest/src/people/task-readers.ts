@@ -25,7 +25,8 @@ export class TaskReaders {
   canOpenAll(type: PersonType, id: string, tasks: readonly UserTask[]): boolean | null {
     const { isComplete, remembered } = this.directory;
     if (isComplete) return this.#canOpenAll(type, id, tasks);
-    // If stored permissions are not checked, the result is unknown, because a role in the person's token may decide.
+    // If the server does not use its stored permissions, access may depend on the roles in the person's token. That token is not
+    // available here, so the result is unknown.
     if (!this.checksPermissions) return null;
     return this.#canOpenAll(type, id, tasks) || (type === 'USER' && remembered.has(id) ? false : null);
   }

@@ -126,7 +126,7 @@ export class IncomingRequest {
     this.#discard();
   }
 
-  /** Frees the request's body and slot. */
+  /** Ends the request: frees its body, returns its share of the memory budget for requests, and calls `onEnd`. */
   end(): void {
     this.#freeBody();
     this.slot.release();

@@ -117,7 +117,10 @@ async function measure(
   return new RestoreMeter(store, historyBytes + 2 * (twice.state + twice.log + twice.documents), onProgress);
 }
 
-/** Repeats the last step of a restore on a broker that was killed in it, because the others may still be waiting for this broker. */
+/**
+ * Tells the other brokers again that this broker has finished its restore. This is needed if the broker was killed during that
+ * last step, because the others may still be waiting for it.
+ */
 export async function confirmRestore(
   options: RestoreOptions,
   configured: ConfiguredCluster,

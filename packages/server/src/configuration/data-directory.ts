@@ -81,8 +81,8 @@ function checkEarlierSingleBroker(configuration: Configuration, path: string): v
   const name = configuration.given(size)?.unified?.name;
   const hasOwnNats =
     configuration.value(size) > 1 && configuration.value(SETTINGS['grevy.nats.url']).length === 0;
-  // A broker with contact points is not rejected here, because it converts its data for the cluster, or reports why it cannot
-  // (ADR 163).
+  // Contact points show that the operator really wants a cluster, so the broker is not rejected here. It later converts its data
+  // for the cluster, or reports why it cannot (ADR 163).
   if (configuration.value(SETTINGS['zeebe.broker.cluster.initialContactPoints']).length > 0) return;
   if (name === undefined || !hasOwnNats || !hasData(path) || existsSync(join(path, 'nats'))) return;
   throw new ConfigurationError([

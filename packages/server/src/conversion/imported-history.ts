@@ -1,6 +1,6 @@
 /**
- * Splits a single broker's read model by partition, and sends it to the replicas. It goes through the streams, because the
- * original broker may hold no replica of a partition.
+ * When a single broker is converted to a cluster, this splits its read model by partition and sends each part to that partition's
+ * replicas. The parts travel through NATS streams, because the original broker may hold no replica of a partition.
  */
 import { type ReportProgress, Transfers } from '@grevy/broker';
 import { untilAnswered, type Cluster } from '@grevy/cluster';
@@ -47,7 +47,11 @@ export async function storeImportedHistory(
   }
 }
 
-/** Gives each replica of this broker that has no read model the imported one, if there is one. @throws {ClusterError} */
+/**
+ * Downloads the imported read model from the cluster for each of this broker's replicas that has no read model yet. Partitions
+ * without an imported read model are skipped.
+ * @throws {ClusterError}
+ */
 export async function fetchImportedHistory(
   cluster: Cluster,
   { dataDirectory, settings, logger, stopped = new AbortController().signal }: ConversionOptions,

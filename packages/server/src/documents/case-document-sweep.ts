@@ -82,7 +82,8 @@ export class CaseDocumentSweep {
     this.#checksums = checksums;
     this.#nextReadMs = SYSTEM_RUNTIME.monotonicMs() + DOCUMENT_SWEEP_PERIOD_MS;
     if (isOnlyErased || !isFullSweep) return;
-    // Uploads are checked separately, because a document can belong to an instance without any variable referring to it.
+    // Documents that were uploaded for a process instance are checked separately, because they belong to it even if none of its
+    // variables refers to them.
     const owners = [...(await documents.uploads()).keys()];
     const existing = await existingInstances(readModel, owners);
     const missing = owners.filter((key) => !existing.has(key));
@@ -115,8 +116,8 @@ export class CaseDocumentSweep {
     const dueTimes = new Map(references.map((each) => [each, this.#dueTimes.get(idOf(each)) ?? nowMs]));
     const due = [...dueTimes].filter(([, dueMs]) => dueMs <= nowMs).map(([reference]) => reference);
     const holders = await this.#delete(documents, due);
-    // If documents were found for a reference, it is checked again later. They may have been spared only because a lagging
-    // replica still listed another instance or message that uses them.
+    // If a removed instance or message still had documents, it is checked again later. The documents may have survived this sweep
+    // only because a lagging replica still listed another user of them.
     for (const each of due)
       dueTimes.set(each, holders.has(each.holder) ? nowMs + DOCUMENT_SWEEP_PERIOD_MS : Infinity);
     return dueTimes;

@@ -7,7 +7,7 @@ import { writeFileAtomically } from '@grevy/broker';
 import { fileBytes } from '../file-bytes.js';
 import { READ_MODEL_SYNC_BYTES } from '../limits.js';
 
-/** Identifies an image at another broker. */
+/** Identifies the copy of a read model's database file that another broker holds ready for transfer. */
 export interface ImageName {
   readonly nodeId: number;
   readonly asker: string;

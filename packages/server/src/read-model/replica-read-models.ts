@@ -25,7 +25,7 @@ export function startReplicaReadModels(
   const runtime = SYSTEM_RUNTIME;
   const incidents = new IncidentLog(logger, () => runtime.now(), context.maskedVariables);
   const replicas = new Map<number, ReplicaReadModel>();
-  /** The partitions that have opened before `start` is called. It is undefined afterwards. */
+  /** The partitions that have opened and are waiting for `start` to be called. The list is undefined after that call. */
   let waiting: PartitionPort[] | undefined = [];
   const open = async (partitionId: number): Promise<ReplicaReadModel> => {
     const isLedHere = () => requests.partitions?.[partitionId - 1]?.nodeIds[0] === requests.nodeId;

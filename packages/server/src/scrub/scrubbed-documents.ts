@@ -1,4 +1,7 @@
-/** The documents in directories as the scrubber reads them, so that damage is noticed while a backup still has the document. */
+/**
+ * Lets the scrubber verify the documents that are stored in directories, so that damage is noticed while a backup still has an
+ * intact copy.
+ */
 import { join } from 'node:path';
 import type { ScrubbedStore } from '@grevy/broker';
 import { systemErrorCode } from '@grevy/log';

@@ -22,7 +22,7 @@ export interface Policy {
 }
 
 export class Trial {
-  /** The keys of the process instances whose jobs have no injected fault. The next two sets also hold instance keys. */
+  /** The keys of the process instances into whose jobs the trial injects no fault. */
   readonly healthy = new Set<string>();
   readonly completed = new Set<string>();
   readonly withIncident = new Set<string>();

@@ -90,7 +90,8 @@ export class StandIns {
       if (request === undefined) return;
       this.partitions.submit({ ...request, authorizedTenants: this.tenantIds }, (outcome) => {
         if (outcome.kind !== 'rejected') return;
-        // The rejection is not a failure if an ad-hoc sub-process has replaced its job, which it does whenever a flow in it ends.
+        // An ad-hoc sub-process replaces its job whenever a flow inside it ends. The mock worker's result for the old job is then
+        // rejected, which must not fail the test.
         const isReplaced =
           job.kind === 'AD_HOC_SUB_PROCESS' && !this.partitions.all.some(({ state }) => state.jobs.has(key));
         if (isReplaced) standIn.repeatLastEnd();

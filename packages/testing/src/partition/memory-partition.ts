@@ -91,7 +91,10 @@ export class MemoryPartition implements CommandTarget {
   #recordsWithoutRest = 0;
   #failure: Error | undefined;
 
-  /** @param origin a partition whose current state is copied, so that its models need not be parsed again */
+  /**
+   * Creates a partition in memory.
+   * @param origin another partition whose current state is copied, which avoids parsing its deployed models again
+   */
   constructor(
     private readonly options: MemoryPartitionOptions,
     origin?: MemoryPartition,

@@ -1,4 +1,4 @@
-/** Decides which of the recorded files a test deploys, and when. */
+/** Decides which of the deployed files in a recorded log (models, forms and scripts) a replay test deploys, and when. */
 import { posix } from 'node:path';
 import { isInstanceStart, type AnyRecord, type Key } from '@grevy/protocol';
 import { xmlText } from '@grevy/xml';
@@ -116,8 +116,8 @@ export class RecordedResources {
   }
 
   /**
-   * Returns the file, and the files that were deployed with it if it has a `deployment` binding, because it cannot be deployed
-   * without its targets.
+   * Returns the files that must be deployed together with this file, including itself. A file with a `deployment` binding needs
+   * the other files of its original deployment, because the binding refers to them.
    */
   #boundTo(file: RecordedFile): readonly RecordedFile[] {
     if (!DEPLOYMENT_BINDING.test(xmlText(file.content))) return [file];

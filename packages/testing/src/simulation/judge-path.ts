@@ -23,8 +23,8 @@ export function judgePath(path: SimulatedPath, model: SimulatedModel): readonly 
 }
 
 /**
- * Reports only the unmet conditions that keep the path from starting or ending. The model may make the other conditions true by
- * itself.
+ * Reports the conditional events for which the simulation found no values that make the condition true. It reports only those
+ * that keep the path from starting or ending, because the model may make the other conditions true by itself.
  */
 function unmetConditions({ state, steps, unmetConditions: unmet }: SimulatedPath): readonly FoundOnPath[] {
   const waiting = [...state.conditionalSubscriptions.table.entries()]

@@ -10,7 +10,7 @@
 import { compileContent, type ContentModel } from './content-model.js';
 import { isSimpleTypeName, type SimpleType } from './simple-types.js';
 
-/** The tables of one namespace. */
+/** The element declarations and type definitions of one XML namespace. */
 export interface NamespaceTable {
   readonly namespace: string;
   /** Global elements and the names of their types. */
@@ -99,7 +99,7 @@ function addElements(
   }
 }
 
-/** Resolves names of a table to expanded names and simple types. */
+/** Resolves the names in a `NamespaceTable`: it expands a prefixed name to its namespace, and looks up simple types by name. */
 class NameResolver {
   constructor(
     private readonly table: NamespaceTable,

@@ -22,8 +22,8 @@ export interface Overlap {
    */
   readonly taken: SequenceFlow | undefined;
   /**
-   * The yielding flow's condition, rewritten to exclude the cases of the preferred flows. It is null if no case is left, and
-   * undefined if the condition cannot be written.
+   * A suggested condition for the flow with the lower priority, which excludes the values that the preferred flows match. It is
+   * null if no values would be left, and undefined if no such condition can be written.
    */
   readonly suggestion: string | null | undefined;
 }
@@ -81,8 +81,8 @@ export class Overlaps {
   }
 
   /**
-   * Sorts the branches by the priority that the author probably intends: in file order, but with a special case before any
-   * condition that includes it.
+   * Sorts a gateway's outgoing flows by the priority that the author probably intends. That is the order in the file, except that
+   * a narrower condition, such as `x > 100`, comes before a wider one, such as `x > 10`.
    */
   #ranked(): readonly Branch[] {
     const ranked: Branch[] = [];

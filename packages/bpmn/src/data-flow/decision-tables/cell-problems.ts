@@ -58,7 +58,10 @@ export function* cellProblems(column: Column, isVariable: IsVariable): Generator
   }
 }
 
-/** The alternatives of a cell that consist of one word without quotes. */
+/**
+ * Returns those comma-separated entries of a decision table cell that are a single unquoted word, such as `gold` in `gold,
+ * "silver"`.
+ */
 export function wordsOf({ text, nodes, isNegated }: Cell): readonly string[] {
   if (nodes.every(({ kind }) => kind !== 'variable' && kind !== 'arithmetic')) return [];
   const list = isNegated ? text.slice(text.indexOf('(') + 1, -1) : text;

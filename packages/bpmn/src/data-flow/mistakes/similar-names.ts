@@ -1,6 +1,6 @@
 /**
- * Finds the names that a misspelt name may stand for. The lookup takes constant time, because it indexes each name with one
- * letter deleted, which makes similar names equal.
+ * Finds the known names that a misspelt name may stand for. Each name is indexed under all its variants with one letter deleted.
+ * Similar names share such a variant, so a lookup does not have to compare every name.
  */
 import { DATA_FLOW_LIMITS } from '../../limits.js';
 

@@ -1,5 +1,6 @@
 /**
- * Finds the job types, messages and signals that a release has removed, and the errors that only the release's own models catch.
+ * Finds what would break running instances after a new release of an application: the release no longer serves a job type,
+ * message or signal that they need, or its worker throws a BPMN error that their model does not catch.
  */
 import { USER_TASK_JOB_TYPE } from '../../model/job-definition.js';
 import { isConnectorJob } from '../../warnings/external-needs.js';
@@ -18,8 +19,8 @@ export function* lostPartners({ release, after }: Comparison, wasServed: WasServ
     const { by, section, name, job } = exchange;
     if (name === undefined || section === 'processes' || section === 'userTasks') continue;
     const hits = (outlook: Outlook): boolean => outlook.awaits(exchange);
-    // A message or signal needs no outside sender if the models exchange it among themselves, or if the element's job worker
-    // sends it.
+    // A message or signal does not depend on the application if one of the models throws it and another element catches it, or if
+    // it belongs to an element that a job worker implements.
     const isInternal =
       !job &&
       (by.job !== undefined ||
@@ -33,8 +34,8 @@ export function* lostPartners({ release, after }: Comparison, wasServed: WasServ
     if (!isInternal && wasServed(exchange))
       for (const lost of unserved(by, section, name, release)) yield { ...lost, hits };
     for (const [code, payload] of (job && contract.jobs.get(name)?.throws) ?? []) {
-      // An error that the running version does not catch is reported only if the new version catches it. Otherwise a calling
-      // process may catch it, or the incident may be intended.
+      // A worker's BPMN error that the running version does not catch is reported only if the new version catches it. If neither
+      // version does, a calling process may catch the error, or the resulting incident may be intended.
       const isCaughtInRelease = release.models.elements.some(
         ({ process, element, texts }) =>
           process.id === after.process.id &&

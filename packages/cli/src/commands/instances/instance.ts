@@ -53,7 +53,9 @@ interface InstanceView extends Partial<RestartLinks> {
   readonly events: InstanceEvents | UnavailableEvents;
 }
 
-/** Replaces the events if an older server or broker cannot list them. The rest of the view is still shown. */
+/**
+ * The error that takes the place of an instance's events if an older server cannot list them. The other details are still shown.
+ */
 interface UnavailableEvents {
   readonly error: string;
 }

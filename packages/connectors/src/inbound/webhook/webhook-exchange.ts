@@ -100,8 +100,8 @@ async function checkedGuards(
   if (method !== 'ANY' && method !== request.method)
     throw new WebhookRejection(405, `This webhook takes only ${method}.`, { allow: method });
   const guards = await guardsOf(context).catch((error: unknown) => {
-    // Creating the guards fails if a secret has been removed since the listener started. Rethrow a plain error, whose message the
-    // caller does not see.
+    // Creating the webhook's authentication checks fails if a secret has been removed since the listener started. The error is
+    // rethrown as a plain `Error`, because the message of a plain error is not sent to the HTTP caller.
     throw new Error(messageOf(error));
   });
   for (const guard of guards) await guard.check(request);

@@ -44,7 +44,10 @@ function writeTriggering(
   });
 }
 
-/** Whether an event can still trigger this instance (CAN_TRIGGER_ELEMENT of spec 11 §11.2) without outliving its flow scope. */
+/**
+ * Whether the event `targetId` can still be triggered on this element instance (CAN_TRIGGER_ELEMENT of spec 11 §11.2). It cannot
+ * if the element that it activates would keep running after the instance's flow scope has terminated.
+ */
 export function canTriggerElement(
   processing: Processing,
   instance: ElementInstance,

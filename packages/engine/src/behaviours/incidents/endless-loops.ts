@@ -1,6 +1,6 @@
 /**
- * Stops a loop that has used up its budget. Each call hierarchy gets one incident, and its other tokens wait for that incident
- * (ADR 266).
+ * Stops a loop in a process that has run too many steps without waiting (ADR 266). One token of the call hierarchy gets an
+ * incident, and its other tokens pause until that incident is resolved.
  */
 import type { Key, ProcessInstanceValue } from '@grevy/protocol';
 import type { LoopBudget } from '../../chains/loop-budget.js';
@@ -29,9 +29,9 @@ export function stopIfLooping(context: ElementContext): boolean {
 }
 
 /**
- * Defers the command if a loop incident has stopped its call hierarchy, and returns whether it did. The root instance stores all
- * such commands, so that they are released in order.
- * @param element the element that the command would move
+ * Defers a command if an endless-loop incident has stopped its call hierarchy, and returns whether it did. The deferred commands
+ * of the whole hierarchy are stored under its root instance, so that they are later released in order.
+ * @param element the element instance that the command is for
  */
 export function deferIfStopped(
   processing: Processing,
@@ -49,8 +49,8 @@ export function deferIfStopped(
 }
 
 /**
- * Returns the loop budget if it is exhausted and this element must therefore be stopped. The activation of a process is never
- * stopped, because its variables and its start trigger are already stored.
+ * Returns the step budget of the element's loop if that budget is used up, which means that the element must be stopped. A
+ * process element is never stopped as it activates, because its variables and the event that starts it are already stored.
  */
 function usedUpBudgetOf({ chain, state }: Processing, element: ProcessInstanceValue): LoopBudget | undefined {
   const budget = chain.loops?.budgetOf(element.processInstanceKey, state);

@@ -51,7 +51,7 @@ export function deliveredCopiesOf(
 
 /**
  * Appends a message to the queue of its correlation key.
- * @param receivers the receivers that the message would have now
+ * @param receivers the subscriptions that would receive the message now, which are used to estimate the size of its delivery
  */
 export function enqueueMessage(
   processing: Processing,

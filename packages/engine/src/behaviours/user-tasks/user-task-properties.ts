@@ -53,7 +53,8 @@ export function evaluateUserTaskHeaders(
   if (isFailure(task)) return task;
   const form = evaluateForm(context, definition.form);
   if (isFailure(form)) return form;
-  // Lists are written as JSON. Zeebe escapes nothing in them, which damages a name such as `CORP\team`.
+  // Lists are written as valid JSON. This differs from Zeebe, which does not escape the names and so damages one such as
+  // `CORP\team`.
   const list = (names: readonly string[]) => (names.length === 0 ? '' : JSON.stringify(names));
   return Object.entries({
     assignee,

@@ -189,10 +189,11 @@ export function mergeLocal(
 }
 
 /**
- * Writes each entry into the innermost scope that has the variable with another value, or else into the topmost scope. As in
- * Zeebe, a scope with an *equal* value does not stop the propagation (spec 10 §5.2). Entries never leave an ad-hoc sub-process or
- * one of its inner instances (spec 30 §4.2).
- * @param stopsAtEqualValue set for a request that a client may repeat, which would otherwise overwrite an outer variable
+ * Sets each variable of the document in the innermost scope that has it with a different value, or else in the topmost scope. As
+ * in Zeebe, a scope with an *equal* value is skipped (spec 10 §5.2). Variables never propagate out of an ad-hoc sub-process or
+ * its inner instances (spec 30 §4.2).
+ * @param stopsAtEqualValue whether an equal value ends the search, so that a repeated request does not overwrite an outer
+ * variable
  */
 export function mergePropagating(
   processing: Processing,

@@ -35,8 +35,8 @@ export const continueCatchUp: CommandHandler<'CATCH_UP'> = {
 };
 
 /**
- * Releases one missed timer or deferred command, unless an earlier event has removed it. If its instance has been suspended
- * again, the event is left for the next resumption.
+ * After a resumption, triggers one timer or processes one command that was held back during the suspension, if it still exists.
+ * If its process instance has been suspended again, it stays held back until the next resumption.
  */
 function releaseEvent(processing: Processing, key: Key, value: CatchUpValue): void {
   const { timers, suspensions } = processing.state;

@@ -74,8 +74,9 @@ function trigger(processing: Processing, key: Key, expectedTriggerCount: number)
 }
 
 /**
- * Raises an incident if too many triggers are queued, and returns whether the instance's conditional events are suspended. The
- * length of the queue is measured as the number of other triggers that were processed while this command waited on the log.
+ * Returns whether the instance's conditional events are suspended, and suspends them with an incident if too many triggers have
+ * queued up. The queue's length is the number of the instance's triggers that were processed while this command waited on the
+ * log.
  */
 function suspendsConditions(
   processing: Processing,
@@ -86,7 +87,7 @@ function suspendsConditions(
   const instance = processing.state.instanceOf(value.processInstanceKey);
   const limit = processing.environment.limits.maxQueuedTriggers ?? DEFAULT_MAX_QUEUED_TRIGGERS;
   if (instance.conditionalTriggers - expectedTriggerCount <= limit) return false;
-  // A terminating instance gets no incident, because nothing would close that incident.
+  // No incident is raised on a process instance that is already terminating, because nothing would ever close that incident.
   if (!isActive(instance)) return true;
   const message =
     `Expected at most ${limit} triggers of conditional events to be queued, but there were more before that of ` +

@@ -6,8 +6,8 @@ import type { CommandHandler } from '../handler.js';
 import { beginResolvingOpenTasks } from './resolve-open-tasks.js';
 
 /**
- * Applies a change of group names, and distributes it.
- * @param key the key of the change, which must be higher than that of the previous change
+ * Stores the names of groups on this partition, and distributes the change to the other partitions.
+ * @param key the record key of this change, which must be higher than that of the previous change
  */
 export function distributeGroupNames(
   processing: Processing,

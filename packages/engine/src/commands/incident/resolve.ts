@@ -76,8 +76,8 @@ function retryFailedStep(
   instance: ElementInstance | undefined,
 ): void {
   const isProcess = instance?.value.bpmnElementType === 'PROCESS';
-  // An incident on an active process instance stands for a deferred command. The caller has already requested that command's
-  // retry.
+  // If an incident is on the active process instance itself, it was raised for a deferred command. The calling function has
+  // already requested that command's retry, so nothing is left to do.
   if (isProcess && instance.state === 'ELEMENT_ACTIVATED') return;
   if (instance?.state === 'ELEMENT_TERMINATING') {
     const terminating = contextOf(processing, ELEMENTS, instance.key, instance.value);

@@ -126,7 +126,7 @@ function declaredByEvent(event: ValueAt<ExecutableElement, 'event'>): readonly D
 const declaredByLoop = declaredBy<LoopCharacteristics>({
   isSequential: 'mapped',
   inputCollection: expression('INPUT_COLLECTION'),
-  // The input element is a variable of the inner instances; see the rule for `flowScope`.
+  // The input element is a local variable of each inner instance, so the entry for `flowScope` covers its migration.
   inputElement: 'applied',
   readsInputOnce: 'applied',
   protectsOutput: 'applied',

@@ -106,8 +106,9 @@ function mapToIncoming({ id, incoming }: FlowNode): string {
 }
 
 /**
- * Reserves a target id for a source id, and returns a violation if another source has it.
- * @param sources maps the target ids that are reserved so far to their source ids
+ * Notes that the migration maps an element with waiting tokens to `targetId`. Returns a violation if another such element is
+ * already mapped to the same target.
+ * @param sources the source ID for each target ID that is taken so far
  */
 function claim(
   sources: Map<string, string>,

@@ -1,6 +1,6 @@
 /**
- * Terminates a banned process instance with events only, because the commands of its elements are dropped (ADR 271). Its own
- * listeners are skipped, and those of the instances that it has called run.
+ * Terminates a banned process instance by writing events directly, because the engine drops the commands of a banned instance's
+ * elements (ADR 271). The listeners of the banned instance are skipped, but those of the instances that it has called still run.
  */
 import { terminateContents } from '../../behaviours/tokens/direct-termination.js';
 import { endTerminatingProcess } from '../../elements/process.js';

@@ -1,4 +1,7 @@
-/** SCHEDULE PAUSE and RESUME (spec 12 §12.11.6). The gateway has checked the permission, because the command names its process. */
+/**
+ * Processes SCHEDULE PAUSE and RESUME, which pause and resume timer start events (spec 12 §12.11.6). The engine checks no
+ * permission: the command contains the process ID, so the gateway has already done that.
+ */
 import type { ScheduleValue } from '@grevy/protocol';
 import { dueDateWithoutMissedRuns, isParked } from '../../behaviours/events/timer-cycles.js';
 import { cancelTimer, moveTimer } from '../../behaviours/events/timers.js';
@@ -8,7 +11,7 @@ import { ALL_START_TIMERS } from '../../state/paused-schedules.js';
 import type { Timer } from '../../state/timers.js';
 import type { CommandHandler } from '../handler.js';
 
-/** The schedules of the latest version of a process. */
+/** The timer start events of a process's latest version: their IDs, the IDs of the paused ones, and their timers. */
 interface Schedules {
   readonly elementIds: readonly string[];
   readonly pausedIds: readonly string[];

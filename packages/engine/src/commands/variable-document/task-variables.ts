@@ -5,8 +5,8 @@ import type { UserTask } from '../../state/user-tasks.js';
 import { checkUnchanging, requestChange } from '../user-task/requested-changes.js';
 
 /**
- * Returns the user task whose listeners must approve an update. A scope with an incident is exempt, because the listeners wait
- * for the incident, and the incident may need the variables.
+ * Returns the user task of a scope, whose listeners must approve an update of the scope's variables. Returns undefined if the
+ * scope has an incident: listeners do not run until it is resolved, and resolving it may require this very update.
  */
 export function taskToUpdate({ state }: Processing, scopeKey: Key): UserTask | undefined {
   return state.incidentOfElement(scopeKey) === undefined ? state.userTasks.ofElement(scopeKey) : undefined;

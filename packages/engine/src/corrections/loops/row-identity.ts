@@ -1,6 +1,6 @@
 /**
- * Matches the entries ("rows") of an edited JSON list with those of the list before the edit (spec 13 §9.7). They have no IDs, so
- * they are matched by their values.
+ * Determines which item of an edited JSON list corresponds to which item of the list before the edit (spec 13 §9.7). The items,
+ * which this file calls rows, have no IDs, so they are matched by their values.
  */
 import { type JsonText, MAX_PATH_STEPS } from '@grevy/protocol';
 import { groupBy } from '@grevy/protocol/group-by';
@@ -9,7 +9,7 @@ import { JsonTree } from '@grevy/protocol/json-tree';
 export interface Successor {
   /** The row's index in the changed list, counted from 0. */
   readonly index: number;
-  /** Whether the row has lost nearly all of its distinguishing values, so that it counts as a different row. */
+  /** Whether the edit has changed nearly all values that distinguish this list item, so that it counts as a different item. */
   readonly isReplaced?: boolean;
   /**
    * Whether the match is uncertain. That is so if the row seems to have moved, but the row that is now at its old index still has

@@ -27,7 +27,7 @@ export interface ScopeRequest {
   readonly given: ReadonlyMap<string, GivenVariable>;
   /** Whether the sender has asked to recompute this copy (a mapped input or loop item), regardless of its current value. */
   isNamed(name: string, isReached: boolean): boolean;
-  /** The loop of which the scope is an instance. */
+  /** If the scope is an iteration of a multi-instance activity, this returns how the request changes that activity's items. */
   readonly loop: (() => ChangedLoop) | undefined;
   /** The names of the variables and fields that the sender cannot see. */
   readonly maskedNames: RegExp | undefined;
@@ -40,11 +40,14 @@ export interface ScopeRequest {
    * Whether the scope's mapped inputs and its multi-instance item are recomputed when the variables that they come from change.
    */
   readonly refreshes: boolean;
-  /** Whether to compute all inputs that a failed step gets when its activation is repeated. */
+  /**
+   * Whether to list all mapped inputs that a failed element will get when a retry activates it again, including the unchanged
+   * ones.
+   */
   readonly listsInputs: boolean;
   /**
-   * Whether to find the mapped inputs and multi-instance items that still have the values from before an earlier change. The
-   * search covers a failed step and the scopes around it.
+   * Whether to look for outdated local variables in a failed element and its enclosing scopes. These are mapped inputs and
+   * multi-instance items whose source variable was changed after they had been computed.
    */
   readonly findsOutdated: boolean;
 }
@@ -87,8 +90,9 @@ export function changeScope(
     [...request.given].map(([name, each]) => [name, reachedByEdits(each, around, request)]),
   );
   const reached = new Map(isProcess ? receivedBy(scope, around, request, given) : around.reached);
-  // A variable that the request sets also affects the scope's input mappings in two cases: if it is new, or if the retry repeats
-  // the activation, which reads all local variables.
+  // Input mappings normally read only the enclosing scopes. A variable that the correction sets in this scope affects them in two
+  // cases: if the variable is new, or if the retry activates the element again, because the mappings then read local variables
+  // too.
   for (const [name, variable] of given)
     if (variable.previous === undefined || repeatsActivation(scope)) reached.set(name, variable);
   const copies = new CopyChanges(scope, around, request, reached, given);
@@ -200,8 +204,8 @@ function merged(
 }
 
 /**
- * Handles a local variable that is edited directly and is also mapped from a changed source. The edited fields get the edits, and
- * the other fields follow the source.
+ * Computes the new value of a local variable that the request edits directly, and whose input mapping also reads a changed
+ * variable. The edited fields get the values of the edits, and the other fields get those of the mapping.
  */
 function withInherited(
   given: ReachedVariable,
@@ -215,8 +219,8 @@ function withInherited(
   );
   if (influence === undefined || parts === undefined || parts.length === 0) return given;
   const followed = follow({ ...influence, parts });
-  // If the change removes an item from the source list, the copy is not recomputed. The removal would shift the list indexes that
-  // the copy's own edits refer to.
+  // This local variable is both edited directly and mapped from a changed source variable. If an item was removed from the
+  // source's list, the mapping is not applied again, because that would shift the list indexes to which the direct edits refer.
   const canFollow = refreshes && parts.every(({ removedItem }) => removedItem === undefined);
   const value = canFollow ? editedValue({ ...given, previous: followed.value, edits }) : undefined;
   if (!canFollow || typeof value === 'object') return { ...given, stale: { isRefreshable: false } };
@@ -231,7 +235,8 @@ function withInherited(
 }
 
 /**
- * Recomputes the copies (loop item and mapped inputs) of a scope in activation order, and adds the affected ones to `reached`.
+ * Recomputes the local variables that a scope derives from outer variables: its multi-instance item and its input mappings, in
+ * the order in which an activation sets them. The variables that the correction affects are added to the map `reached`.
  */
 class CopyChanges {
   readonly names = new Set<string>();
@@ -272,8 +277,8 @@ class CopyChanges {
   }
 
   /**
-   * Applies the change to one mapped input or multi-instance item.
-   * @param isComputedAnew whether its value is not stored, or is about to be replaced by the retry
+   * Determines how the requested correction changes one mapped input or multi-instance item.
+   * @param isComputedAnew whether that variable has no stored value yet, or the retry is about to replace its value
    */
   #change(copy: Copy, isComputedAnew: boolean): void {
     const { scope, request, reached } = this;
@@ -308,8 +313,8 @@ class CopyChanges {
       if (!copy.isLoopItem || followed.stale === undefined || !mayUpdate(scope)) return followed;
       const row = item()?.after;
       if (row === undefined) return { ...followed, stale: { isRefreshable: false, isMovedItem: true } };
-      // The sender may submit a list unchanged because it was corrected earlier. If this instance's item still has the old value,
-      // it is updated from the list.
+      // The request may set a list to its current value, because the list was already corrected earlier. If this iteration's item
+      // still has the value from before that correction, it is updated from the list.
       const isBehind = inherited.isRepeated && inherited.stale === undefined && row === item()?.before;
       return isBehind && runsOnlyItsJob(scope) ? { ...followed, value: row, stale: undefined } : followed;
     };
@@ -348,7 +353,10 @@ function isOverwritten(item: Copy, copies: readonly Copy[]): boolean {
   return copies.some((other) => other !== item && other.name === item.name);
 }
 
-/** Whether the step's own job has failed, and no listener or inner element can have written its local variables. */
+/**
+ * Whether the element's own job (not a listener's job) has an incident, and the element has no start listeners that could have
+ * written its local variables.
+ */
 function runsOnlyItsJob({ processing: { state }, element, key }: ElementContext): boolean {
   const { jobKey } = state.instanceOf(key);
   const hasFailed = state.incidentOfJob(jobKey) !== undefined;

@@ -100,7 +100,10 @@ function namesChangedPart(node: FlowNode, changes: Influences): boolean {
 
 type Results = readonly (readonly [name: string, node: FlowNode])[];
 
-/** Caches the results for each change, because the items of a loop mostly share one change. */
+/**
+ * Caches which results of earlier elements a variable change may affect. The iterations of a multi-instance activity mostly see
+ * the same change, so they share one cache entry.
+ */
 const resultsByChange = memoize((_processing: Processing) => new Map<string, Results>());
 const idOf = memoize(({ parts }: Influence) => JSON.stringify(parts));
 
@@ -131,7 +134,8 @@ function resultsOf(
 ): readonly string[] {
   const reads = (links: readonly Link[]) => influenceOn(links, influenced) !== undefined;
   const around = [node, ...containersOf(node)];
-  // The result of a worker or a decision may depend on every input of the element.
+  // The model does not show which inputs a worker uses, so its result counts as affected if any input is. A decision's result is
+  // also affected if the decision may read a changed variable.
   const isInfluenced =
     around.some((each) => reads(inputsOf(each))) ||
     ('calledDecision' in node &&

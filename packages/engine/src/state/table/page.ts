@@ -14,7 +14,7 @@ import type { Entity } from './table-codec.js';
 /** Changes are collected in one generation while the other one is frozen and written. */
 export type Generation = 0 | 1;
 
-/** How the pages of a table keep their slots. */
+/** Creates the maps and sets in which a table's page stores its entities by slot (an entity's place in the page). */
 export interface PageParts<S, V> {
   newMap(): SlotMap<S, V>;
   newSet(): SlotSet<S>;
@@ -26,7 +26,7 @@ export class Page<S, V extends Entity> {
   readonly hot: SlotMap<S, V>;
   /** Slots that exist in the newest checkpoint or in the one that is being written. */
   readonly stored: SlotSet<S>;
-  /** Slots changed since the checkpoint of their generation began. */
+  /** Two sets of changed slots. One collects new changes, while the other is frozen and written to the running checkpoint. */
   readonly dirty: readonly [SlotSet<S>, SlotSet<S>];
   /** Whether the page stands in the table's list of dirty pages, by generation. */
   readonly listed: [boolean, boolean] = [false, false];
@@ -37,7 +37,10 @@ export class Page<S, V extends Entity> {
   preserved: Map<S, V | undefined> | undefined;
   /** Whether the frozen slots have been taken for the running checkpoint. */
   encoded = false;
-  /** The epoch of the last access. A page that has not been used for a while may be evicted. */
+  /**
+   * When the page was last accessed, as a value of the table's `epoch` counter. A page that has not been used for a while may be
+   * evicted.
+   */
   lastUse = 0;
 
   constructor(number: number, parts: PageParts<S, V>) {

@@ -19,7 +19,10 @@ const LONG_EXPONENT = /\d[eE][+-]?\d{4}/;
 
 const NUMBER = /-?(\d+)(?:\.(\d+))?(?:[eE]([+-]?\d+))?/y;
 
-/** Whether a text may contain a value that `fitJson` changes, provided that none of its values has more than `HARMLESS_LENGTH`. */
+/**
+ * A quick check of whether `fitJson` might change a value in the text. It is only valid if no value in the text is longer than
+ * `HARMLESS_LENGTH` characters.
+ */
 export function mayNeedFitting(text: string): boolean {
   return text.includes('\\u') || LONG_EXPONENT.test(text);
 }

@@ -36,8 +36,8 @@ export async function checkRelease(
   server: RunningServer,
 ): Promise<readonly ReleaseFinding[]> {
   const release = new Release(modelDataOf(files, contract));
-  // A process that was deployed together with the release's processes, but is missing from the release, counts as removed only if
-  // there is a contract. Without one, its file may just not have been passed to this command.
+  // A process may have been deployed together with the release's processes before, but be missing from this release. It counts as
+  // removed only if a contract file is given. Without one, the user may just have checked some of the application's files.
   const removed = versions
     .filter(({ deployedWith }) => contract && deployedWith.some((id) => release.hasProcess(id)))
     .flatMap(({ deployedWith }) => deployedWith);
@@ -144,7 +144,8 @@ async function changesOf(
   const [current, next] = [follow(deployed), follow(deployed, released)];
   const { process, sources, usesRelease, unfollowed } = next;
   const declared = release.models.contract;
-  // Ignore the contract's user tasks for another application's process, whose user tasks may happen to have the same IDs.
+  // The contract identifies user tasks by ID, and another application's process may happen to use the same IDs. The contract's
+  // user tasks are therefore ignored for such a process.
   const contract = declared && !isOwn(process.id) ? { ...declared, userTasks: new Map() } : declared;
   const after = readModelData(sources, contract);
   const before = usesRelease ? readModelData(current.sources, contract) : after;

@@ -18,7 +18,7 @@ import { evidenceOf, isReduced, PartitionWitness } from './record-evidence.js';
 import { loadState, saveState } from './saved-state.js';
 
 export interface RecordOptions {
-  /** A file that saves the folded state, so that the next read can continue from it. */
+  /** A file that saves the state rebuilt from the records read so far, so that the next read can continue from it. */
   readonly progressFile?: string | undefined;
   /**
    * How many process instances are running in the source, including called ones. The records alone cannot tell, because all
@@ -46,8 +46,8 @@ export async function* readRecords(source: RecordSource, options: RecordOptions 
   const known = new Map([...state.global.findings, ...source.findings()].map((each) => [each.reason, each]));
   state.global.findings = [...known.values()].filter(({ kind }) => kind !== 'missing-partitions');
   if (progressFile !== undefined) await saveState(progressFile, state);
-  // An incomplete last batch or a truncated file counts as a gap. That is recorded only after the progress was saved, because the
-  // next read may find the missing rest.
+  // An incomplete last batch or a truncated file counts as a gap in the records. The gap is noted only after the progress file
+  // was saved, so that it is not stored: the next read may find the missing records.
   for (const witness of witnesses) witness.endBatch();
   if (source.findings().some(({ kind }) => kind === 'truncated-file')) state.global.lastGapMs = Infinity;
   for (const { highestKey } of state.global.partitions.values()) keys.see(highestKey);

@@ -8,8 +8,8 @@ import { entriesOfType } from '../running-instances.js';
 import { type Derivation, nameOf, type SearchedElement } from './searched-element.js';
 
 /**
- * Derives the message subscription of a catch event that searches do not show. Returns undefined if that is impossible, or if the
- * element's visible subscription has the same message name and so has replaced it.
+ * The source's search API shows only one message subscription per element. This derives the subscription of a further catch event
+ * from the model. Returns undefined if that is impossible, or if the visible subscription has the same message name.
  */
 export function hiddenSubscription(
   searched: SearchedElement,

@@ -106,7 +106,8 @@ export const GLOBAL_ROWS: Readonly<Partial<Record<string, Reader>>> = {
   RESOURCES(row, { resources }) {
     const fields = row.find('resourceKey', 'resourceId', 'version');
     const value = fields.as(VALUE_TYPES.RESOURCE.value);
-    // Zeebe keeps a script as text, and every other resource as bytes.
+    // Zeebe stores a script resource as JSON text, and every other resource as bytes. A leading `{` therefore identifies a
+    // script.
     const isText = fields.has('resource') && fields.text('resource').trimStart().startsWith('{');
     const resource = isText ? Buffer.from(fields.text('resource')) : value.resource;
     if (resource.length === 0) throw new TypeError('Expected the content of the resource');

@@ -1,4 +1,7 @@
-/** The keys of all hierarchies of a bundle, in eight bytes each. A `Set` takes five times as much, and holds only 16 million. */
+/**
+ * A compact set for all keys in an import bundle's process instances, at eight bytes per key. A `Set` would need five times as
+ * much memory, and holds only 16 million entries.
+ */
 import type { Key } from '@grevy/protocol';
 
 export class KeyList {

@@ -1,6 +1,6 @@
 /**
- * Reports the source's paused schedules, since a bundle cannot contain pauses. Otherwise a release would silently start those
- * processes.
+ * Reports the timer start events that are paused in the source. An import bundle cannot contain these pauses, so without the
+ * report, the timers would unexpectedly start instances on the target.
  */
 import type { Schedule } from '@grevy/api';
 import { DEFAULT_TENANT_ID } from '@grevy/protocol';

@@ -70,8 +70,9 @@ const ofToolCall = (value: string): string =>
   `(SELECT ${value} FROM auditedToolCalls WHERE entry = auditLog.key)`;
 
 /**
- * Returns a search field for the key of an audited entity. A search covers the entries of the entity's process instance and also
- * the entries without an instance, because the entry of a rejected command may not name one.
+ * Returns a search field for the key of the entity, such as a job, that an audit entry is about. A search reads the entries of
+ * that entity's process instance. It also reads the entries without an instance, because the entry of a rejected command may lack
+ * one.
  */
 const ofEntity = (source: string, owner: string): Field =>
   referringKey(source, {

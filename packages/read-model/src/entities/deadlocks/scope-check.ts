@@ -35,8 +35,9 @@ export class ScopeCheck {
   }
 
   /**
-   * Checks a scope and stores its deadlocks.
-   * @param someActive elements that are known to be active. If they rule out a deadlock, the other active elements are not read.
+   * Checks whether the joining gateways of a scope are deadlocked, and stores the deadlocks.
+   * @param someActive a few elements that are known to be active. If they already rule out a deadlock, the query for all active
+   * elements is skipped.
    */
   run({ key, instance, definition, tokens }: WaitingScope, someActive: readonly number[] = []): void {
     const nodes = this.#nodesOf(definition);

@@ -9,7 +9,7 @@ export interface DecisionRow {
   readonly decisionId: string;
   readonly name: string;
   readonly version: number;
-  /** The key of the decision's graph. */
+  /** The key of the decision requirements graph that contains the decision. */
   readonly requirements: number;
   readonly tenantId: string;
   readonly isDeleted: number;

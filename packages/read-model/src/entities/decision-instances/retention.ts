@@ -1,4 +1,7 @@
-/** An evaluated decision is removed with its process instance. A decision that a client has evaluated expires by itself. */
+/**
+ * The retention rules for decision instances. A decision that a process has evaluated is removed with its process instance. A
+ * decision that a client has evaluated directly is removed when it is old enough.
+ */
 import { IN_INSTANCES, partitionOf, type TableRules } from '../../retention/table-rule.js';
 import type { DecisionInstanceTables } from './row.js';
 
@@ -8,7 +11,7 @@ export const DECISION_INSTANCE_RETENTION: TableRules<DecisionInstanceTables> = {
     ofInstance: `instance ${IN_INSTANCES}`,
     trimmed: 'instance = ?1 AND +evaluatedMs < ?2',
     expired: 'instance IS NULL AND evaluatedMs < ?1',
-    // The number 0 stands for all decisions of the evaluation.
+    // `?2` is the number of a decision within its evaluation. The value 0 deletes all decisions of the evaluation.
     deletedWith: { DECISION_INSTANCE: 'evaluation = ?1 AND ?2 IN (0, number)' },
   },
 };

@@ -34,7 +34,10 @@ export const INCIDENT_RESTORING: Restoring<IncidentTables> = {
   },
 };
 
-/** Recomputes the cause of an incident, because the cause by which incidents are grouped includes the element. */
+/**
+ * Assigns an incident to its cause (a group of similar incidents) again after the incident's element has changed. This is needed
+ * because each cause belongs to one element.
+ */
 function renewCause(database: Database, key: number): void {
   const insert = `INSERT OR IGNORE INTO main.causes (definition, element, errorType, cause, causeId)
     SELECT e.definition, element, errorType, causeOf(message),

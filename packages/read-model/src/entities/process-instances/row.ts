@@ -78,7 +78,7 @@ export interface BusinessIdAssignmentRow {
 export interface InstanceStarterRow {
   readonly instance: number;
   readonly username: string;
-  /** A copy of the start time in the row of the instance. */
+  /** The process instance's start time, duplicated from its row in `processInstances`. */
   readonly startedMs: number;
 }
 

@@ -7,7 +7,7 @@ import type { Database, Statement } from '../../storage/sqlite.js';
 export interface JoinModel {
   /** The ids of all flows into a gateway, by the id of the gateway. Both are ids in the table `elements`. */
   readonly flowsInto: ReadonlyMap<number, readonly number[]>;
-  /** The gateway that a flow leads to. */
+  /** Maps the ID of each sequence flow that leads into a parallel or inclusive gateway to that gateway's ID. */
   readonly gatewayBehind: ReadonlyMap<number, number>;
 }
 

@@ -28,13 +28,15 @@ export interface Write extends WriteRow {
   readonly isInput: boolean;
 }
 
-/** The values that one element has written at one time, and that belong to no other event. */
+/**
+ * Variable values that one element has written at the same time, and that no other event in the instance's timeline accounts for.
+ */
 export interface SeparateWrites {
   readonly instance: number;
   readonly position: number;
   readonly ms: number;
   readonly elementInstance: number | null;
-  /** Whether a restart has written these values and then replaced them at once. */
+  /** Whether the restart of a process instance wrote these values at first, and then overwrote them at once. */
   readonly areReplaced?: boolean;
 }
 
@@ -51,8 +53,8 @@ type Element = Pick<
 >;
 
 /**
- * Selects the writes of an instance's variables. A value from before the kept history has no position, and so belongs to no
- * event.
+ * Selects the current and former values of an instance's variables. A value that was written before the retained history begins
+ * has no log position. It is left out, because it cannot be assigned to an event in the instance's timeline.
  */
 const WRITES = `WITH own AS MATERIALIZED (SELECT key, scope, since, changedMs, actor, job, writer FROM variables WHERE instance = ?1)
   SELECT key, scope, since, changedMs, job, writer, ${ACTOR_COLUMNS},
@@ -236,8 +238,8 @@ export class VariableOwners {
   }
 
   /**
-   * Returns the key of the audit entry that stands for the command which wrote a value. If the command has one entry per
-   * variable, these have consecutive keys, and the first is returned.
+   * Returns the key of the audit entry for the command that wrote a variable value at this log position. A command that set
+   * several variables has one entry for each, with consecutive keys. The key of the first entry is returned then.
    */
   #entryOf(position: number, instance: number): number | undefined {
     const { sql, parameters } = this.tree.tables;

@@ -158,8 +158,8 @@ export function hasName(messageName: string): Condition {
 }
 
 /**
- * Returns a condition that matches the key and its other spellings. SQLite folds the case of ASCII letters only, so other letters
- * are given in both cases.
+ * Returns an SQL condition that matches a correlation key loosely, for example regardless of case. SQLite ignores the case of
+ * ASCII letters only, so a key with other letters is also passed in lower and upper case.
  */
 export function hasLooseKey(key: string): Condition {
   const spellings = /^[ -~]*$/.test(key) ? [key] : [key, key.toLowerCase(), key.toUpperCase()];

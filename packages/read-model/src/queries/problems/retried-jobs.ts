@@ -82,7 +82,8 @@ function retriedJobOf(
 ): RetriedJob {
   return {
     key: keyTextOf(key),
-    // A job that was restored after a gap in the history has no rows of failures.
+    // The count is at least 1, because a job that was restored after a gap in the history has no stored failures although it has
+    // failed.
     failures: Math.max(1, failures),
     isBackingOff: phase === JobPhase.BACKING_OFF,
     isInStreak: isInStreak === 1,

@@ -1,7 +1,7 @@
 /**
- * Keeps masking effective after a restart. Masking hides a text if it repeats a value that a masked variable of the instance has
- * had (ADR 149), but a restarted instance lacks the earlier values of the original. So it is given the strings and numbers that
- * occur again in its own variables. This is done for all variables, because masks can differ and change.
+ * Keeps masking effective in a restarted process instance. Masking also hides any text that repeats an earlier value of a masked
+ * variable (ADR 149), but the new instance does not have the original's earlier values. They are therefore copied if they still
+ * occur in its variables. This covers all variables, because which ones are masked can change.
  */
 import { append, groupBy } from '@grevy/protocol/group-by';
 import { type WrittenValue, writtenValuesOf } from '../../entities/variables/written-values.js';
@@ -13,9 +13,9 @@ import { TERMINATED } from '../../storage/states.js';
 type Copy = Pick<WrittenValue, 'name' | 'value'>;
 
 /**
- * For a restart, returns the earlier variable values of the original instance that occur again in the new instance, so that
- * masking still recognizes them. The result is a JSON list of `WrittenValue`.
- * @param texts the texts that the new instance gets besides its variables
+ * Returns the original instance's earlier variable values that occur again in its restarted instance, so that masking still
+ * recognizes them there. The result is a JSON list of `WrittenValue`.
+ * @param texts further strings of the new instance, besides its variables, that may contain such values
  */
 export function repeatedValuesOf(
   database: Database,
@@ -39,8 +39,8 @@ export function repeatedValuesOf(
     for (const prefix of finder.prefixesIn(text)) repeated.add(prefix);
 
   const partsOf = ({ value }: Copy) => [
-    // A copied object or list is also kept as a whole, because masking can recognize the whole even if each value in it is too
-    // short to be masked.
+    // An object or list that the restart copies is also stored as a whole. Its single values may be too short for masking to look
+    // for, but masking can still recognize the whole text.
     ...(isStructure(value) && copied.has(value) ? [value] : []),
     ...leavesOf(value, (scalar) => repeated.has(prefixOf(scalar))),
   ];
@@ -62,8 +62,8 @@ export function repeatedValuesOf(
 }
 
 /**
- * Yields each wanted string or number as its own JSON text, inside the objects and lists that lead to it. For example,
- * `{"a":1,"b":[2]}` gives `{"a":1}` and `{"b":[2]}`. The versions of a variable have most of these texts in common.
+ * Yields one JSON text for each string or number that `isWanted` accepts, wrapped in the objects and lists that lead to it. For
+ * example, `{"a":1,"b":[2]}` gives `{"a":1}` and `{"b":[2]}`.
  */
 function* leavesOf(json: string, isWanted: (scalar: string) => boolean): Generator<string> {
   const fields: (string | undefined)[] = [];

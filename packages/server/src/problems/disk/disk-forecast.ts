@@ -47,7 +47,10 @@ export function hoursUntilFull(
   return forecasts.length === 0 ? undefined : Math.min(...forecasts);
 }
 
-/** Bytes per hour in each of the periods before `end` that have samples, the latest first. */
+/**
+ * Returns the growth in bytes per hour for each of the last `periods` periods before the hour `end`, the latest first. Periods
+ * without samples are left out.
+ */
 function growthsOf(bytes: Series, end: number, periodHours: number, periods: number): readonly number[] {
   return Array.from({ length: periods }, (_, index) => end - index * periodHours).flatMap((hour) => {
     const [before, after] = [bytes(hour - periodHours), bytes(hour)];

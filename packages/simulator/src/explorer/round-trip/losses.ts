@@ -1,5 +1,6 @@
 /**
- * Removes from the source's state the data that each reader is known to lose, so that everything else can be compared exactly.
+ * Prepares the comparison of an engine's state (the source) with an imported copy of it (the twin). Each way of importing is
+ * known to lose some data. That data is removed here, so that everything else can be compared exactly.
  */
 import type { EngineState } from '@grevy/engine';
 import {
@@ -43,7 +44,8 @@ export function forgetLosses(reader: Reader, source: EngineState, twin: EngineSt
   // import keeps each message's list of the processes that have received it.
   changeSubscriptions(source, { formerProcesses: [] });
   if (reader !== 'export') forgetUnexported(source, twin);
-  // Exported records lack the kind of a cluster variable. The reader reports that loss if the value names a secret.
+  // Exported records lack the kind of a cluster variable, so the import makes every one a JSON variable. It warns about that if
+  // the value refers to a secret.
   if (reader === 'records')
     for (const { key, value } of [...source.clusterVariables.all()])
       source.clusterVariables.table.put(key, { ...value, kind: 'JSON' });
@@ -121,7 +123,7 @@ function forgetUnexported(source: EngineState, twin: EngineState): void {
  */
 function forgetUnsearchable(source: EngineState, twin: EngineState): void {
   source.runtimeInstructions.clear();
-  // The import evaluates an input collection again.
+  // The import evaluates each multi-instance input collection again, so the stored collections are left out of the comparison.
   take(source.inputCollections, twin.inputCollections, (_, other) => other);
   // After an uncaught error, a job's element ID is replaced by a marker until the incident is resolved. A migration restores the
   // real ID earlier, so the marker is put back here for the comparison.
@@ -152,11 +154,13 @@ function forgetUnsearchable(source: EngineState, twin: EngineState): void {
     ...row,
     value: { ...row.value, businessIdAssignmentKey: NO_KEY },
     conditionalTriggers: 0,
-    // In the source, a modification inside an event sub-process may have cleared the interruption.
+    // A modification inside an event sub-process may have cleared this ID in the original state, so the imported ID is accepted
+    // then.
     interruptingElementId: row.interruptingElementId || other.interruptingElementId,
     // After a modification, the source may count fewer tokens than wait at its joins.
     activeSequenceFlows: Math.max(row.activeSequenceFlows, other.activeSequenceFlows),
-    // The count of started listeners is irrelevant during an incident, because its resolution repeats all listeners.
+    // The count of started listeners is not compared while the element has an incident, because resolving the incident runs all
+    // listeners again.
     startedListeners:
       source.incidentOfElement(row.key) === undefined ? row.startedListeners : other.startedListeners,
     eventScope:

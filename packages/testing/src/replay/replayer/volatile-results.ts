@@ -99,7 +99,10 @@ type FieldVerdict = 'same' | 'different' | 'unknown' | keyof typeof REASONS;
 interface Field {
   readonly recorded: string;
   readonly own: string;
-  /** Returns the field's value under a probe, or undefined if that replay left the recorded path earlier. */
+  /**
+   * Returns the field's value in a further replay with another clock or other random numbers (a probe). Returns undefined if that
+   * replay left the recorded path before it reached the field.
+   */
   probed(probe: Probe): string | undefined;
 }
 

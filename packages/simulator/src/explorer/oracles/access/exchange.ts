@@ -22,8 +22,8 @@ export function isAccepted({ isSuccess, status }: Response): boolean {
 }
 
 /**
- * Returns the rejected attempts in a response from the audit log or the command log. They quote the key of the rejected request,
- * under the tenant of its caller.
+ * Returns the entries for rejected requests in a response from the audit log or the command log. Such an entry contains the key
+ * that the request named, but belongs to the caller's tenant.
  */
 export function rejectedAttemptsIn({ body }: Response): readonly JsonObject[] {
   return objectsIn(body).filter(({ result }) => result === 'FAIL' || result === 'REJECTED');

@@ -7,8 +7,8 @@ import type { Product } from '../../product.js';
 const KEY_TEXT = /\b\d{16,17}\b/g;
 
 /**
- * The fields that identify an entity across two runs, whose keys differ. They are taken from the entity's first event, and
- * combined with the step in which it appeared.
+ * The fields by which an entity is recognized in two runs of a scenario, in which it has different keys. The values come from the
+ * entity's first event, and are combined with the scenario step that created the entity.
  */
 const NAMING_FIELDS = [
   'tenantId',

@@ -1,4 +1,7 @@
-/** The intentions that concern no single instance: resources, decisions, global listeners, cluster variables and identities. */
+/**
+ * Defines how the explorer generates the administrative requests of a random scenario: those for resources, decisions, global
+ * listeners, cluster variables and identities.
+ */
 import { modelToXml } from '../../../model-language.js';
 import { drawProcess } from '../../models/draw-process.js';
 import {
