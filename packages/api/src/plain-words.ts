@@ -165,8 +165,8 @@ const JAVA_EXCEPTION: readonly Rule[] = [
 ];
 
 const FEEL_WARNING: readonly Rule[] = [
-  // This rule rewords a printed time. It cannot accidentally match a user's string, because messages put strings in double
-  // quotes.
+  // This rule replaces the notation `ZonedTime(…)` in a warning with a readable time. A user's string with the same text does not
+  // match, because warnings put strings in double quotes.
   [
     /^(Can't subtract '.*' from )'ZonedTime\(([\d:.]+),([^(),]+),(?:None|Some\(([^()]+)\))\)'$/s,
     (start, time, offset, zone) => `${start}'${time}${zone === '' ? offset : `@${zone}`}'`,

@@ -47,7 +47,7 @@ export interface Transport {
   readonly restCall?:
     | (<N extends RestCallName>(name: N, request: RestCalls[N], attempt: Attempt) => Promise<object>)
     | undefined;
-  /** Replaces `restCall` for user tasks. Transports that were written for 1.0 have this method and `suspension`. */
+  /** Makes the user task calls in transports that were written for Grevy 1.0, which have no `restCall`. */
   readonly userTask?:
     ((name: UserTaskCallName, request: UserTaskCall, attempt: Attempt) => Promise<object>) | undefined;
   /** Replaces `restCall` for suspending and resuming a process instance, in transports that were written for 1.0. */

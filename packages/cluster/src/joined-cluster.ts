@@ -15,7 +15,7 @@ export interface JoinedCluster extends BrokerCluster {
   readonly configurationStore?: ConfigurationStore;
   /** Adds and removes the voters of JetStream. Undefined for a single broker with local logs. */
   readonly voters?: Voters;
-  /** See `ClusterActions.observe`. Undefined for a single broker with local logs. */
+  /** Returns the brokers that are up, including any that wait to be added. Undefined for a single broker with local logs. */
   readonly observe?: () => readonly ObservedBroker[];
   /** The replicated storage of documents. Undefined for a single broker with local logs. */
   readonly documents?: JetStreamObjects;

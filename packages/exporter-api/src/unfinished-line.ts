@@ -53,7 +53,8 @@ export async function repairUnfinishedLine(file: AppendedFile, lineStart: string
   const { size } = await file.stat();
   if (size === 0 || (await bytesAt(file, size - 1, 1))[0] === LINE_FEED) return size;
   const start = await startOfLastLine(file, size);
-  // After a power failure, blocks that were not written yet read as zeros.
+  // The text is cut at the first zero byte, because after a power failure, the blocks that had not been written yet read as
+  // zeros.
   const [beginning = ''] = (await bytesAt(file, start, lineStart.length)).toString().split('\0');
   if (lineStart.startsWith(beginning)) {
     await file.truncate(start);

@@ -60,8 +60,8 @@ export class Scope {
   readonly lookup: Lookup = (name) => this.#lookUp(name, this.root.#this(), true);
 
   /**
-   * Resolves the names in an expression, including those of hidden fields. As in form-js, it is used to evaluate the conditions
-   * that decide which fields are hidden from `lookup`.
+   * Like `lookup`, but it also sees the values of hidden fields. As in form-js, it is used for the "hide if" conditions, which
+   * decide which fields are hidden in the first place.
    */
   readonly unfilteredLookup: Lookup = (name) => this.#lookUp(name, this.root.data(false), false);
 
@@ -114,8 +114,8 @@ export class Scope {
     }
     const get = (name: string): Value => this.#view(node.get(name), childOf(variable, name), isFiltered);
     if (isFiltered && node !== this.root.layout.tree && !this.#remains(node, variable)) {
-      // All fields of this object are hidden, so it does not exist. They are read anyway, to record that the expression depends
-      // on them: showing one would make the object exist again.
+      // All fields of this object are hidden, so the object does not exist. The fields are read anyway, because each read is
+      // recorded as a dependency. The expression is then evaluated again when one of them is shown.
       for (const name of node.keys()) get(name);
       return undefined;
     }
@@ -167,8 +167,8 @@ export class FieldInstance implements FieldContext {
   /** The variable, or the part of it, that the field is bound to. */
   readonly variable: Value;
   /**
-   * Whether the field's path cannot be followed, for example because `a` is a string in `a.b`. That value is replaced only if a
-   * person enters something into the field.
+   * Whether the field's path runs into a value that is not an object, as `a.b` does if `a` is a string. That value is left as it
+   * is, unless a person enters something into the field.
    */
   readonly isObstructed: boolean;
   readonly isDisabled: boolean;

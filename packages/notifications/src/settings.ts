@@ -67,7 +67,7 @@ export interface MessageSettings {
 export interface NotificationExporterArguments extends MessageSettings {
   readonly events: readonly NotificationKind[];
   readonly channel: ChannelSettings;
-  /** The name that the server has passed to `serveSource`. */
+  /** The name under which the server offers its user task queries to the exporter (see `serveSource`). */
   readonly taskSourceName: string;
 }
 

@@ -269,8 +269,8 @@ export function formatKeptValues(values: readonly KeptValue[], mayModify = true)
 }
 
 /**
- * Formats the warning that an element keeps an old value despite the correction. If the value can be refreshed, the client
- * appends the name of its option for that.
+ * Formats the warning that an element still has an old value after a variable correction. If a client has an option that
+ * refreshes the value, it appends that option's name itself.
  */
 export function formatKeptValue(
   { kind, name, elementId, count, rows, isUncertain }: KeptValue,

@@ -160,7 +160,7 @@ export const ERASURE = {
   warnAfterMs: 30_000,
   /** The delay of the extra erasure pass after a jump in time. By then, the retention and the document sweep have run. */
   repeatAfterJumpMs: 90_000,
-  /** A temporary copy that has not changed for this long belongs to no running transfer. */
+  /** A temporary copy of data that has not changed for this long counts as left over from an abandoned transfer. */
   abandonedCopyMs: 24 * 3_600_000,
 } as const;
 
@@ -282,7 +282,10 @@ export const MIN_MANAGEMENT_TOKEN_LENGTH = 16;
  */
 export const RESTORE_CONFIRMATION_TIMEOUT_MS = 30_000;
 
-/** The maximum number of concurrent reads on one partition by waits for a next step. Further reads queue in the gateway. */
+/**
+ * The maximum number of concurrent read model queries per partition for requests that wait for a process instance's next step.
+ * Further queries queue in the gateway.
+ */
 export const STEP_READS_IN_FLIGHT = 8;
 
 /**
@@ -293,7 +296,8 @@ export const STEP_CATCH_UP_MS = 5_000;
 export const STEP_RETRY_MS = 500;
 
 /**
- * The delay in ms before a wait reads again while parallel tasks are still being created, and the maximum number of such reads.
+ * A request that waits for a process instance's next step reads the instance again while parallel tasks are still being created.
+ * These are the delay between those reads in ms, and their maximum number.
  */
 export const STEP_REREAD_MS = 100;
 export const MAX_STEP_REREADS = 30;
@@ -305,5 +309,8 @@ export const MAX_STEP_REREADS = 30;
 export const MIN_INSTANCE_CHECK_PAUSE_MS = 1_000;
 export const MAX_INSTANCE_CHECK_PAUSE_MS = 5_000;
 
-/** How long a broker's report waits for a new check of the retention settings, before it uses the results of the last check. */
+/**
+ * How long a broker that reports its problems waits for a new check of the retention settings. After that, it reports the results
+ * of the previous check.
+ */
 export const RETENTION_CHECK_WAIT_MS = 200;

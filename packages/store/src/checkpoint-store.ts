@@ -252,7 +252,8 @@ export class CheckpointStore implements Checkpoints {
   }
 
   /**
-   * Records damage. No checkpoint is written afterwards, so the log is not compacted, and the next start verifies the whole file.
+   * Marks the store as damaged if the error reports corruption. A damaged store writes no more checkpoints, which also keeps the
+   * log from being compacted. The next start verifies the whole file.
    */
   #noteDamage(error: unknown): void {
     if (!(error instanceof CheckpointCorruptionError)) return;

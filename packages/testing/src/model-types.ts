@@ -1,4 +1,4 @@
-/** The types that tests derive from the generated ones, in addition to those of the client. */
+/** Helper types for tests, which are derived from the types that `grevy types` generates for a project's models. */
 // oxlint-disable typescript/no-redundant-type-constituents -- the generated types are empty in this package
 import type {
   ElementId,

@@ -21,7 +21,7 @@ export const boundModel = object({
   kind: choice('process', 'form', 'decision'),
   id: text,
   base64: text,
-  /** The key of the model that each linking element would currently resolve to. */
+  /** For each element that refers to another process, form or decision, the key of the version that it would use now. */
   links: listOf(object({ elementId: text, key })),
 });
 
@@ -31,7 +31,7 @@ export const instanceStatesRequest = object({
   processInstanceKeys: optional(listOf(key)),
 });
 
-/** The form of an open task, or the version of a running called instance. */
+/** A definition that a running instance currently uses: the form of an open task, or the process version of a called instance. */
 const openLink = object({
   /** The called process that has the element; null for an element of the instance itself. */
   calledProcessId: nullable(text),

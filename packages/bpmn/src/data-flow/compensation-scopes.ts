@@ -44,8 +44,8 @@ function throwersFor(
     const completed = compensatedBy(thrower, around);
     return completed === undefined ? [] : { thrower, completed };
   });
-  // Prefer the throw events that can run after the activity has completed. A throw event that is reached only by interrupting the
-  // enclosing sub-process would find nothing to compensate there.
+  // Prefer the compensation throw events that can run after the activity has completed. Any other throw event would find nothing
+  // to compensate, for example one that is reached only by interrupting the activity's sub-process.
   const later = candidates.filter(
     ({ thrower, completed }) =>
       drawnScopeOf(thrower) !== drawnScopeOf(completed) ||

@@ -77,8 +77,8 @@ export class Exchanges {
   }
 
   /**
-   * Returns the call activities that pass their variables to a process. The result is empty if the contract lists the process,
-   * because only the declared variables count then.
+   * Returns the call activities that pass their variables to a process. The result is empty if the project's contract file
+   * declares the process's input variables, because the analysis then uses that declaration instead.
    */
   callersOf({ id }: ExecutableProcess): readonly ProcessElement[] {
     return this.contract.processes.has(id) ? [] : (this.#callers.get(id) ?? []);

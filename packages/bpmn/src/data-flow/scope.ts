@@ -52,8 +52,8 @@ export function lookUp(scope: Scope, name: string): Field | undefined {
 }
 
 /**
- * Returns the names in scope that a misspelt name may stand for. Keys of a context are excluded, because `{author_name:
- * authorName}` is correct.
+ * Returns the names in scope that a misspelt name may stand for. The keys of a FEEL context are excluded, because a key often
+ * resembles its value on purpose, as in `{author_name: authorName}`.
  */
 export function namesIn(scope: Scope): readonly Fields[] {
   return [...chainOf(scope)].flatMap(({ fields, isContext }) => (isContext === true ? [] : fields));
@@ -96,8 +96,8 @@ type ReadSubject =
       /** Whether the expression expects that the variable may be null. */
       readonly isGuarded: boolean;
       /**
-       * Whether the read is an explicit test for null, or has a default. `paid = true` tolerates null, but does not count as
-       * handling it.
+       * Whether the expression explicitly tests the variable for null, or gives it a default. A comparison such as `paid = true`
+       * does not fail for null, but does not count.
        */
       readonly handlesNull: boolean;
     }

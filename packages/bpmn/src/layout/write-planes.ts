@@ -1,4 +1,7 @@
-/** Writes the differences between the completed planes and the file. A shape that moves keeps its id and its colours. */
+/**
+ * Writes a computed layout into the diagram section of a BPMN file, changing only what differs. A shape that moves keeps its ID
+ * and its colours.
+ */
 import type { XmlElement } from '@grevy/xml';
 import type { NewElement, XmlEditor } from '@grevy/xml/editor';
 import type { Box, Point } from './geometry.js';

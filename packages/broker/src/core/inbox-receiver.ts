@@ -25,7 +25,10 @@ export class InboxReceiver {
   /** The delay before the next acknowledgement; undefined if there is nothing to acknowledge. */
   #acknowledgementDelay: Period | undefined;
 
-  /** @param start the sequence number of the sender's last command on the log, and a position at or after that command */
+  /**
+   * Creates the receiver for the commands that one other partition sends.
+   * @param start the sequence number of that partition's last command in this log, and a log position at or after that command
+   */
   constructor(start: LoggedSequence) {
     this.#acceptedSequence = start.sequence;
     if (start.sequence > 0) this.#unprocessed.push(start);
@@ -47,8 +50,9 @@ export class InboxReceiver {
       // acknowledgement, or has a new leader.
       this.#acknowledgeSoon(at);
     } else if (previousSequence > this.#acceptedSequence) {
-      // A sender never has more than this many commands in flight, so a full buffer contains leftovers from a sender that has
-      // lost records. Clearing it is safe, because commands that are still needed are sent again.
+      // This buffer holds commands that arrived out of order. A sender never has this many in flight, so a full buffer must
+      // contain stale commands from a sender that has lost records. Clearing it is safe, because the sender repeats every
+      // unacknowledged command.
       if (this.#early.size >= DELIVERY_WINDOW_COMMANDS) this.#early.clear();
       this.#early.set(previousSequence, command);
     } else {

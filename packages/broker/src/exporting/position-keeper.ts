@@ -135,7 +135,10 @@ export async function forgetPositions(store: PositionStore, log: ExporterLog): P
   if (stored.size > 0) await store.save(new Map());
 }
 
-/** Resets an entry with a wrong position to the start of the log, and keeps the fields that do not depend on the position. */
+/**
+ * Resets an exporter's stored position that does not match the log, so that the exporter starts again at the oldest record. Its
+ * other stored fields are kept.
+ */
 function fromOldestRecord(entry: StoredPosition): StoredPosition {
   const { position, metadata, unresolvedRecords, recordFormat } = entry;
   return {

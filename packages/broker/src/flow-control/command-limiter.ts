@@ -199,8 +199,8 @@ export class CommandLimiter {
   }
 
   /**
-   * Whether the processes that cause the most load must wait for the read model before they start new instances. They also wait
-   * while loops that were accepted earlier are postponed for the read model, so that those loops finish first.
+   * Whether the processes that cause the most load may start no new instances, because the read model lags too far behind. That
+   * is also the case while running loops are postponed because of that lag, so that those loops finish first.
    */
   #waitsForHistory(monotonicMs: number): boolean {
     if (this.isHistoryFull(monotonicMs)) return true;

@@ -104,7 +104,7 @@ export class ClientRequests {
     this.#catchUp.received(commands);
   }
 
-  /** Offers the held requests to the core, which refuses them because it is closing. */
+  /** Releases the requests that are held until deployments arrive. The partition is closing, so they are all refused. */
   close(): void {
     this.#catchUp.stop();
   }
@@ -141,8 +141,9 @@ export class ClientRequests {
   }
 
   /**
-   * Offers a request to the partition's core. If the core's back-pressure check finds a damaged checkpoint or a broken invariant,
-   * the partition is failed, and the request is offered again so that it gets the usual rejection.
+   * Offers a request to the partition's core. The core may find a damaged checkpoint or a broken invariant while it checks
+   * back-pressure. The partition is then marked as failed, and the request is offered again, so that it is rejected like any
+   * request to a failed partition.
    */
   #offerToCore<V extends ValueType>(request: CommandRequest<V>): Offer {
     const monotonicMs = this.runtime.monotonicMs();

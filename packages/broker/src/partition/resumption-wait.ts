@@ -40,7 +40,8 @@ export class ResumptionWait {
       response.record.intent === 'RESUMED';
     const rootKey = isResumption ? this.#runningCatchUp(response.record.key) : undefined;
     if (rootKey === undefined) return this.events.respond(response, position);
-    // The wait has a timeout, because the instance counts as resumed even if the partition with its messages is down.
+    // Catching up may need another partition, which could be down. The instance is resumed anyway, so the response is sent after
+    // a timeout at the latest.
     const timer = this.runtime.after(DISTRIBUTION_TIMEOUT_MS, () => this.#release(delayed));
     const delayed = { response, position, rootKey, timer };
     this.#delayed.add(delayed);

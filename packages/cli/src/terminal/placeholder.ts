@@ -10,8 +10,9 @@ import type { RestClient } from '../rest/rest-client.js';
 export type Server = Pick<GrevyClient, 'topology'> | Pick<RestClient, 'send'>;
 
 /**
- * Returns whether the variables contain the placeholder of a masked value. If the placeholder's text occurs anywhere in them, the
- * server is asked whether it masks values at all. If the server does not say, only a value that equals the placeholder counts.
+ * Returns whether the variables would store the placeholder that the server shows for a masked value. On a server that masks
+ * values, the placeholder's text counts anywhere in the variables, and on other servers it never counts. If the server cannot be
+ * asked, only a value that equals the placeholder counts.
  */
 export async function wouldStorePlaceholder(variables: string, server: Server | undefined): Promise<boolean> {
   if (!mayHaveHiddenPart(variables)) return false;

@@ -52,7 +52,8 @@ export class GatewayConnection {
   close(): void {
     this.#current?.close();
     this.#next?.then(
-      // The close is deferred so that the calls which waited for this connection are sent first.
+      // A connection that is still being opened is closed one tick after it is ready, so that the calls which were waiting for it
+      // are sent first.
       (connection) => setImmediate(() => connection.close()),
       () => undefined,
     );

@@ -185,8 +185,8 @@ export class JobContext<
           },
           this.#reportOptions,
         ),
-      // If the gateway rejects this failure as invalid, the worker reports a replacement. The replacement keeps these options: no
-      // retries if the handler asked for none, and the handler's backoff.
+      // If the gateway rejects this job failure as invalid, the worker fails the job again with its own message. These options
+      // carry over to that second failure: zero retries, if the handler asked for that, and the handler's backoff.
       {
         ...(retries === 0 && { retries }),
         ...(retryBackOffMs !== undefined && Number.isSafeInteger(retryBackOffMs) && { retryBackOffMs }),

@@ -57,8 +57,8 @@ export function admissionVerdict(own: Candidate, observations: Observations): Ve
   const isOutside = own.nodeId >= (createdWith ?? own.shape).clusterSize;
   if (isOutside || hasClusterChanged(observations)) return verdictByConfiguration(own, observations);
   if (createdWith !== undefined && !hasSameDimensions(createdWith, own.shape)) {
-    // The broker waits before it refuses these settings, because the members' heartbeats may still show that the cluster has been
-    // scaled since it was created.
+    // This broker's settings differ from those with which the cluster was created. That is fine if the cluster has been scaled
+    // since, so the broker first listens to the others' heartbeats before it refuses to start.
     if (observations.storedVersion === undefined && sinceContactMs < ADMISSION_LISTEN_MS) {
       return { kind: 'wait', reason: 'the other brokers have not been heard yet' };
     }

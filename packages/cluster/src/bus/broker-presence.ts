@@ -40,7 +40,10 @@ export class BrokerPresence {
     return this.#membership;
   }
 
-  /** See `Membership.markBusy`. */
+  /**
+   * Must be called before work begins. An idle broker then sends a heartbeat first, so that the work can take a whole election
+   * timeout without causing a failover.
+   */
   readonly markBusy = (): void => this.#membership?.markBusy();
 
   /** Starts announcing the broker, after which other processes may send commands to it. */

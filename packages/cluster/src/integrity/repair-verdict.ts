@@ -47,7 +47,7 @@ export function repairVerdict(own: DamagedReplica, { reports, silentNodeIds }: P
     const behind = intactUpTo(1);
     return behind === undefined ? { kind: 'keep' } : wait(behind.nodeId, 'lacks the newest messages');
   }
-  // The leader fills the emptied replica, so the leader's own replica must be intact.
+  // A discarded replica is rebuilt from the stream's leader, so the leader's own replica must be intact.
   const leader = reports.find(
     ({ states, verified }) => states[own.name]?.isLeader === true && verified?.isIntact !== true,
   );

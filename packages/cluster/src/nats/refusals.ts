@@ -22,7 +22,7 @@ const REFUSALS = [
 export class Refusals {
   #timer: Timer | undefined;
 
-  /** @param directory the directory of the `nats-server`, which contains its log file */
+  /** Starts checking the log file of the `nats-server` in `directory` periodically for refused connections. */
   constructor(
     private readonly directory: string,
     private readonly runtime: Runtime,

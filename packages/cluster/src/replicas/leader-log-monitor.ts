@@ -11,7 +11,7 @@ import { StallMonitor, type StallMonitorOptions } from './stall-monitor.js';
 /** The stream that keeps a log. */
 export interface LogStream
   extends Pick<StreamReplicaMonitorOptions, 'missingReplicas'>, Pick<StallMonitorOptions, 'probe'> {
-  /** See `Cluster.claimStreams`. */
+  /** Asks the leaders of the partition's NATS streams to step down in favour of this machine, without waiting for them. */
   readonly claim: () => void;
   /**
    * Moves the stream's leader to this machine, if this machine's replica is up to date.
@@ -21,7 +21,7 @@ export interface LogStream
 }
 
 export interface LeaderLogMonitorOptions extends Omit<StallMonitorOptions, 'probe'> {
-  /** See `ReplicaRanking.mayLeadStream`. */
+  /** Whether this machine should lead the log's NATS stream, as `ReplicaRanking.mayLeadStream` decides. */
   readonly mayLeadStream: () => boolean;
   readonly logger: BrokerLogger;
   readonly stream: LogStream;

@@ -38,8 +38,8 @@ export class AutoRebalance {
   constructor(private readonly options: AutoRebalanceOptions) {}
 
   /**
-   * Notes that this replica starts with an empty state. Its replay then shows all past leaders, and so whether the preferred
-   * replica has ever led.
+   * Notes that this replica starts with an empty state, and so replays the whole log. The preferred replica is assumed never to
+   * have been the leader, until the replay shows otherwise.
    */
   startsEmpty(): void {
     this.#isFirstTransferDue = true;

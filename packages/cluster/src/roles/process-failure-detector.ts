@@ -1,10 +1,8 @@
 /**
- * Detects that the process of a broker has ended. `nats-server` then removes the broker's subscriptions, and reports that a probe
- * has no subscriber. A broker that hangs keeps its subscriptions, so only its missing heartbeats reveal it. If every closed
- * connection causes an alert, the detector probes only after an alert, or when heartbeats are overdue (ADR 35).
- *
- *     node.<id>                 the probe, which gets a response only if it has no subscriber
- *     ended.<member>.<id>       the response that a probe had no subscriber
+ * Detects quickly that a broker's process has ended (ADR 35). It sends a probe to a subject to which that broker subscribes, and
+ * `nats-server` responds if there is no subscriber. A hanging broker keeps its subscription, so only missing heartbeats reveal
+ * it. If NATS reports closed connections, probes are sent only after such an alert, or when heartbeats are overdue.
+ * `node.<id>` is the subject of the probe, and `ended.<member>.<id>` that of the response.
  */
 import { NO_BYTES, type Runtime, type Timer } from '@grevy/protocol';
 import type { ClusterChannel } from '../cluster-channel.js';
@@ -98,8 +96,8 @@ export class ProcessFailureDetector {
   }
 
   /**
-   * Probes if a monitored broker's heartbeat is overdue. An alert may have been lost, or may have come before that broker was
-   * known to lead.
+   * Probes the monitored brokers if a heartbeat is overdue. This is a fallback for the alert about a closed connection, which may
+   * have been lost, or may have come before that broker was monitored.
    */
   probeIfSilent(): void {
     const overdueMs = this.#options.runtime.monotonicMs() - IDLE_HEARTBEAT_MS - HEARTBEAT_MS;

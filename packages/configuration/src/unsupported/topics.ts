@@ -1,4 +1,4 @@
-/** The topics in which ignoring a setting is unsafe, and which names belong to them. */
+/** Groups settings into the topics, such as security, in which it would be unsafe to ignore an unsupported setting. */
 import { distance } from 'fastest-levenshtein';
 import { MAX_MISSPELLING_EDITS } from '../limits.js';
 import { isTreeSetting, SETTING_ENTRIES } from '../settings/settings.js';

@@ -164,7 +164,8 @@ class Poller {
   async #poll(instance: WaitingInstance): Promise<number> {
     const { element, subscription } = instance;
     const { services, signal, tenantId, log, onMasked, history } = this.context;
-    // Each request gets its own mask. A shared mask would collect every token that was ever fetched.
+    // Each request gets its own list of secrets to mask. A shared list would grow without limit, because it would keep every
+    // access token that was ever fetched.
     const secrets = new UsedSecrets(services.secrets, tenantId, onMasked);
     secrets.credentials.declare(REST_CREDENTIALS);
     const { mask } = secrets;

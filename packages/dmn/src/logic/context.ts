@@ -63,7 +63,10 @@ class EntryValues {
   }
 }
 
-/** Builds the resulting context. Unlike in a FEEL context literal, functions are entries, and can also be invoked by name. */
+/**
+ * Builds the result of a boxed context. An entry whose value is a function can be both read as a value and invoked by name,
+ * unlike in a FEEL context literal.
+ */
 function contextFrom(values: ReadonlyMap<string, FeelValue>): FeelContext {
   const functions = new Map<string, readonly FeelFunction[]>();
   for (const [name, value] of values) {

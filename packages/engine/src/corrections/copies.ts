@@ -32,7 +32,7 @@ export interface LoopItem extends Computed {
 
 export interface MappedCopy extends Computed {
   readonly isLoopItem: false;
-  /** Whether the copy's expression reads the clock or random numbers. */
+  /** Whether the mapping's expression reads the clock or random numbers, so that its result differs each time. */
   readonly isVolatile: boolean;
   /** Evaluates the input mapping's expression with the given variables, and returns undefined if it has no value. */
   readonly compute: (variables: Lookup) => FeelValue | undefined;

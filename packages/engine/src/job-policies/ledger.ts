@@ -1,7 +1,7 @@
 /**
- * The ledger with which the coordinating partition distributes a job policy's permits among the partitions (spec 38 §4). A
- * granted permit counts against both the concurrency limit and the rate limit until its partition reports whether it was used. A
- * late report can therefore only cause too few grants, never too many.
+ * A partition needs a permit for each job that it activates under a job policy. The coordinating partition uses this ledger to
+ * distribute the permits (spec 38 §4). A granted permit counts against the concurrency and rate limits until its partition
+ * reports back, so a late report can never cause a limit to be exceeded.
  */
 import type { JobPolicyValue, PermitBalance, PermitLedger } from '@grevy/protocol';
 import { RATE_BUCKETS } from '../limits.js';

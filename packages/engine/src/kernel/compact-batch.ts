@@ -1,7 +1,7 @@
 /**
- * The size limit of a compact batch, which the engine uses when the records of a single command exceed an ordinary batch (ADR
- * 244, ADR 271). An ordinary batch counts every record in full, as Zeebe does. A compact batch counts the bytes that the log
- * stores, in which a repeated value occurs once.
+ * If the records of a single command exceed the batch size limit, the engine retries it as a compact batch (ADR 244, ADR 271).
+ * The ordinary limit counts every record in full, as Zeebe does. A compact batch counts only the bytes that the log stores, where
+ * a repeated value is stored once.
  */
 import {
   type AnyRecord,
@@ -29,7 +29,7 @@ export class CompactBudget implements BatchBudget {
   readonly #writer = new BatchWriter();
   #maxStoredBytes: number;
   readonly #maxDecodedBytes: number;
-  /** The decoded size, which is the cost of the batch for its readers. */
+  /** The size of the batch's records after decoding, which determines how much memory its readers need. */
   usedBytes = 0;
 
   constructor(state: EngineState, maxBatchBytes: number) {
@@ -57,8 +57,8 @@ export class CompactBudget implements BatchBudget {
 }
 
 /**
- * The events that normally repeat the variables of a delivered message. A compact batch writes them without those variables,
- * which would otherwise leave no space for the next message.
+ * The record types that normally repeat the variables of a message that was already delivered. A compact batch omits the
+ * variables from them, because a large old message could leave no space in the batch for the next one.
  */
 const REPEATS_MESSAGE: { readonly [V in ValueType]?: readonly EventIntentOf<V>[] } = {
   MESSAGE_SUBSCRIPTION: ['CORRELATED'],

@@ -18,8 +18,8 @@ export const CONVERSION_FUNCTIONS: readonly Builtin[] = [
     const isUsable =
       (grouping === null || isGrouping(grouping)) && (point === null || isPoint(point)) && grouping !== point;
     if (isUsable) return separated(text, grouping, point);
-    // An invalid separator is reported as a type error if the other separator is null. If both are given, the error lists the
-    // valid separators.
+    // The separators are invalid. If only one was given, returning undefined reports a type error. If both were given, the error
+    // lists the valid separators.
     if (grouping === null || point === null) return undefined;
     return new FeelError(
       "illegal arguments for grouping or decimal. Must be one of ' ' (grouping only), ',' or '.'",

@@ -79,7 +79,10 @@ function parseNamedArgument(parser: Parser): { name: string; value: Node } | und
   return value && { name, value };
 }
 
-/** Parses an argument. Only here is a range a value, and such a range must be the whole argument. */
+/**
+ * Parses a function argument. A range such as `[1..5]` can be used as a value only in this position, and only as the whole
+ * argument.
+ */
 function parseArgument(parser: Parser): Node | undefined {
   return parser.attempt(() => parser.range()) ?? parser.expression();
 }

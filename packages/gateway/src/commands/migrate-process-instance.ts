@@ -29,8 +29,8 @@ export interface MigrateProcessInstance extends Referenced {
 }
 
 /**
- * A migration or its dry run. With `mapsEqualIds`, the result reports the properties that keep their values from the source model
- * (ADR 135).
+ * A migration or its dry run. With the option `mapsEqualIds`, the result also lists the element properties that the target model
+ * changes, but that keep their old values in the migrated instance (ADR 135).
  */
 type MigrationCommand = UnaryCommand<MigrateProcessInstance, MigrationReport>;
 

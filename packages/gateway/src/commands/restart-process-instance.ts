@@ -64,8 +64,8 @@ export const restartProcessInstance: UnaryCommand<RestartProcessInstance, Restar
         repeatedValues,
         ...(isUpgraded && { notice, reportsConflict: true }),
       }),
-      // The idempotency hash and the request hash are stored, and do not depend on the caller. The hash of a client's idempotency
-      // key never contains a space, so it cannot collide with `restart <key>`.
+      // This idempotency hash depends only on the original instance, so that it is restarted at most once, whoever asks. The hash
+      // of a client's idempotency key never contains a space, so the two cannot collide.
       idempotencyHash: `restart ${keyToText(sourceKey)}`,
       requestHash: from,
     });
@@ -73,7 +73,8 @@ export const restartProcessInstance: UnaryCommand<RestartProcessInstance, Restar
     const command = { valueType: 'PROCESS_INSTANCE_CREATION', intent, key: NO_KEY, value } as const;
     const response = await commands.create('PROCESS_INSTANCE_CREATION', command, caller);
     const { processInstanceKey, restart } = response.value;
-    // A repeated request writes no event, so its response carries the instance's key instead of an event key.
+    // The response to a new restart has the key of its log event. A repeated request writes no event, and the engine responds
+    // with the existing instance's key instead.
     const isRepeated = response.key !== NO_KEY && response.key === processInstanceKey;
     return { processInstanceKey, isRepeated, conflict: restart.conflict };
   },

@@ -55,8 +55,8 @@ export const updateJob: UnaryCommand<UpdateJob> = {
           unknownKey: (key) => `Expected to update job with key '${key}', but no such job was found`,
         },
         jobKey,
-        // An update that changes only the retries counts as a repair, for which fewer permissions are needed. Other updates do
-        // not count, because a shorter timeout, for example, could make the job run twice.
+        // An update that changes only the retries counts as a repair, which callers with the support role may make too. Other
+        // updates do not count, because they can do harm: a shorter timeout could make the job run twice.
         changes.changedAttributes.every((name) => name === 'retries') ? repairing(caller) : caller,
       );
     } catch (error) {

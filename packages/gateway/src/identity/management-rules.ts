@@ -8,7 +8,10 @@ export function areUsersStored({ mode }: AuthenticationSettings): boolean {
   return mode === 'none' || mode === 'basic';
 }
 
-/** @throws GrpcError (PERMISSION_DENIED) if an identity provider manages the users */
+/**
+ * Checks that this server stores the users itself.
+ * @throws GrpcError (PERMISSION_DENIED) if an identity provider manages the users
+ */
 export function requireStoredUsers(authentication: AuthenticationSettings): void {
   if (areUsersStored(authentication)) return;
   throw permissionDenied('Users are managed by the OpenID Connect provider, not by this server.');

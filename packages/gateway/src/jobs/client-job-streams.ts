@@ -42,7 +42,10 @@ const LATEST_YIELD = 0.5;
 
 export class ClientJobStreams {
   readonly #shared = new Map<string, SharedStream>();
-  /** For each job pushed to a worker behind a proxy, that worker's tracker of unreported jobs. */
+  /**
+   * Maps each job that was pushed to a worker behind a proxy to that worker's liveness tracker. When the job is completed or
+   * failed, the tracker learns that the worker is alive.
+   */
   readonly #unreported = new BoundedMap<GivenKey, UnreportedJobs>(MAX_TRACKED_PUSHED_JOBS);
   #open = 0;
   #closed = false;

@@ -48,8 +48,8 @@ export class SourceRuns {
         const runs = this.of(key, target.id);
         if (!isChoice) sent.set(target, (sent.get(target) ?? 0) + completed);
         // After an exclusive or inclusive gateway, a token is in transit if the target's incoming flows were taken more often
-        // than the target was activated. Totals are compared, because the history counts taken flows per instance and not per
-        // scope.
+        // than the target was activated. Both are counted over the whole process instance, because the history does not count
+        // taken flows by scope.
         const hasMissed = isChoice
           ? lastCompletion > (runs?.lastActivation ?? 0) &&
             this.#taken(target.incoming) > this.#activations(target.id)

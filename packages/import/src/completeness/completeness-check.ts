@@ -1,7 +1,7 @@
 /**
- * Uses the process models to check that a source shows all required state (ADR 217). The engine validates the entries that a
- * bundle has, and this check reports the entries that it may lack. A missing entry is taken as absent only if there is evidence
- * that the source would have shown it.
+ * Checks that an import bundle has all the state that the process models require (ADR 217). The engine validates what a bundle
+ * contains, while this check reports what it may lack. If an entry such as a timer is missing, that is accepted only with
+ * evidence that the source would have shown it.
  */
 import { CONNECTOR_NAMES } from '@grevy/api/connector-types';
 import {

@@ -1,6 +1,6 @@
 /**
- * Tracks the message partition's side of message subscriptions. That side is stored on the partition of the correlation key (spec
- * 12 §12.3).
+ * A message subscription is stored twice: on the process instance's partition, and on the partition of its correlation key (spec
+ * 12 §12.3). This file tracks the latter copies, and matches them with their instances.
  */
 import { type Key, keyToText } from '@grevy/protocol';
 import { groupBy } from '@grevy/protocol/group-by';

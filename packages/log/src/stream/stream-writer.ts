@@ -206,8 +206,8 @@ export class StreamWriter implements LogWriter {
     if (settled.kind === 'stored') {
       oldest.isStored = true;
       this.#release();
-      // If this resend is what stored the append, the stream must have rejected all later appends. They can then be resent
-      // without probing each.
+      // If only this resend has stored the append, its first attempt failed. The stream then rejected all later appends too,
+      // because it accepts entries only in order. So they can all be sent again without probing each.
       return settled.isNew ? this.#flow() : true;
     }
     const { partitionId } = this.access;

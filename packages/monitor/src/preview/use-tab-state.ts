@@ -12,7 +12,7 @@ export function useTabState<Value>(key: string, initial: Value): readonly [Value
     try {
       sessionStorage.setItem(key, JSON.stringify(changed));
     } catch {
-      // The storage is full, so the value lasts only while the file is shown.
+      // The browser's storage is full, so the value is kept only until the component is unmounted.
     }
   };
   return [value, change];

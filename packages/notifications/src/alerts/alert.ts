@@ -10,8 +10,8 @@ export interface Alert {
   readonly kind: AlertKind;
   readonly tenantId: string;
   /**
-   * The condition as it was when the alert fired. It is undefined for a summary alert, which covers the conditions that have no
-   * alert of their own.
+   * The problem that caused the alert, as it was when the alert fired. It is undefined for a summary alert, which stands for all
+   * problems that got no alert of their own.
    */
   readonly condition?: Condition | undefined;
   /** The number of affected incidents, jobs or instances. In a summary alert, it is the number of conditions. */

@@ -12,7 +12,10 @@ import type { JobValue } from '../values/job.js';
 import { RecentVariables } from './recent-variables.js';
 import { DEFINITION, mapJobVariables, REFERENCE, scopeText } from './stored-form.js';
 
-/** Finds the key of the scope in which an element instance sees the named variable. A wrong result only wastes log space. */
+/**
+ * Finds the key of the scope that holds the named variable, as seen from an element instance. A wrong result is harmless: the
+ * job's record then repeats the value instead of referring to it.
+ */
 export type FindScope = (elementInstanceKey: Key, name: string) => Key | undefined;
 
 export class JobVariableWriter {

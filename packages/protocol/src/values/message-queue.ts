@@ -18,7 +18,7 @@ export const messageQueue = object((field) => ({
   partitionId: field.int(),
   /** The queued message. This field and `limits` are only set in ENQUEUED. */
   message: field.variant(QUEUED_VALUES),
-  /** The permissions that the sender of a correlation has only on some processes. */
+  /** If the caller who correlates the message is permitted to do so only for some processes, these limits say for which. */
   limits: field.listOf(permissionLimit),
   /** The subscription that blocks the message, because it is still correlating the earlier message `earlierMessageKey`. */
   subscriptionKey: field.key(NO_KEY),

@@ -85,8 +85,8 @@ export class ChangeFeed {
   }
 
   /**
-   * Checks whether the record at this position was lost from the log. If so, it returns the skip, which is the range of positions
-   * that the log has jumped over. Otherwise it returns undefined.
+   * After records were lost, the log continues at a higher position. This returns the skipped range of positions if it contains
+   * the given position, and otherwise undefined.
    */
   skipOver(position: number, timestamp: number | null): FeedSkipRow | undefined {
     return this.database

@@ -17,9 +17,10 @@ function isOrdinary(text: string): boolean {
 }
 
 /**
- * Returns the texts in the written values that cannot be copies of masked values.
+ * Returns the strings and numbers in the written variables that cannot have been copied from a masked value, and so need not be
+ * hidden.
  * @param maskedValues the masked values as JSON text
- * @param computedNames the variables that the models calculate without naming a masked variable
+ * @param computedNames the variables that the models compute with expressions which read no masked variable
  */
 export function independentTextsIn(
   written: readonly WrittenValue[],
@@ -36,8 +37,8 @@ export function independentTextsIn(
         return texts();
       case 'client':
         return texts().filter(isOrdinary);
-      // A worker receives the real values of masked variables. Even an ordinary-looking text in its result, such as a PIN, may
-      // therefore be a copy of one.
+      // A worker receives the real values of masked variables, so even an ordinary-looking text in its result, such as a PIN, may
+      // be a copy. Such a text therefore counts as independent only if it contains no masked value.
       case 'worker':
         return texts().filter((text) => isOrdinary(text) && !wholeValues.isIn(text));
       case 'process':

@@ -19,7 +19,10 @@ export interface InstanceTokens {
   readonly variables: readonly string[];
   /** Equal tokens, such as those of a multi-instance activity, are listed once. */
   readonly tokens: readonly InstanceToken[];
-  /** A broker of version 1.3 sends neither `openLinks` nor `isCalled`. */
+  /**
+   * The forms of open tasks and the versions of running called instances. A broker of version 1.3 sends neither this field nor
+   * `isCalled`.
+   */
   readonly openLinks?: readonly OpenLink[];
   readonly isCalled?: boolean;
 }

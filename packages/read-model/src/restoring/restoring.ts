@@ -11,14 +11,20 @@ export interface Restoring<Rows> {
   /** Whether `fromState` runs before the remaining records of the log, because they refer to the entity. */
   readonly isDeployed?: true;
   readonly olderRows: MergeRules<Rows>;
-  /** Ends or removes the open rows of the older file that the current file lacks. The current file is attached as `newer`. */
+  /**
+   * Handles the rows that are still open in the older database file, but missing from the current one, by ending or removing
+   * them. The current file is attached as `newer`.
+   */
   readonly trimOlderFile?: (older: Database, nowMs: number) => void;
   /**
    * After a gap in the records, the end of some rows in the current database file was only guessed. This removes such a row if
    * the older database file (attached as `older`) has its real end.
    */
   readonly removeGuesses?: (database: Database) => void;
-  /** Completes the rows of the current file after the missing rows were added. The older file is still attached. */
+  /**
+   * Fills in missing values in the current database file, after the rows that it lacked were copied from the older file. The
+   * older file is still attached.
+   */
   readonly completeRows?: (database: Database, nowMs: number) => void;
 }
 

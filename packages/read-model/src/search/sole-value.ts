@@ -85,8 +85,9 @@ function* ownersOfValue(
 }
 
 /**
- * Yields the queries for the instances that meet a variable condition with many matches. Short values can be tested in the index
- * alone. Long values need their rows, which are read in file order unless there are too many.
+ * Yields the queries that find the process instances for a variable condition with many matches. Short values are stored in the
+ * index, so it is enough to scan that. Long values must be read from their table rows, and undefined is yielded if there are too
+ * many of those.
  */
 function* ownersOfBroad(database: Database, variable: Condition): Generator<Condition | undefined> {
   expectScan();

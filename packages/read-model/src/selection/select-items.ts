@@ -149,8 +149,8 @@ export async function* pagesOf<Kind extends EntityKind>(
 }
 
 /**
- * Builds an item.
- * @param name a key, followed by a dash and a number for one decision of an evaluation
+ * Builds an item of a batch operation.
+ * @param name the item's key. For one decision of an evaluation, it is followed by a dash and the decision's number.
  */
 function itemOf(
   name: string,

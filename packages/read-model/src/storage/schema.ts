@@ -242,7 +242,10 @@ INSERT INTO finishedCounts
   WHERE endedMs >= (SELECT max(recordTimeMs) FROM partitions) - ${FINISHED_HOURS} * 3600000 GROUP BY 1, 2;
 `;
 
-/** Orders the counters by process first, as they are read. Also adds indexes for searches that were slow in a long history. */
+/**
+ * Changes the primary key of `finishedCounts` to begin with the process, which is the order in which queries read it. Also adds
+ * indexes for searches that were slow in a long history.
+ */
 const VERSION_4 = `
 ALTER TABLE finishedCounts RENAME TO finishedCountsByHour;
 CREATE TABLE finishedCounts (process INTEGER, hour INTEGER, n INTEGER NOT NULL, PRIMARY KEY (process, hour)) WITHOUT ROWID;

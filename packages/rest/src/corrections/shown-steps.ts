@@ -1,4 +1,7 @@
-/** Splits the inputs, fields and variable copies of a failed step into single values (spec 13 §9.7). */
+/**
+ * Lists the single values in the inputs and variables of a failed element, so that a user can choose which one to correct (spec
+ * 13 §9.7).
+ */
 import type { CorrectedStep, EditableField, StepInput } from '@grevy/api';
 import { isConnectorType } from '@grevy/api/connector-types';
 import { keyToText, MAX_PATH_STEPS } from '@grevy/protocol';
@@ -20,8 +23,10 @@ const CREDENTIAL =
 const URL_OR_SECRET = /^"(?:[a-z][a-z\d+.:-]*:\/\/|.*(?:camunda\.secrets\.|\{\{\s*secrets\.))/is;
 
 /**
- * Builds the caller's view of one failed step: its inputs, the fields that it reads, and its copies of variables.
- * @param hidesEquality whether a masked input counts as changed whenever the request touches it, even if its value stays equal
+ * Describes one failed element to the caller of a variable correction: its inputs, the fields that it reads, and its local copies
+ * of variables.
+ * @param hidesEquality whether a masked input is reported as changed whenever the request sets it, so that the response does not
+ * reveal whether the new value equals the hidden one
  */
 export function shownStep(
   step: ReportedStep,
@@ -186,8 +191,8 @@ function inputAt(leaf: Leaf, hidesEquality: boolean): StepInput {
 }
 
 /**
- * Returns the paths of the lists from which the failed step takes its multi-instance item. The other items of such a list are not
- * offered for editing, although the step can see them.
+ * Returns the paths of the lists from which a failed multi-instance iteration takes its item. The correction offers only that
+ * item for editing, and skips the rest of these lists.
  */
 function listsWithRow(fields: readonly ReportedField[], field: ReportedField): readonly Path[] {
   if (field.input.length > 0) return [];

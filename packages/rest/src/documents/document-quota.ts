@@ -1,6 +1,6 @@
 /**
- * Limits the bytes that one caller may keep in a storage (ADR 140). The charges are encoded in the names of the expiry markers,
- * so the usage is known on every gateway, after a restart and in a backup.
+ * Limits the bytes of documents that one caller may store (ADR 140). Each document's owner and size are encoded in the name of
+ * its expiry marker in the store. So every gateway can compute the usage, even after a restart or a restore.
  */
 import { type Access, missingPermission, type Sender, unlimitedPermissions } from '@grevy/protocol';
 import { SYSTEM_RUNTIME } from '@grevy/runtime';

@@ -54,9 +54,10 @@ export class HistoryReader {
   }
 
   /**
-   * Yields the rows of the given instances, grouped by instance and ordered by `sort` and then by key.
-   * @param conditions further filters. They must be on unindexed fields, because SQLite might otherwise use that index and read
-   * the rows of all other instances.
+   * Yields the rows of one kind, such as user tasks, for the given instances. They are grouped by instance, and ordered by `sort`
+   * and then by key.
+   * @param conditions further filters, which must be on fields without an index. SQLite might prefer such an index, and then read
+   * the rows of all other instances too.
    */
   async *partsOf<Kind extends InstancePart>(
     kind: Kind,

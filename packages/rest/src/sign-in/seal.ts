@@ -14,8 +14,8 @@ export function newSessionId(): string {
 }
 
 /**
- * Returns the session ID, which is the unencrypted prefix of the sealed text. The key is derived from it, so it cannot be
- * changed.
+ * Returns the session ID, which is the unencrypted prefix of the sealed text. Tampering with it makes decryption fail, because
+ * the encryption key is derived from it.
  */
 export function sessionIdOf(sealed: string): string {
   return sealed.split('.', 1)[0] ?? '';

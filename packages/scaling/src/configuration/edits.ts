@@ -78,8 +78,8 @@ export function withoutReplicas(
 }
 
 /**
- * Gives the partition a new placement, so that its streams move to these brokers. The placement's NATS server tag contains the
- * next configuration version.
+ * Assigns the partition's NATS streams to these brokers. NATS places streams by a server tag, so a new tag is derived from the
+ * partition ID and the next configuration version.
  */
 export function withPlacement(
   partition: PartitionConfiguration,

@@ -1,6 +1,6 @@
 /**
- * One broker's part in restoring a backup into the streams of a new cluster. A repeated command continues at the end of the
- * streams.
+ * Runs one broker's share of restoring a backup into the NATS streams of a new cluster. If an interrupted restore is run again,
+ * it continues after the data that the streams already have.
  */
 import { existsSync } from 'node:fs';
 import { rm } from 'node:fs/promises';
@@ -159,8 +159,9 @@ async function restoreStreams(
 }
 
 /**
- * Returns the restore's metadata from the streams, or undefined if they are empty.
- * @throws if they hold anything but a part of this backup
+ * Returns the metadata that an earlier attempt of this restore has left in the partition's streams, or undefined if they are
+ * empty.
+ * @throws if the streams contain data that does not come from this backup
  */
 async function noteOf(
   cluster: Cluster,
@@ -180,8 +181,8 @@ async function noteOf(
 }
 
 /**
- * Runs `work` together with the other brokers that run the same restore command. Brokers that disagree about `--copy` keep
- * waiting for each other, and restore nothing.
+ * Connects to the other brokers that run the same restore command, and runs `work`. The option `--copy` is part of that command,
+ * so brokers that differ in it never find each other, and keep waiting without restoring anything.
  */
 async function withRestoringBrokers(
   { backupId, isCopy }: Omit<RestoreProgress, 'phase'>,

@@ -1,6 +1,7 @@
 /**
- * Chooses the data directory. Earlier builds ignored some setting names and assumed a single container image layout, so their
- * data may not be where the settings now point. The server never starts with an empty directory while such data exists (ADR 250).
+ * Chooses the data directory. Earlier builds ignored some settings and always used the same path in container images, so their
+ * data may not be where the settings point today. The server refuses to start with an empty directory while such data exists (ADR
+ * 250).
  */
 import { existsSync, readdirSync, statSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';

@@ -1,6 +1,7 @@
 /**
- * Deletes the documents of erased cases, and with `grevy.documents.deleteWithHistory` those of all removed cases (ADR 125). The read
- * model remembers the references of removed cases, so a new leader of partition 1 continues the work.
+ * Deletes the documents of process instances that were erased, or with `grevy.documents.deleteWithHistory` of all that were
+ * removed from the history (ADR 125). The leader of partition 1 does this. The read model keeps the list of removed instances, so
+ * a new leader can continue the work.
  */
 import { FULL_ACCESS, type Runtime } from '@grevy/protocol';
 import {
@@ -27,13 +28,14 @@ export class CaseDocumentSweep {
   #releasedSinceMs = 1;
   #hasSeenDocuments = false;
   /**
-   * The time at which each document reference is next due for a check, for the references that the next sweep will read again. A
-   * reference stays here until its date is in the past, which can take days if a controlled clock was moved ahead.
+   * For each removed instance or message that the next sweep will see again, the time at which its documents are next checked. A
+   * sweep keeps seeing it as long as its removal date lies in the future, which can last for days after a test clock was moved
+   * ahead.
    */
   #dueTimes = new Map<string, number>();
   /**
-   * For each partition, a checksum of the document references that the next sweep will read again. Under a controlled clock,
-   * sweeps are frequent. As long as the checksums are unchanged, all but one sweep in each sweep period are skipped.
+   * For each partition, a checksum of the removed instances and messages that the next sweep will see again. Sweeps run every few
+   * seconds under a test clock. While the checksums are unchanged, only one sweep per regular period is carried out.
    */
   #checksums = new Map<number, number>();
   #nextReadMs = 0;

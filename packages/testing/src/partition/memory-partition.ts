@@ -145,7 +145,8 @@ export class MemoryPartition implements CommandTarget {
     const nowMs = this.options.now();
     const date = nextDueDate(this.state, nowMs);
     const dueInMs = this.#core.dueInMs(this.#at);
-    // Work that is due now but was not done, such as a rejected timer, is ignored, because only another change can unblock it.
+    // Work that is still due now is blocked, like a timer whose trigger was rejected. It is ignored, because moving the clock
+    // would not unblock it.
     if (dueInMs === undefined || dueInMs === 0) return date;
     return Math.min(date ?? Infinity, nowMs + dueInMs);
   }
@@ -250,8 +251,8 @@ export class MemoryPartition implements CommandTarget {
   }
 
   /**
-   * The clock reading for the partition's core. The monotonic time is constant, so a delay ends only when the test moves its
-   * clock.
+   * The clock reading for the partition's core. The monotonic time is always 0, so real time plays no part, and a delay ends only
+   * when the test moves its clock.
    */
   get #at(): Moment {
     return { nowMs: this.options.now(), monotonicMs: 0 };

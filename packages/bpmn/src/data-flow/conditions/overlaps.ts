@@ -135,8 +135,8 @@ export class Overlaps {
     const shared = new Set([...one.paths].filter((path) => other.paths.has(path)));
     if (both.some(({ comparisons }) => comparisons.comparesVariables) && shared.size > 0)
       return evidence(both.every(({ paths }) => paths.size === shared.size));
-    // Look for values for which the variables that both conditions read are enough to make one condition true. Such an example
-    // proves the overlap, because it does not depend on a combination of unrelated variables that may never occur.
+    // Look for values that make both conditions true, where one condition holds because of the shared variables alone. Such an
+    // example proves the overlap. Other examples need a certain combination of unrelated variables, which may never occur.
     const isExample: Predicate = (resultOf) => both.some((each) => resultOf(each, shared) === true);
     const proof = this.#find(both, isExample);
     return proof === undefined ? evidence(false) : { isProven: true, example: proof, isExample };

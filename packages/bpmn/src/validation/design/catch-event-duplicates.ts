@@ -81,8 +81,8 @@ function* duplicateCodes(
 }
 
 /**
- * Whether several events catch every code. As in Zeebe, an event without a reference does not conflict with one whose reference
- * has no code.
+ * Whether several of the error or escalation events catch every code. An event does so if it refers to no error, or to an error
+ * without a code. As in Zeebe, one event of each sort is allowed.
  */
 function hasSeveralCatchAll(referenced: readonly (XmlElement | undefined)[], code: string): boolean {
   const withoutReference = referenced.filter((element) => element === undefined);

@@ -60,8 +60,8 @@ function timerProblem(
 }
 
 /**
- * Charges the search for a cron timer's first execution to the meter. The deployment searches day by day, for up to a hundred
- * years.
+ * Counts the work of finding a cron timer's first execution against the deployment's work limit. That search goes day by day, for
+ * up to a hundred years.
  */
 function meterFirstExecution(cron: Cron, text: string, { meter, runtime }: DeploymentEvaluation): void {
   if (meter === undefined) return;

@@ -45,8 +45,8 @@ export async function returnedIncidents(
 }
 
 /**
- * Returns the new incidents by element instance key. It polls while a resolved incident is still listed, which means that the
- * read model is behind.
+ * Returns the new incidents of the elements whose incidents were just resolved, by element instance key. While the search still
+ * lists a resolved incident, the read model is behind, so the search is repeated.
  */
 async function successorsOf(
   resolved: readonly Incident[],

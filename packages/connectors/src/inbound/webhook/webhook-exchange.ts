@@ -121,9 +121,9 @@ async function correlate(
   );
   let storedEvent: JsonObject = {};
   if (first !== undefined) {
-    // Several process versions may share this webhook. The event that goes into variables is stripped of the credentials of all
-    // of them, so that none leaks into another version. Each version's condition is evaluated on a separate event, from which
-    // only that version's credentials are removed.
+    // Several process versions may share this webhook, each with its own credentials. The request data that is stored in
+    // variables is stripped of all versions' credentials, so that none leaks. A version's activation condition sees the request
+    // with only its own credentials removed.
     const allGuards = admitted.flatMap(({ guards }) => guards);
     const readWith = async (documents: readonly JsonObject[]): Promise<readonly Verdict[]> => {
       storedEvent = await eventOf(request, allGuards, documents, first.context);

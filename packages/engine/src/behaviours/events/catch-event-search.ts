@@ -64,9 +64,9 @@ export function findErrorCatchEvent(
 }
 
 /**
- * Finds the catch event for an escalation. Unlike an error, an escalation can also be caught in the first interrupted scope. If
- * it comes out of an interrupting event sub-process, however, the events that can no longer be triggered there are skipped,
- * because the throw event would otherwise never end.
+ * Finds the catch event for an escalation. Unlike an error, an escalation can also be caught in a scope that is already
+ * interrupted. If it is thrown inside an interrupting event sub-process, the catch events of that sub-process's scope that can no
+ * longer be triggered are skipped. Otherwise the throw event would never end.
  */
 export function findEscalationCatchEvent(
   state: EngineState,
@@ -111,9 +111,9 @@ function isOpen(scope: ElementInstance): boolean {
 }
 
 /**
- * Whether the search must skip the start event of an event sub-process. That is so if its scope was interrupted and a
- * modification has since made it active again. Such a scope starts no more event sub-processes, so the element that throws the
- * error would never be terminated.
+ * Whether the search for a catch event must skip this start event of an event sub-process. That is so if its scope was once
+ * interrupted, and a modification has made it active again. Such a scope starts no more event sub-processes, so choosing this
+ * event would leave the throwing element stuck.
  */
 function isDisabled(event: CodedCatchEvent, scope: ElementInstance): boolean {
   const { accepting, interrupted } = scope.eventScope;
@@ -146,7 +146,10 @@ function codeOf({ event }: CodedCatchEvent): string | undefined {
   }
 }
 
-/** Formats the incident message for an uncaught error (spec 13 §3.3). Programs match Zeebe's text, so the reason is appended. */
+/**
+ * Formats the incident message for an uncaught BPMN error (spec 13 §3.3). Programs may match on Zeebe's wording, so that is kept
+ * unchanged, and Grevy's additional reason is appended to it.
+ */
 export function uncaughtErrorMessage(
   errorCode: string,
   errorMessage: string,

@@ -67,9 +67,9 @@ export function waitsForEvent(state: EngineState, instance: ElementInstance, tar
 }
 
 /**
- * Whether a non-interrupting boundary event must not be activated, because its flow scope is terminating. The scope collects the
- * children to terminate only once. An event activated after that would be missed, and the scope would never end. Zeebe allows
- * that activation.
+ * Whether the event is a non-interrupting boundary event whose flow scope is already terminating its children. The scope lists
+ * those children only once, so it would miss an event that is activated later, and would never end. Unlike Zeebe, Grevy therefore
+ * does not activate the event.
  */
 function wouldOutliveScope(
   processing: Processing,
@@ -135,8 +135,9 @@ function continueTriggered(
 }
 
 /**
- * Removes all pending triggers of an event sub-process's start event except the newest. There can be several if a migration has
- * made the event interrupting. The earlier ones belong to sub-process instances that the interruption terminates.
+ * Keeps only the newest pending trigger of an event sub-process's start event. Several can be pending if the event was
+ * non-interrupting until a migration. The earlier ones are obsolete, because the interruption terminates the sub-process
+ * instances that they were for.
  */
 function dropEarlierTriggers(scope: ElementContext, { id }: StartEvent): void {
   const { triggers } = scope.processing.state.instanceOf(scope.key).eventScope;
@@ -155,7 +156,8 @@ export function activateTriggeredEvent(
 ): void {
   writeTriggered(scope, trigger);
   activateEvent(scope, event, scope.value.flowScopeKey, trigger);
-  // The token has moved and stays at the event while its listeners run, so an inclusive join may be ready to fire.
+  // An inclusive join may have been waiting for this token, which has now taken another path. If the event has listeners, the
+  // token stays here for a while, so the joins are checked at once.
   const { start, end } = event.listeners;
   if (start.length + end.length > 0) fireInclusiveJoins(scope.processing, scope.value.flowScopeKey);
 }

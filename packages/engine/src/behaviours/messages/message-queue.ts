@@ -100,12 +100,16 @@ export function queuedMessageOf({ message }: MessageQueueValue): MessageValue {
   return message.value;
 }
 
-/** Returns an unacknowledged command whose outcome may change the receivers of the message, if there is one. */
+/**
+ * Returns the reason why the message cannot be delivered yet, if there is one: a subscription or a business ID claim that still
+ * waits for another partition's reply. That reply may change who receives the message.
+ */
 function blockerOf(
   { messageSubscriptions, businessIdClaims }: EngineState,
   message: MessageValue,
 ): Blocker | undefined {
-  // A busy subscription does not block the message if another instance of its process is waiting and can receive it instead.
+  // A subscription that is still correlating an earlier message normally blocks this one. It does not if another instance of the
+  // same process is waiting, and can receive this message instead.
   const hasSuccessor = ({ value }: MessageSubscription) =>
     value.interrupting &&
     value.messageName === message.name &&

@@ -15,9 +15,9 @@ import { cancelUserTask, cancelUserTaskWithoutListeners } from '../user-tasks/us
 
 export interface DirectTermination {
   /**
-   * If true, user tasks with `canceling` listeners, called processes with `cancel` listeners and their enclosing scopes stay in
-   * ELEMENT_TERMINATING until the listeners finish (spec 31 §3). If false, no listener is called, and the job or incident of a
-   * running listener is closed. A banned instance never calls its listeners.
+   * Whether the termination runs the `canceling` listeners of user tasks and the `cancel` listeners of called processes (spec 31
+   * §3). These elements and their enclosing scopes then stay in ELEMENT_TERMINATING until the listeners finish. If false, the job
+   * or incident of a running listener is closed. A banned instance never runs its own listeners.
    */
   readonly callsListeners: boolean;
   /** This is called after each inner element. If it returns true, the remaining elements are left for a later call. */

@@ -48,6 +48,7 @@ function releaseEvent(processing: Processing, key: Key, value: CatchUpValue): vo
   if (timer?.isSuspended !== false) return;
   const { dueDate } = timer.value;
   if (dueDate <= processing.now) processing.followUpInNextBatch('TIMER', 'TRIGGER', key, timer.value);
-  // The scheduled check takes over if the element cannot take the event now.
+  // The due date is also passed to the regular timer check, which fires the timer later if it is not due yet or its element
+  // cannot be triggered now.
   processing.afterCommit({ kind: 'due-date', dueDate });
 }

@@ -15,9 +15,10 @@ export interface KeyedJob extends Pick<Job, 'state' | 'value'> {
 export const REPORTABLE_STATES: readonly JobState[] = ['ACTIVATABLE', 'ACTIVATED', 'SUSPENDED'];
 
 /**
- * Returns the job if it belongs to one of the sender's tenants, and a rejection otherwise.
- * @param verb as in `Expected to <verb> job with key …`
- * @param verbForForeignTenant the verb for a job of another tenant, for which Zeebe 8.3 uses the text of another command
+ * Returns the job if it exists and belongs to one of the sender's tenants, and a rejection otherwise.
+ * @param verb the verb for the rejection `Expected to <verb> job with key …`
+ * @param verbForForeignTenant the verb if the job belongs to another tenant, because Zeebe 8.3 then uses a different one for some
+ * commands
  */
 export function findJob(
   processing: Processing,

@@ -75,7 +75,8 @@ const declaredByTask = declaredBy<NativeUserTaskDefinition>({
   ...USER_TASK_RULES,
   priority: expression('TASK_PRIORITY'),
   headers,
-  // Only `creating` listeners are compared, because the listeners of other events have not run yet.
+  // Only the `creating` listeners are compared, because only they have already run. The listeners of later events are read from
+  // the target model anyway.
   listeners: ({ creating }) => listeners('creating', creating),
 });
 

@@ -12,7 +12,10 @@ import { migrationOf } from './migration-plan.js';
 import { isViolation, type Migration } from './migration.js';
 import { migrateModelVariables } from './model-variables.js';
 
-/** Migrates the next part of the instance. Returns the repair with its new progress, or undefined after the last part. */
+/**
+ * Migrates as much of a large instance as fits into one batch. Returns `repair`, the state of the migration, with its updated
+ * progress, or undefined when the migration is complete.
+ */
 export function migratePart(
   processing: Processing,
   repair: Repair,
@@ -25,7 +28,8 @@ export function migratePart(
   for (let count = 0; ; count += 1) {
     const isFull = () => processing.batch.records.length > 0 && isPartFull(processing, repair, count);
     const scopeKey = migratedPath.at(-1) ?? NO_KEY;
-    // Variables are sorted by key, so that any that are created between two parts come last.
+    // A large migration takes several batches, and resumes at the count of migrated variables. Sorting by key puts variables that
+    // were created in between at the end, so that count stays valid.
     const variables = state.localVariables(scopeKey).toSorted((a, b) => a.key - b.key);
     for (const variable of variables.slice(migratedVariables)) {
       if (isFull()) break;
@@ -35,7 +39,8 @@ export function migratePart(
     if (isFull()) return { ...repair, migratedPath, migratedVariables };
     const next = nextInstance(migration, migratedPath);
     if (next === undefined) return undefined;
-    // Skip an element that is already in the target process. An error of a called instance can activate one between two parts.
+    // An element may already belong to the target process, and is then skipped. That happens if an error from a called instance
+    // has activated it between two batches of the migration.
     if (next.value.processDefinitionKey === repair.sourceDefinitionKey) migrateInstance(migration, next);
     migratedPath.push(next.key);
     migratedVariables = 0;

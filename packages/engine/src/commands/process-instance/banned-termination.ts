@@ -15,8 +15,8 @@ export function terminateBanned(processing: Processing, { key, value }: ElementI
   const { records } = processing.batch;
   const before = records.length;
   const process = contextOf(processing, ELEMENTS, key, value);
-  // The batch's size is measured in records rather than elements. An element that waits for a listener writes no record, and so
-  // must not count as progress.
+  // The termination pauses when the batch is full, which is measured in records rather than in visited elements. An element that
+  // waits for a listener writes no record, so counting it could end each batch without any progress.
   const isFull = () => records.length > before && isBatchFull(processing, records.length - before);
   if (terminateContents(process, { callsListeners: true, pausesAfterElement: isFull }))
     endTerminatingProcess(process);

@@ -24,7 +24,7 @@ export const assignUserTask = guarded<'USER_TASK', UserTaskValue>({
 /** Claims an unassigned task. Of several concurrent claims, the first wins. */
 export const claimUserTask = guarded<'USER_TASK', UserTaskValue>({
   find: (processing, { key }) => findUserTask(processing, key, 'claim'),
-  // The permission to claim allows a claim only for oneself.
+  // The permission CLAIM only allows users to claim a task for themselves. Claiming it for somebody else requires UPDATE.
   needs: (task, { value }, granted) =>
     toChangeUserTask(value.assignee === granted.username ? 'CLAIM' : 'UPDATE', task, granted),
   checkForTaskList: (_processing, task, { value }, granted) =>

@@ -31,7 +31,10 @@ interface Options {
  */
 const WEIGHT_OF_STRING = 1.001;
 
-/** Two different rows may by chance share up to this fraction of their distinguishing values, for example the same amount. */
+/**
+ * The fraction of their distinguishing values that two different list items may share by chance, as when two orders have the same
+ * amount.
+ */
 const KEPT_BY_CHANCE = 0.25;
 
 /**

@@ -58,7 +58,10 @@ export interface ChangedScope extends ChangedView {
   readonly own: readonly ReachedVariable[];
   /** The mapped inputs and the multi-instance item that a retry computes again. */
   readonly repeatedInputs: readonly ReachedVariable[];
-  /** The names of local variables that equal a changed outer variable and shadow it, although no mapping has copied them. */
+  /**
+   * The names of local variables that shadow a changed outer variable and still have its old value, although no input mapping
+   * created them.
+   */
   readonly hiding: readonly string[];
   /**
    * The mapped inputs and multi-instance items that still differ from their source variables after the request, in fields that
@@ -97,7 +100,7 @@ export function changeScope(
     if (variable.previous === undefined || repeatsActivation(scope)) reached.set(name, variable);
   const copies = new CopyChanges(scope, around, request, reached, given);
   for (const [name, variable] of given) {
-    // The report lists the given variables in the order of the request.
+    // Each variable is deleted and inserted again, so that the map, and thus the report, has the order of the request.
     const followed = reached.get(name);
     reached.delete(name);
     reached.set(name, followed !== undefined && followed.edits === variable.edits ? followed : variable);
@@ -188,7 +191,8 @@ function merged(
   compute: () => { readonly before: JsonText | undefined; readonly after: JsonText | undefined } | undefined,
 ): ReachedVariable {
   const variable = { scope, name, previous, parts, isRepeated, stale };
-  // Call `isNamed` first, because it marks the name as used. Otherwise a copy whose mapping fails would be rejected as unknown.
+  // `isNamed` also records that the name in the request matches a variable. It is therefore called before the mapping is
+  // evaluated. Otherwise, if the mapping failed, the request would be rejected for naming an unknown variable.
   const isNamed = mayUpdate(scope) && request.isNamed(name, true);
   const texts = mayUpdate(scope) ? compute() : undefined;
   const unrefreshable = { ...variable, value: previous, stale: { ...stale, isRefreshable: false } };
@@ -336,8 +340,8 @@ class CopyChanges {
       );
     }
 
-    // Returns the value that later input mappings see. If it is unchanged, they get the FEEL value instead of the parsed JSON,
-    // because JSON would turn a date into a string.
+    // Returns the variable's value for later input mappings to read. If its JSON text equals the mapping's result, that FEEL
+    // result is returned instead of the parsed text, because JSON would turn a date into a string.
     const typed = (text: JsonText | undefined, value: FeelValue = null): FeelValue =>
       text === undefined || text === textOf(scope, value) ? value : parsed(scope.processing, text);
     const valueBefore = once(() => typed(current(), computed.before()));

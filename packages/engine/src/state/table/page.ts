@@ -1,10 +1,10 @@
 /**
- * A page: the entities of one range of keys, and what the checkpoint knows about them.
- *
- * Invariants
- *  1. A slot that is dirty (in either generation) and not hot is deleted.
- *  2. A slot that is stored, not hot and not dirty is evicted: its value is in the newest checkpoint.
- *  3. A dirty slot is never evicted.
+ * A page holds the entities of one range of keys, each in a slot. A slot is hot if its entity is in memory, stored if it is in a
+ * checkpoint, and dirty if it has changed since then.
+ * Invariants:
+ * 1. A slot that is dirty (in either generation) but not hot stands for a deleted entity.
+ * 2. A slot that is stored, but neither hot nor dirty, is evicted: its value is in the newest checkpoint.
+ * 3. A dirty slot is never evicted.
  */
 
 import type { SlotMap } from './slot-map.js';
@@ -35,7 +35,7 @@ export class Page<S, V extends Entity> {
    * them. `undefined` means that the slot was deleted at that time.
    */
   preserved: Map<S, V | undefined> | undefined;
-  /** Whether the frozen slots have been taken for the running checkpoint. */
+  /** Whether the running checkpoint has already encoded the changed entities of this page. */
   encoded = false;
   /**
    * When the page was last accessed, as a value of the table's `epoch` counter. A page that has not been used for a while may be

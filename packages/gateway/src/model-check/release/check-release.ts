@@ -66,8 +66,8 @@ export async function checkRelease(
       },
     );
   const findings: ReleaseFinding[] = [];
-  // Check the versions one at a time, because on the server, concurrent queries would interrupt each other and restart on a new
-  // thread.
+  // The versions are checked one at a time. On the server, concurrent read model queries would interrupt each other, and each
+  // would have to start again on a new thread.
   for (const version of versions) findings.push(...(await check(version)));
   return findings;
 }

@@ -188,8 +188,8 @@ function restFindings(
 }
 
 /**
- * Reports the restarted elements for which the records do not show which listener is running. Elements with an incident instead
- * of a job are skipped, because they will run all their listeners again.
+ * Reports the restarted elements for which the records do not show which listener is running. An element that has an incident
+ * instead of a listener's job is not reported, because resolving the incident runs all its listeners again.
  */
 function listenerFindings({ elements }: RunningInstance): readonly Finding[] {
   return [...elements].flatMap((element) => {

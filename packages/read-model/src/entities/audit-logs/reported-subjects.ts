@@ -1,4 +1,7 @@
-/** Describes an entry that a gateway has reported with AUDIT_ENTRY (ADR 127). The gateway knows only what the request named. */
+/**
+ * Builds the audit log entries that a gateway reports in AUDIT_ENTRY records (ADR 127). Such a record has only the IDs and keys
+ * from the request, so the rest is looked up in the read model.
+ */
 import {
   AUDITED_ENTITIES,
   AUDITED_OPERATIONS,

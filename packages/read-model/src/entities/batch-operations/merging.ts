@@ -31,8 +31,8 @@ export async function findBatchOperation(
 }
 
 /**
- * Searches batch operations across shards. Each shard has its own state for an operation, so a filter by state may match in some
- * shards only. Such an operation is returned only if the state that matched is also its overall state.
+ * Searches batch operations in all shards. An operation can be in a different state in each shard, so a filter by state may match
+ * it in only some of them. It is then returned only if its overall state equals the state that matched.
  */
 export async function searchBatchOperations(shards: Shards, query: Query, access: Access): Promise<Page> {
   const matching = await Promise.all(shards.all.map((shard) => everyRow(shard, query.filter, access)));

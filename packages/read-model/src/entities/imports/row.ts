@@ -4,7 +4,10 @@ export interface ImportTables {
   readonly importParts: ImportPartRow;
 }
 
-/** A stored part of an imported hierarchy whose other parts have not all arrived. Searches do not see it. */
+/**
+ * The history of an imported call hierarchy arrives in parts. This row holds one part until all have arrived, and searches do not
+ * see it.
+ */
 export interface ImportPartRow {
   readonly root: number;
   readonly part: number;

@@ -74,7 +74,7 @@ export interface BusinessIdAssignmentRow {
   readonly assignedMs: number;
 }
 
-/** Only a root instance that a person has started has this row. */
+/** Records which user has started a process instance. The row exists only for root instances that a person has started. */
 export interface InstanceStarterRow {
   readonly instance: number;
   readonly username: string;

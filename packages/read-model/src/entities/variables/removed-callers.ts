@@ -49,7 +49,8 @@ export function callerStatements(
   type Row = Pick<RemovedCallerRow, 'parent' | 'root' | 'definition'> & { key: number; hasCalled: number };
   const rows = database.prepare<Row>(CALLERS_AND_CALLED).all(keys, Number(isErasure));
   if (rows.length === 0) return [];
-  // An erasure keeps no values of a calling instance, because it has already removed the called instances that would need them.
+  // A removed calling instance normally leaves some values behind, so that masking still recognizes them in its called instances.
+  // An erasure leaves none, because it has already removed those called instances.
   const callers = isErasure ? [] : rows.filter(({ hasCalled }) => hasCalled === 1);
   const insertions = callers.map(({ key, parent, root, definition }) => ({
     sql: INSERT,

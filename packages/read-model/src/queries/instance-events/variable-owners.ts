@@ -137,8 +137,9 @@ export class VariableOwners {
   }
 
   /**
-   * Returns a function that finds the event for a value that a restart has copied into the instance. Values that the restart
-   * replaced at once share a separate event, and the others belong to the instance's start. Call the function in log order.
+   * Returns a function that assigns a value, which a restart has copied into the instance, to an event in the instance's
+   * timeline. Most values belong to the start. Those that the restart overwrote at once get one separate event. The function must
+   * be called in log order.
    */
   #copiesOf({ key: instance }: TreeInstance): (write: WriteRow) => Owner | undefined {
     const restart = restartOf(this.database, instance);

@@ -30,7 +30,7 @@ export const LIVE_OPERATIONS = [
     permission: READS_INSTANCES,
     response: { status: 200, schema: text, contentType: 'text/event-stream' },
     handle: async (_request, call) => {
-      // This throws an explanatory error if the server has no read model, and therefore no events.
+      // The events come from the read model. This call only serves to throw an explanatory error if the server has none.
       await call.readModel();
       return new EventsResponse(
         (sink) => call.services.notifications?.tell(sink, seesEveryProcess(call.access)) ?? (() => undefined),

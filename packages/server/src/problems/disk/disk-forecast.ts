@@ -17,8 +17,8 @@ const TRENDS = [
 ] as const;
 
 /**
- * The number of periods in which the data must have grown for the growth to count as lasting. A one-time bulk load that is
- * shorter than a period affects at most two.
+ * The number of periods in which the data must have grown for the growth to count as lasting. It is three, because a short
+ * one-time bulk load can fall into at most two periods.
  */
 const LASTING_PERIODS = 3;
 
@@ -87,7 +87,8 @@ function futureGrowth(
       began = start;
   const hoursToLevel = began + retentionHours - now;
   if (hoursToLevel > -2 * periodHours) return (hours) => rate * Math.max(0, Math.min(hours, hoursToLevel));
-  // Retention should have ended the growth by now, so any further growth has another cause, such as instances that never end.
+  // By now, retention should remove data as fast as it is added. If the data still grows, that has another cause, such as
+  // instances that never end, so the latest growth rate is projected without a limit.
   const [latestRate = 0] = growthsOf(bytes, now, periodHours, 1);
   return (hours) => hours * Math.max(0, Math.min(rate, latestRate));
 }

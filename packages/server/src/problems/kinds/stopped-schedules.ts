@@ -1,4 +1,7 @@
-/** Schedules that start nothing, because their cycle could not be evaluated. Their incident may have been canceled long ago. */
+/**
+ * Reports the timer start events that no longer start instances, because their cycle expression could not be evaluated. The
+ * incident for that failure may be long gone, so nothing else would show the problem.
+ */
 import { FEATURE_LEVELS } from '@grevy/protocol';
 import type { ProblemCheck } from '../problem-check.js';
 import { RUNNING, searchOf } from '../summed-groups.js';

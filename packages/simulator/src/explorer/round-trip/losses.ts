@@ -54,8 +54,8 @@ export function forgetLosses(reader: Reader, source: EngineState, twin: EngineSt
 }
 
 /**
- * Normalizes the global listeners, because the twin created them with its own commands, so their keys and the order of their
- * event types differ.
+ * Removes the expected differences in global listeners. The import creates the listeners with new commands, so they get other
+ * keys, and their event types may be in another order.
  */
 function normalizeGlobalListeners({ globalListeners }: EngineState): void {
   globalListeners.change(NO_KEY, '', undefined);
@@ -82,7 +82,8 @@ function forgetDeletedChecksums(source: EngineState, twin: EngineState): void {
  */
 function forgetUnexported(source: EngineState, twin: EngineState): void {
   source.taskCompletions.clear();
-  // No record format shows the events that record what a migration has kept from earlier definitions.
+  // Exported records do not show which properties of earlier process versions an element has kept in a migration, so these are
+  // not compared.
   take(source.elementInstances, twin.elementInstances, (row) => ({
     ...row,
     formerProcesses: [],
@@ -145,8 +146,8 @@ function forgetUnsearchable(source: EngineState, twin: EngineState): void {
             parentProcessInstanceKey: value.parentProcessInstanceKey,
             parentElementInstanceKey: value.parentElementInstanceKey,
           },
-    // If a modification has activated an event sub-process, the import marks its scope as interrupted, although the source does
-    // not.
+    // If a modification has activated an event sub-process, only the imported state marks its scope as interrupted. That
+    // difference is accepted.
     eventScope: { ...row.eventScope, interrupted: row.eventScope.interrupted || eventScope.interrupted },
   }));
   changeSubscriptions(source, { messageKey: NO_KEY, variables: EMPTY_DOCUMENT });
@@ -179,7 +180,8 @@ function forgetUnsearchable(source: EngineState, twin: EngineState): void {
     ...row,
     value: withDatesOf(row.value, other.value),
   }));
-  // The twin stores attributes for every job-based task, while the source may only have them in the job's headers.
+  // The imported state stores the attributes of every job-based user task. The original state may have them only in the job's
+  // headers, so they are derived from there for the comparison.
   for (const [key, other] of twin.userTasks.jobAttributes.entries()) {
     const own =
       source.userTasks.jobAttributes.get(key) ??
@@ -208,7 +210,7 @@ function withDatesOf<Task extends UserTaskAttributes>(task: Task, other: UserTas
   return { ...task, dueDate: dateOf('dueDate'), followUpDate: dateOf('followUpDate') };
 }
 
-/** Replaces each source row that also exists in the twin with the result of `changed`. */
+/** Replaces each row of the original state with the result of `changed`, if the imported state has a row with the same key. */
 function take<Row>(source: Rows<Row>, twin: Rows<Row>, changed: (row: Row, other: Row) => Row): void {
   for (const [key, row] of [...source.entries()]) {
     const other = twin.get(key);

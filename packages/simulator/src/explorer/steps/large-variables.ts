@@ -4,8 +4,8 @@ import { ADMINISTRATOR, type Json } from '../product.js';
 import type { Action } from '../scenario.js';
 
 /**
- * The sizes of the padding, as shares of the message size. They are just small enough for five, three, two or one copies to fit
- * into a batch.
+ * The possible sizes of the filler variable that is added to a request, as fractions of the maximum message size. Apart from 0,
+ * they are chosen so that just five, three, two or one copies of it fit into a batch.
  */
 const SHARES = [0, 0.19, 0.32, 0.48, 0.97];
 

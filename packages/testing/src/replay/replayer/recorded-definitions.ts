@@ -62,7 +62,10 @@ export class RecordedDefinitions {
   readonly #decisions = new BoundedMap<Key, ShadowDecisions | NotRepeatable>(MAX_SHADOW_MODELS);
   #latest = { batch: '', deployment: FILE_DEPLOYMENT };
 
-  /** @throws NotRepeatable if Grevy rejects one of the files */
+  /**
+   * Reads the model files that the user has supplied for the replay.
+   * @throws NotRepeatable if Grevy rejects one of the files
+   */
   constructor(givenFiles: readonly ModelFile[]) {
     for (const file of givenFiles) {
       const resource = accepted(read(file, false), file);

@@ -115,8 +115,8 @@ function verdictOf(field: Field, { reads }: VolatileElement, mayNamePerson: bool
   const values: (string | undefined)[] = [];
   for (const probe of reads.has('chance') ? RANDOM_PROBES : []) {
     const value = field.probed(probe);
-    // Randomness explains the difference only if the types match. A different type means that the expression failed in one of the
-    // engines.
+    // A random number explains the difference only if the recorded value has the same JSON type as a replayed one. A different
+    // type means that the expression failed, either in the recording or in the replay.
     if (value !== undefined && value !== own && [value, own].map(jsonTypeOf).includes(jsonTypeOf(recorded)))
       return 'chance';
     values.push(value);

@@ -35,8 +35,8 @@ export function addConcurrency(
   const [sidePathOf, upstreamOf] = [pathsOf('later'), pathsOf('earlier')];
   const concurrentFlowsOf = memoized<TokenNode, Map<TokenNode, number>>(() => new Map());
   /**
-   * Whether a token that moves into `node` can still exist at the same time as a token at `other`. It is called once for each
-   * incoming edge of `node` that is concurrent with `other`.
+   * Whether a token can be at `node` while another one is at `other`. It is called once for each incoming flow of `node` that can
+   * have a token at the same time as `other`, so it can count these flows for a joining gateway.
    */
   const entersBeside = (node: TokenNode, other: TokenNode): boolean => {
     if (sideEvents.has(node)) return !sidePathOf(node).has(other);

@@ -79,9 +79,9 @@ class AccessOracle implements Oracle {
     const countsAllRights =
       request.operation in READ_RULES ||
       isOfTaskList(request, { ...context, product: this.#product, directory: this.#directory });
-    // Some permissions apply only to requests of the task list. If it is unclear whether this is such a request, the oracle gives
-    // the server the benefit of the doubt: it counts those permissions if the request was accepted, and ignores them if it was
-    // denied.
+    // Some permissions count only for requests that the task list makes. If the oracle cannot tell whether this is such a
+    // request, it assumes that the server was right: it counts those permissions if the request was accepted, and ignores them
+    // otherwise.
     const counted = (countsAllRights ?? isAccepted(response)) ? rights : unlimited;
     const verdict = rule({ ...context, rights: counted });
     checkEffects(exchange, counted, this.#entities);

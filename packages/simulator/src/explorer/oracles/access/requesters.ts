@@ -12,8 +12,8 @@ const isStartable: ItemRule = ({ processDefinitionId }, rights) =>
   );
 
 /**
- * A listed request must have been started by the caller, and a step may show a task's key only if the task is assigned to the
- * caller.
+ * Checks a response about the caller's own requests. Each process instance in it must have been started by the caller, and a user
+ * task's key may appear only if the task is assigned to the caller.
  */
 const isOwn: ItemRule = ({ processInstanceKey, userTaskKey = null, assignee }, { username }, entities) =>
   processInstanceKey === undefined

@@ -158,8 +158,9 @@ export function hasWords(names: readonly string[], text: string): boolean {
         spelling.replace(/[\u0300-\u036f]/g, ''),
       );
     };
-    // Dashes are the only punctuation in generated words, so the pattern handles no other. A match must not begin at the `e` that
-    // spells an umlaut, as in `Ue`.
+    // Builds the pattern for one dash-separated part of a word; generated words contain no other punctuation. The `e` of a
+    // spelled-out umlaut is lower case, as in `Ue`. A word's first letter matches only upper case, so a match cannot begin at
+    // that `e`.
     const patternOf = (piece: string) =>
       `(?:${spellingsOf(piece)
         .join('|')

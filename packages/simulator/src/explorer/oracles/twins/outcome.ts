@@ -30,7 +30,10 @@ export class Outcome {
 
   constructor(readonly product: Product) {}
 
-  /** Names the entities in the records that have been written since the last call. */
+  /**
+   * Gives each new entity in this scenario step's records a name that does not depend on its key, so that two runs can be
+   * compared.
+   */
   noteStep(step: number): void {
     this.records = this.product.records.slice(this.#recordCount);
     this.#recordCount += this.records.length;
