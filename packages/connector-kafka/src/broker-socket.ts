@@ -40,7 +40,7 @@ export class BrokerSocket extends Duplex {
   }
 
   override _read(): void {
-    // The library reads whatever arrives, so there is no backpressure to pass on.
+    // Nothing is needed here, because the Kafka library always consumes incoming data at once, so the socket is never paused.
   }
 
   override _write(chunk: Buffer, _encoding: string, done: (error?: Error | null) => void): void {

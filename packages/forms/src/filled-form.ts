@@ -23,8 +23,10 @@ export class FilledForm {
   fields: readonly FilledField[] = [];
 
   /**
-   * @param hasMasks whether the server masks values; if it does not, the placeholder is ordinary text
-   * @throws Error for a form that is invalid or takes too long
+   * Opens a form with the given variables.
+   * @param hasMasks whether the server masks values. If it does not, the text that stands for a masked value has no special
+   * meaning.
+   * @throws Error if the form is invalid, or takes too long to evaluate
    */
   constructor(
     json: string,
@@ -59,7 +61,8 @@ export class FilledForm {
     for (let round = 0; ; round++) {
       const changed = this.#evaluateRound();
       if (changed.length === 0) return;
-      // An entry that hides its own field would toggle the field forever, so that entry is discarded.
+      // If a person's input makes its own field hidden, the field would alternate between shown and hidden forever. That input is
+      // discarded.
       if (round > settlingRounds) for (const field of changed) if (field.isHidden) field.discardEntries();
       // Give up if the values never settle. The limit on rounds grows with the number of fields, because each row of a list may
       // depend on the next row, and so need one more round.

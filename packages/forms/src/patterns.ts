@@ -9,8 +9,8 @@ const TOKEN =
   /(\(\?<[\w$]+>|\\k<[\w$]+>|\(\?<?[:=!]|\{\d+(?:,\d*)?\}|\\[1-9bB]|[\w()|*+?^$])|\[(?:\\.|[^\\\]])*\]|\\(?:u[\dA-Fa-f]{4}|x[\dA-Fa-f]{2}|c[A-Za-z]|0[0-7]{0,2}|.)|./gs;
 
 /**
- * The assertions that need translation, because in Java `$` also matches before a final line break, and words may have letters of
- * any script.
+ * The Java equivalents of JavaScript's `$`, `\b` and `\B`. They need translating, because Java's `$` also matches before a final
+ * line break, and its word boundaries count the letters of all scripts.
  */
 const ASSERTIONS: ReadonlyMap<string, string> = new Map([
   ['$', String.raw`\z`],

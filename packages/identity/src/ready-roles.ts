@@ -37,7 +37,10 @@ export interface RoleGrant {
   readonly permissions: readonly string[];
 }
 
-/** One grant in the definition of a ready role. A role with the scope "all" gets all of its rows. */
+/**
+ * One grant of permissions in the definition of a predefined role. If the role is given without limiting it to certain resources,
+ * all of its grants apply.
+ */
 export interface RoleRow extends RoleGrant {
   /** The scopes in which the row applies: `always`, or only scopes of one kind. The scope's ID then replaces the resource `*`. */
   readonly when: 'always' | RoleScopeKind;

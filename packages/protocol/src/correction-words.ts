@@ -76,10 +76,7 @@ function forceIt(syntax: OptionSyntax | undefined): string {
   return `force the correction${syntax?.force === undefined ? '' : ` with ${syntax.force}`}`;
 }
 
-/**
- * Whether the reason's text already explains that a forced correction leaves the old values in the variables that were mapped
- * from the corrected one.
- */
+/** Whether the message for this rejection already says that forcing the correction would leave old values in mapped variables. */
 function offersToKeep(reason: CorrectionReason): boolean {
   return reason.kind === 'OUTDATED_COPIES' && !reason.copies.some(({ isMovedItem }) => isMovedItem);
 }
@@ -323,8 +320,8 @@ interface StepInput {
 export const MASKED_CHANGE = 'the masked value changes';
 
 /**
- * Merges the inputs whose masked value changes into one entry with all their paths, because a masked value looks the same before
- * and after.
+ * Merges all changed inputs with masked values into one entry that lists their paths. Separate entries would add nothing, because
+ * a masked value looks the same before and after the change.
  */
 export function withMaskedChangeOnce(inputs: readonly StepInput[]): readonly StepInput[] {
   const masked = inputs.filter(({ before, after, isChanged }) => isChanged && before === after);

@@ -7,7 +7,10 @@ import { STATUS_CODES } from 'node:http';
  */
 const STATUS_LINE = /(?:\b[A-Z]+ \S+(?: \(redirected to \S+\))?|The server) responded with (\d{3})\b/;
 
-/** Matches the other connector messages that continue with text from a service, a database or a mail server. */
+/**
+ * Matches the beginning of a connector's error message, up to where it quotes a service, a database or a mail server. Ordinary
+ * HTTP errors are matched by `STATUS_LINE` instead.
+ */
 const QUOTING_SENTENCE = new RegExp(
   [
     String.raw`responded with (?:status \d{3}|SQLSTATE \w{5})(?=:)`,

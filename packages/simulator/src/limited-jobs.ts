@@ -33,7 +33,10 @@ export class LimitedJobs {
   #targetKey = '';
   #keepsJobs = false;
 
-  /** @param records the growing list of the records of all partitions */
+  /**
+   * Creates the workload.
+   * @param records the records of all partitions, to which the simulation keeps appending
+   */
   constructor(
     private readonly client: GrevyClient,
     private readonly services: GatewayServices,

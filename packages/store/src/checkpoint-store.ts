@@ -380,7 +380,8 @@ export class CheckpointStore implements Checkpoints {
 
   #showNewest(): void {
     this.#environment.resetReadTxn();
-    // Clear the stale reader slot of a cancelled rewrite's process, which would keep old pages from being reused.
+    // A rewrite of the file runs in its own process. If that was cancelled, it has left an entry in LMDB's reader table, which
+    // would keep old pages from being reused. This clears such entries.
     this.#environment.readerCheck();
     this.#header = readHeader(this.#environment, this.directory);
     recordDataSize(this.directory);

@@ -52,8 +52,8 @@ export function engineParts(
   const clock = new VirtualClock(epochMsOf(options.now), zone);
   const bus = new PartitionBus(jobStreams, SYSTEM_RUNTIME, VERSION, partitionCount);
   const contract = new ContractGuard(files.contract);
-  // The connectors share the engine's generator, because a second one with the same seed would repeat the engine's `uuid()`
-  // values.
+  // The mocked connectors use the engine's random number generator. A second generator with the same seed would produce the same
+  // `uuid()` values as the engine.
   const engineRandom = seededRandom(seed);
   const partitions: MemoryPartitions = new MemoryPartitions({
     partitionCount,

@@ -12,7 +12,7 @@ import type {
   Variables,
 } from '@grevy/client';
 
-/** An element of the process, or of any process if the compiler does not know which one it is. */
+/** The type of an element ID of the process `P`. If `P` is just `string`, it allows the element IDs of all processes. */
 export type ElementIdIn<P extends string> = IfTyped<
   string extends P ? ElementId : ProcessTypes<P>['elementId'],
   string

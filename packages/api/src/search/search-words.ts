@@ -62,7 +62,7 @@ const plainLetters = new Map<string, string>();
 /** Normalizes a text for comparison by removing differences of letter case, and the accents that have no transcription. */
 function comparableText(text: string): string {
   const composed = /[\u0308\u030a]/.test(text) ? text.normalize('NFC') : text;
-  // Normalizing the ASCII parts too would take several times as long.
+  // Only the non-ASCII parts are normalized, because normalizing the whole text would take several times as long.
   return composed.replace(/[^ -~][^!-~]*/g, plainForm).toUpperCase();
 }
 

@@ -16,7 +16,10 @@ import { ANY_VARIABLES, NO_VARIABLES, unionOfObjects, type ObjectShape } from '.
 
 export type Section = Exclude<keyof Contract, 'file'>;
 
-/** An element's use of an entry of the contract. The entry may be missing. */
+/**
+ * Links a BPMN element to the entry in the project's contract file that it uses, such as that of its job type. The contract need
+ * not have that entry.
+ */
 export interface Exchange {
   readonly by: ElementData;
   readonly section: Section;

@@ -28,7 +28,7 @@ export interface Position {
 /** A source of variables whose names are not declared: a called process, or an external program that may send any variable. */
 export interface UnlistedWriter {
   readonly scopeOf: (name: string) => VariableScope;
-  /** For a called process, the position at its end. */
+  /** If the writer is a called process, the end of that process, where the variables that it returns are looked up. */
   readonly from?: Position | undefined;
 }
 
@@ -134,7 +134,8 @@ export class ReachingWrites {
   }
 
   /**
-   * Returns the effect of one point on a variable's origins. In the result, `unwritten` means that the earlier value survives.
+   * Returns where a variable's value can come from after one point of the control flow, considering only that point. In the
+   * result, `unwritten` means that the variable may keep its earlier value.
    */
   #effectAt(point: Point, name: string, scope: VariableScope, write: Write | undefined): Origins {
     if (write !== undefined) {
@@ -171,8 +172,8 @@ export class ReachingWrites {
 }
 
 /**
- * Describes the state of a variable in the case that a write which may be skipped does not happen, such as an unsubmitted form
- * field.
+ * Some writes of a variable may not happen, as when a form field is not submitted. This returns what is known about the variable
+ * in that case.
  */
 function omitted({ isDeclaredOptional, by }: Write): Origins {
   if (isDeclaredOptional === true) return unwritten('optional');

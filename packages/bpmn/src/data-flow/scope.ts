@@ -25,7 +25,10 @@ export interface Value {
    * writer may omit it.
    */
   readonly presence: 'missing' | 'skipped' | 'optional' | 'present';
-  /** Whether every alternative of the shape can occur, because no condition on the path may have excluded one. */
+  /**
+   * Whether the variable can really have each of the types in `shape` here. It is false if a condition on the path may have ruled
+   * one out.
+   */
   readonly isExact: boolean;
   /** The variables that are tested by the conditions which decide whether this variable is null. */
   readonly chosenBy: readonly string[];

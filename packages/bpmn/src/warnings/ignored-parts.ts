@@ -184,8 +184,8 @@ function* missingCalls(element: XmlElement, text: string): Generator<IgnoredPart
 }
 
 /**
- * Whether another mapping of the same element defines a function with this name. That works because all mappings form one FEEL
- * context.
+ * Whether another mapping of the same element defines a function with this name. A mapping can call such a function, because all
+ * mappings are evaluated as one FEEL context.
  */
 function isMappedFunction(name: string, mapping: XmlElement): boolean {
   const { parent } = mapping;

@@ -33,8 +33,8 @@ interface QueriedLeader {
   readonly nowMs: number;
   readonly log: () => { readonly position: number; readonly isIdle: boolean };
   /**
-   * Returns the ID of this term of leadership. The first call draws a random number, so only queries that need the ID should call
-   * this.
+   * Returns the ID of this term of leadership. It is created on first use from the engine's random numbers. Call it only if a
+   * query needs it, because in a seeded test the draw changes the random numbers that expressions get afterwards.
    */
   readonly leadership: () => string;
 }

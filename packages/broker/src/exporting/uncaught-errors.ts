@@ -27,7 +27,7 @@ function onUncaught(error: unknown): void {
     stop(error);
     return;
   }
-  // Our listener keeps Node.js from ending the thread, so the error is rethrown, unless the application has a listener of its
-  // own.
+  // This error does not come from an exporter. Node.js would normally end the thread for it, but does not while this listener
+  // exists. So the error is rethrown, unless the application has its own listener.
   if (process.listenerCount('uncaughtException') === 1) throw error;
 }

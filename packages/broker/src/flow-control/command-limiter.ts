@@ -72,21 +72,27 @@ export class CommandLimiter {
   }
 
   /**
-   * Whether gateways fail a rejected command instead of waiting for capacity. That is the case under a fixed limit, unless the
-   * read model's lag causes congestion.
+   * Whether a gateway should pass a back-pressure rejection on to the client, instead of retrying when there is capacity. That is
+   * so if a fixed limit is configured, unless the overload comes from a lagging read model.
    */
   get isRefusalFinal(): boolean {
     return this.#isFixed && !this.#history.isCongested;
   }
 
-  /** Whether bulk work has to wait for the read model to catch up. Must be called for each turn. */
+  /**
+   * Whether the read model lags so far behind that bulk work has to wait. It also samples the lag, so it must be called in each
+   * turn of the processing loop.
+   */
   isHistoryFull(monotonicMs: number): boolean {
     if (this.#limit === undefined) return false;
     this.#history.observe(this.readLoad(), monotonicMs);
     return this.#history.isFull;
   }
 
-  /** Whether a client's command may be accepted now. The classes `finishing` and `repair` may each use the whole limit. */
+  /**
+   * Whether a client's command may be accepted now. Commands that finish running work and commands that repair it are counted
+   * separately, and each of these two groups may use the whole limit.
+   */
   admits(command: DueCommand, monotonicMs: number, isGatewayRejecting = false): boolean {
     this.#received += 1;
     const admission = admissionOf(command, this.state);
@@ -181,8 +187,8 @@ export class CommandLimiter {
     const yieldsToOthers = this.#isFixed || this.#congestion.isCongested;
     const used =
       (yieldsToOthers ? this.#inFlight.size : this.#counts.new) + (isHeavy ? this.#countedFollowUps : 0);
-    // When the limit is reached, a process that causes much of the load (`isHeavy`) may still have one command in flight. Any
-    // other process may still use an equal share of the limit.
+    // Even when the limit is reached, each process may keep some commands in flight. A process that causes much of the load
+    // (`isHeavy`) may have one, and any other process an equal share of the limit.
     const ownPlaces = isHeavy ? 1 : Math.max(limit / this.#startingProcesses, 1);
     if (used >= limit && inFlight >= ownPlaces) return 'limit';
     const mayPause = isHeavy && monotonicMs - this.#lastHeavyStartMs < MAX_START_PAUSE_MS;
@@ -190,8 +196,9 @@ export class CommandLimiter {
   }
 
   /**
-   * The number of queued follow-up commands that count against the limit, which is 0 except during a bulk load. A process start
-   * is answered before its multi-instance items have run, but those items still delay every later command.
+   * The number of queued follow-up commands that count against the limit, which is 0 except during a bulk load. They count then
+   * because a process start is no longer in flight once it is answered, while its multi-instance items still delay every later
+   * command.
    */
   get #countedFollowUps(): number {
     const isBulkLoad = this.#history.isCongested || this.#congestion.outlastsBurst;

@@ -66,7 +66,7 @@ export class ClientRequests {
     const result = this.core.query(request, momentOf(this.runtime, this.core.engine).nowMs);
     if (result !== undefined) {
       this.#requests.add(result.requestId, respond);
-      // If an append fails, the partition ends and answers all requests.
+      // A failed append is ignored here, because it ends the partition, which then answers all waiting requests.
       this.leader.allWritten().then(
         () => this.#requests.answer(result, this.leader.confirmedPosition()),
         () => undefined,

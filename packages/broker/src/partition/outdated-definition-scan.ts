@@ -11,7 +11,10 @@ export class OutdatedDefinitionScan {
   readonly #found: OutdatedDefinition[] = [];
   #timer: Timer | undefined;
 
-  /** @param warn is called once at the end, and only if something was found */
+  /**
+   * Starts scanning the deployed definitions in the background.
+   * @param warn is called once at the end of the scan, and only if outdated definitions were found
+   */
   constructor(
     state: EngineState,
     private readonly runtime: Runtime,

@@ -54,7 +54,10 @@ export class ResumptionWait {
       if (this.#runningCatchUp(delayed.rootKey) === undefined) this.#release(delayed);
   }
 
-  /** Sends all delayed responses, because the next leader finishes the catch-up of these resumptions. */
+  /**
+   * Sends all delayed responses at once when this leader stops. The instances are resumed in any case, because the next leader
+   * finishes the remaining work.
+   */
   stop(): void {
     for (const delayed of this.#delayed) this.#release(delayed);
   }

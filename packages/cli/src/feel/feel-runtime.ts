@@ -4,8 +4,9 @@ import { systemZone } from '@grevy/runtime';
 import { UsageFailure } from '../terminal/failure.js';
 
 /**
- * @param now fixes the clock at a date and time with an offset and an optional zone, such as
- * `2024-02-29T14:14:15.678+01:00[Europe/Berlin]`; if it is undefined, the current time is used
+ * Returns the clock, the time zone and the random numbers for evaluating an expression.
+ * @param now a fixed time, such as `2024-02-29T14:14:15.678+01:00[Europe/Berlin]`, whose zone is optional; the current time if
+ * undefined
  */
 export function feelRuntime(now: string | undefined): FeelRuntime {
   if (now === undefined) {

@@ -1,4 +1,4 @@
-/** `zbctl update timeout`: sets how long a job stays locked (from the 8.6 line). */
+/** `zbctl update timeout`: sets how long a job stays locked. The command follows zbctl 8.6. */
 import { durationText } from '../terminal/duration.js';
 import { OUTPUT_FLAG, printResponse } from './print-response.js';
 import { singleKey } from './arguments.js';

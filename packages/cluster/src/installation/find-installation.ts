@@ -1,6 +1,6 @@
 /**
- * Finds the installation, the original or a restored copy, that a process without data belongs to. It is the installation of the
- * process's contact points (ADR 76).
+ * A cluster and its restored copies count as different installations. A process that has no data of its own belongs to the
+ * installation of its contact points, which this file determines (ADR 76).
  */
 import { messageOf } from '@grevy/protocol/message-of';
 import { ClusterError } from '../cluster-error.js';
@@ -21,10 +21,11 @@ interface Installation {
 }
 
 /**
- * Determines the installation from the NATS greetings of member brokers. If no member responds, the greetings of other servers
- * are used: they may name a restore ID too, for example if they have heard it from a member.
- * @returns undefined if the greetings are inconclusive
- * @throws {ClusterError} SETTINGS if the greetings come from several installations
+ * Determines the installation (the original cluster or a restored copy) from the restore IDs that NATS servers announce on
+ * connect. The brokers' servers decide. If none of them responds, other servers count too, because they may have learned the ID
+ * from a broker.
+ * @returns undefined if the announcements are inconclusive
+ * @throws {ClusterError} SETTINGS if the brokers belong to different installations
  */
 export function installationOf(greetings: readonly Greeting[]): Installation | undefined {
   const finished = greetings.filter(({ restoreId }) => !isUnfinished(restoreId));

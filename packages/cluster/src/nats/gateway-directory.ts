@@ -8,8 +8,8 @@ import { createTemporaryDirectory, type TemporaryDirectory } from '@grevy/runtim
 import { stopOrphan } from './orphaned-server.js';
 
 /**
- * The clean-up script, whose input ends when the gateway exits. It may kill the server, because a gateway's server has no data to
- * save.
+ * A shell script that cleans up after the gateway. `read` blocks until the gateway exits and so closes the script's input. The
+ * `nats-server` can simply be killed, because that of a gateway stores no data.
  */
 const CLEAN_UP = 'read -r line; kill -9 "$(cat "$1/server.pid")"; rm -rf "$1"';
 

@@ -25,8 +25,8 @@ interface Streak {
 export class AutoRebalance {
   #streak: Streak | undefined;
   /**
-   * The factor for the rebalancing delay. It doubles with each transfer, until the preferred replica has kept the leadership for
-   * the whole delay.
+   * The factor for the delay before the leadership returns to the preferred replica. It doubles with each such transfer, and is
+   * reset once that replica has stayed the leader for a whole delay.
    */
   #backoff = 1;
   /**

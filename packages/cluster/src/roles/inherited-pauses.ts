@@ -20,7 +20,10 @@ const EXPORTING_OPERATIONS = {
 
 export class InheritedPauses {
   #isApplying = false;
-  /** The last operation that has failed. It may be in effect without having been stored. */
+  /**
+   * The last pause or resume operation that has failed. It is retried, because it may have taken effect in memory without being
+   * stored on disk.
+   */
   #failed: PauseOperation | undefined;
   #isLikeLeader = false;
 

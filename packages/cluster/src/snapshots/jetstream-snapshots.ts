@@ -64,8 +64,8 @@ export class JetStreamSnapshots implements SnapshotStore {
   }
 
   /**
-   * Erases purged messages from the disk. That requires rewriting the messages that must survive. Only the partition metadata
-   * must, because the next snapshot replaces everything else in this stream.
+   * The handle that erases purged messages of this stream from the disk. Messages that must survive an erasure have to be written
+   * again. That applies only to the partition metadata, because the next snapshot replaces everything else.
    */
   get erasure(): StreamErasure {
     return new StreamErasure(this.connection, this.stream, this.subject, `${this.subject}.note.>`);
@@ -102,7 +102,8 @@ export class JetStreamSnapshots implements SnapshotStore {
       await this.#purge(this.#subjectOf(name, 'chunk')).catch(() => undefined);
       throw error;
     }
-    // The chunks stay if this request fails, because the end message may have been stored nevertheless.
+    // The end message completes the snapshot. If this request fails, the chunks are not deleted, because the message may have
+    // been stored anyway.
     await this.#store(this.#subjectOf(name, this.#ending), encodeSnapshotEnd(end));
   }
 

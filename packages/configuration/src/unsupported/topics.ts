@@ -99,14 +99,15 @@ const SECURITY_WORDS = ['security', 'authentication', 'authorizations', 'multite
 const SHORT_SECURITY_WORDS = ['ssl', 'tls', 'auth', 'oidc', 'oauth'];
 const SERVER_PREFIXES = [BROKER, 'grevy', 'server', 'management.server', 'camunda.api'];
 /**
- * A name is searched for `SECURITY_WORDS` only if it begins with one of these segments. The words themselves are included,
- * because a missing indentation in YAML moves such a section to the top level.
+ * The first segments of the setting names that are searched for `SECURITY_WORDS`. These words count as first segments too,
+ * because a missing indentation in YAML moves a section such as `security` to the top level.
  */
 const ROOTS = ['zeebe', 'camunda', 'grevy', 'server', 'management', 'broker', 'gateway', ...SECURITY_WORDS];
 
 /**
- * The known setting names, against which typos are detected. A setting with freely named children is compared as a prefix, but
- * only if it has a topic. Doing that for all such settings would give too many false matches, because some prefixes are short.
+ * The known setting names, which are compared with an unknown name to detect typos. A setting with freely named children is
+ * compared with the name's beginning. That is limited to settings of a critical topic such as security, because short prefixes
+ * would give too many false matches.
  */
 const KNOWN_NAMES = [
   ...SETTING_ENTRIES.map(([path, setting]) => ({ name: path, path, setting })),

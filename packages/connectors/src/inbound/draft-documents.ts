@@ -30,7 +30,10 @@ export function draftOf({
   };
 }
 
-/** Whether an element accepts the event and would pass one of its draft documents to the process. */
+/**
+ * Whether a BPMN element accepts the inbound event, and would pass a reference to one of the event's documents, which are not
+ * stored yet, to the process.
+ */
 export function usesDraft(verdict: Verdict): boolean {
   return isAcceptance(verdict) && jsonText([verdict.variables, { ...verdict.message }]).includes(DRAFT_ID);
 }

@@ -70,7 +70,8 @@ export class Repetitions {
     let scope = this.#known(key);
     while (scope === undefined) {
       const value = elementInstances.get(key)?.value;
-      // The scope has ended in this batch.
+      // The scope is no longer in the state, because it has ended earlier in this batch. No activation in it counts as a
+      // repetition.
       if (value === undefined) return { processIds: [], activatedIds: undefined };
       unknown.push([key, value]);
       key = parentKeyOf(value);

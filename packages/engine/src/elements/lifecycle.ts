@@ -144,7 +144,8 @@ function completeAndLeave(context: ElementContext, flows: readonly SequenceFlow[
   }
   const compensated = context.processing.state.compensationSubscriptions.ofHandler(context.key);
   if (compensated !== undefined) {
-    // A compensation handler does not end a path, because its throw event holds the token.
+    // A completed compensation handler does not end a path of its scope, because it has no token of its own. The token waits at
+    // the compensation throw event, which is notified instead.
     if (writeCompleted(context)) releaseThrowEvent(context.processing, compensated, 'COMPLETED');
     return undefined;
   }

@@ -47,8 +47,8 @@ export function isInterruptingTarget(
 }
 
 /**
- * Whether the target is a boundary event of the element. Triggers of boundary events are stored even after the element was
- * interrupted.
+ * Whether the target is a boundary event of the element. This matters because a boundary event's trigger is accepted even after
+ * the element has been interrupted.
  */
 export function isBoundaryTarget(element: ExecutableProcess | FlowNode, targetElementId: string): boolean {
   return 'boundaryEvents' in element && element.boundaryEvents.some((event) => event.id === targetElementId);

@@ -115,7 +115,10 @@ export class Identities {
     this.#summary.put(ONLY_ROW, { ...this.summary, areReadyRolesUpgraded: true });
   }
 
-  /** Records that a purge has emptied the tables. As after any deletion, gateways then have to copy all identity data again. */
+  /**
+   * Records that a purge has deleted all identity data. As after any deletion, each gateway then replaces its cached copy of that
+   * data completely.
+   */
   markPurged(purgeKey: Key): void {
     this.#summary.put(ONLY_ROW, { ...UNCHANGED, lastDeletionKey: purgeKey });
   }

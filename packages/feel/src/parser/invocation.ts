@@ -34,7 +34,8 @@ function parseFunctionName(parser: Parser): string | undefined {
   if (special !== undefined && parser.peek() === 0x28) return special;
   parser.position = start;
   const name = parser.nameWithSpaces();
-  // A one-word name that starts like an operator is read as that operator: `order(1)` is not a call, but `order of(1)` is.
+  // A one-word name that begins with an operator is not a function name. For example, `order(1)` is read as `or der(1)`, whereas
+  // `order of(1)` is a call.
   return name !== undefined && STARTS_LIKE_OPERATOR.test(name) ? undefined : name;
 }
 

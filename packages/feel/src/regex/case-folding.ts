@@ -29,7 +29,8 @@ export function unicodeLower(codePoint: number): number {
 }
 
 /**
- * Returns the only code point of a text, or undefined if it has several. Simple case mapping then leaves the character unchanged.
+ * Returns the only code point of a text, or undefined if it has several, as the upper case `SS` of `ß` does. The callers leave
+ * such a character unchanged.
  */
 function singleCodePoint(text: string): number | undefined {
   const codePoint = text.codePointAt(0);

@@ -1,9 +1,8 @@
 /**
  * Runs a compiled pattern over a text. It backtracks with an explicit stack, so that neither long texts nor deep patterns
- * overflow the call stack, and it has a budget of steps, so that no pattern runs forever.
- *
- * Invariant: all register changes since a choice was opened follow its `undoLength` in the undo log, so backtracking to the
- * choice restores position and registers exactly.
+ * overflow the call stack. A step budget ensures that no pattern runs forever.
+ * Invariant: each backtracking point stores the length of the undo log, and every later register change is appended to that log.
+ * Going back to the point therefore restores the registers exactly.
  */
 import { STEPS } from '../costs.js';
 import { currentBudget } from '../meter.js';

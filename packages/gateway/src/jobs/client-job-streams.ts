@@ -175,8 +175,8 @@ export class ClientJobStreams {
   }
 
   #isTaken(isDelivered: boolean, startMs: number, leaseMs: number): boolean {
-    // An undelivered job is normally yielded. Late in its lease it counts as taken instead, because the yield could arrive after
-    // the job has timed out and another worker has activated it.
+    // A job that reached no worker is normally yielded back to the broker. Late in its lease it is left to time out instead. A
+    // yield could otherwise arrive after the timeout, and take the job away from the worker that has activated it next.
     const isTaken = isDelivered || this.runtime.monotonicMs() - startMs > leaseMs * LATEST_YIELD;
     this.observer?.jobPushed(isTaken);
     return isTaken;

@@ -62,7 +62,7 @@ export class StreamWriter implements LogWriter {
 
   /**
    * Creates the writer of a new leader.
-   * @param start the end of the log after the entries with which this leader has fenced its predecessor
+   * @param start the end of the log, after the entries that this leader has written to fence off its predecessor
    */
   constructor(
     private readonly access: StreamAccess,

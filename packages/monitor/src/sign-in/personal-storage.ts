@@ -79,7 +79,7 @@ export function noteSignedIn(name: string): void {
   if (hasLeft) return;
   const owner = localStorage.getItem(OWNER_KEY);
   if (owner !== null && owner !== name) removePersonalData();
-  // Views that were saved before owners were recorded belong to the first person who signs in.
+  // Views may have been saved by a version that did not record their owner. The first person who signs in becomes their owner.
   if (localStorage.getItem(VIEWS_KEY) !== null) localStorage.setItem(OWNER_KEY, name);
   // Reload the page if a different user has signed in from another tab.
   if (username !== undefined && username !== name) reloadForNobody();

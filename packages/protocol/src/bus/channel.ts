@@ -11,8 +11,8 @@ export interface Channel {
    */
   onBytes(listener: (bytes: Uint8Array) => void): void;
   /**
-   * Calls each listener once, when nothing more will arrive.
-   * @param listener receives the number of sends that may have arrived, or undefined if all may have
+   * Registers a listener that is called once, when the channel has closed and nothing more will arrive.
+   * @param listener receives how many of this side's `send` calls may have reached the other side, or undefined if all may have
    */
   onClosed(listener: (arrived?: number) => void): void;
 }

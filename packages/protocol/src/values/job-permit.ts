@@ -36,7 +36,10 @@ const EMPTY_BALANCE = permitBalance.create({});
 export const jobPermit = object((field) => ({
   limitKey: field.key(),
   balance: field.object(permitBalance, EMPTY_BALANCE),
-  /** Whether the receiver must reply with its totals. A new leader asks for them in case the end of a log was lost. */
+  /**
+   * Whether the receiving partition must reply with its permit totals. A new leader requests this, because the two sides may
+   * disagree if one of their logs has lost its last records.
+   */
   requestsReply: field.boolean(false),
   /** The coordinator's ledger. It is only set in ALLOCATED. */
   ledger: field.object(permitLedger, EMPTY_PERMIT_LEDGER),

@@ -37,8 +37,8 @@ export const messageQueueIntents = {
   FLUSH: command(3),
   FLUSHED: event(4),
   /**
-   * The queue stops waiting for a subscription that did not reply before the flush ended, for example because its instance is
-   * being migrated in parts.
+   * The queue stops waiting for a subscription that is still unanswered after the FLUSH round trip to its partition. That can
+   * happen while its instance is being migrated in several batches.
    */
   SUBSCRIPTION_SKIPPED: event(5),
   DEQUEUED: event(6),

@@ -97,8 +97,8 @@ export class ChangeFeed {
   }
 
   /**
-   * Returns a bounded batch of the deletions and changes after `fromPosition`. For the part of the log before the feed's own
-   * start, only deletions are returned.
+   * Returns the next batch of deletions and changed rows after the log position `fromPosition`. The feed has not recorded changes
+   * from before it was started, so for those positions only deletions are returned.
    */
   stepAfter(fromPosition: number): FeedStep {
     const { database, partitionId } = this;

@@ -2,9 +2,9 @@
 import type { Database } from '../storage/sqlite.js';
 
 export interface RetentionHold {
-  /** The partition keeps the process instances that have ended after this position. */
+  /** Retention must keep the partition's process instances that ended after this log position. */
   readonly position: number;
-  /** The file keeps all exported rows that ended at this time or later. */
+  /** Retention must keep all rows of exported tables that ended at this time or later, in any partition. */
   readonly fromMs: number;
 }
 

@@ -8,7 +8,10 @@ import type { Restoration } from './restoration.js';
 export interface Restoring<Rows> {
   /** Makes the rows agree with the engine's state. A string says why the entity needs no such step. */
   readonly fromState: ((restoration: Restoration) => void | Promise<void>) | string;
-  /** Whether `fromState` runs before the remaining records of the log, because they refer to the entity. */
+  /**
+   * Whether the entity is a deployed resource. Its rows are then restored from the engine's state before the remaining log
+   * records are projected, because those records refer to them.
+   */
   readonly isDeployed?: true;
   readonly olderRows: MergeRules<Rows>;
   /**
@@ -50,7 +53,10 @@ interface HistoryTable<Column extends string> {
   readonly kind: 'history';
   /** An SQL condition that limits the rows which are copied from the older database file. It refers to such a row as `o`. */
   readonly only?: string;
-  /** Whether the current file assigns a new `key`. Nothing may refer to that key, and the rows need another unique key. */
+  /**
+   * Whether a row that is copied from the older database file gets a new `key` in the current file. Nothing may then refer to
+   * that key, and the table needs another unique key by which duplicates are recognized.
+   */
   readonly hasOwnKey?: true;
   /**
    * For each column that holds an id from another table, the name of that table, so that the id can be translated between files.

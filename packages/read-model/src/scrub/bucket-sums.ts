@@ -1,7 +1,7 @@
 /**
- * Checksums that compare a table with its indexes without lookups. A bucket is a range of the table's first key column. Each row
- * adds the hashes of its expected index entries to its bucket, and each actual index entry subtracts its hash. Only a bucket that
- * is damaged, or was written meanwhile, ends up with a non-zero sum.
+ * Checks that a table matches its indexes, without looking up each row. The rows are divided into buckets by key. Each row adds
+ * the hashes of its expected index entries to its bucket's sum, and each actual index entry subtracts its hash. A sum that is not
+ * zero means that the bucket is damaged, or was written to during the check.
  */
 import { KEYS_PER_SCRUB_BUCKET } from '../limits.js';
 import type { IndexDefinition } from '../storage/table-indexes.js';
@@ -61,8 +61,8 @@ export class BucketSums {
 }
 
 /**
- * Parses the key at the start of an entry. A damaged key gives a wrong number, which leaves the bucket of the correct key with a
- * non-zero sum.
+ * Parses the row key at the start of an index entry. Errors need no handling: a damaged key puts the entry into the wrong bucket,
+ * so the checksum of the right bucket does not match, and the damage is found.
  */
 function keyAt(joined: Uint8Array, start: number): number {
   const isNegative = joined[start] === MINUS;

@@ -6,7 +6,10 @@ import { patternCondition } from './pattern.js';
 import { processCondition } from './permissions.js';
 import { isAmong, join, NEVER } from './sql-conditions.js';
 
-/** Returns the filter with a condition on the process in place of each bare value that is a process id. */
+/**
+ * Rewrites a filter so that a plain search word which matches a process ID selects that process, instead of being searched in
+ * variable values.
+ */
 export function withProcessWords(database: Database, filter: Filter, access: Access): Filter {
   if ('filters' in filter) {
     return { ...filter, filters: filter.filters.map((part) => withProcessWords(database, part, access)) };

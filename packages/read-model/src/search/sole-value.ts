@@ -96,8 +96,8 @@ function* ownersOfBroad(database: Database, variable: Condition): Generator<Cond
     const listLong = () => ({
       keys: listedVariables(database, join([IS_LONG_VALUE, variable], 'AND'), MAX_TRIED_ROWS),
     });
-    // Try the long values first, within a small row limit. If that already finds too many, the listing cannot succeed, and the
-    // pass over the short values is skipped.
+    // A cheap search of the long values comes first. If it already finds too many matches, the instances cannot be listed anyway,
+    // so the scan of the short values is skipped.
     const early = withinRows(MAX_TRIED_ROWS / 4, listLong);
     if (early === undefined || early.keys !== undefined)
       yield ownersInIndexOrder(join([not(IS_LONG_VALUE), variable], 'AND'));

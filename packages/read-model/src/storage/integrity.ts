@@ -1,6 +1,6 @@
 /**
- * Finds damage that SQLite would read without an error, in a file that is small or that nobody writes. Any other file is left to
- * the scrub (`scrub/scrub-pass.ts`).
+ * Checks a database file for damage that ordinary queries would not notice. It is meant for files that are small or not being
+ * written. Large files that are in use are checked in the background instead (`scrub/scrub-pass.ts`).
  */
 import { MAX_CHECKED_FILE_BYTES } from '../limits.js';
 import { findDifferingIndex } from './index-digests.js';

@@ -34,8 +34,8 @@ export class QueryThread {
 
   /**
    * Starts the thread.
-   * @param timeSliceMs after this time, a query that keeps others waiting is rejected with `LongSearch`
-   * @param scanSliceMs after this time, a scan of the history that keeps others waiting is rejected with `Scan`
+   * @param timeSliceMs how long a query may keep other queries waiting, before it is aborted with the error `LongSearch`
+   * @param scanSliceMs the same limit for a query that scans the history, which is aborted with the error `Scan`
    */
   constructor(
     private readonly timeSliceMs = Infinity,

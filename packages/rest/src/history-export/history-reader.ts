@@ -21,7 +21,10 @@ export class HistoryReader {
   readonly #access: Access;
   readonly #signal: AbortSignal;
 
-  /** @param signal aborts the export before its next search */
+  /**
+   * Creates a reader that searches with the caller's access.
+   * @param signal aborts the export before its next search
+   */
   constructor(readModel: ReadModel, access: Access, signal: AbortSignal) {
     this.#readModel = readModel;
     this.#access = access;
@@ -46,8 +49,8 @@ export class HistoryReader {
         newestDate = (await search('DESC', { kind: 'offset', from: 0, limit: 1 })).items[0]?.[field] ?? '';
       yield items;
       if (last === undefined || endCursor === null) return;
-      // The export ends once it has passed `newestDate`. An instance with an unknown start cannot show that, because the start
-      // date that it reports is later than the date by which it is sorted.
+      // The export ends when a page goes past `newestDate`, the newest date when the export began. An instance with an unknown
+      // start date is no evidence of that, because it is sorted first but reports a later, estimated date.
       if (hasKnownStart(last) && (last[field] ?? '') > (newestDate ?? '')) return;
       page = { kind: 'after', cursor: endCursor, limit };
     }

@@ -60,10 +60,12 @@ export async function restoreCluster(
   const ends = new Map<Manifest, PartitionEnd>();
   for (const manifest of imported) {
     ends.set(manifest, await verifyPartition(meter, manifest, scratchOf(options, manifest)));
-    // Verify the documents first without storing them, because streams keep the first version of an object even if it is damaged.
+    // All documents are verified before any is stored. A stream keeps the first version of an object, so a damaged document could
+    // not be replaced by running the restore again.
     await copyDocuments(meter, manifest, { create: () => Promise.resolve(true) }, () => undefined);
   }
-  // The directory `nats` is created even with an external NATS, because its presence shows that the data is still there.
+  // The directory `nats` is created even if an external NATS is used. If the restore command is run again, it takes that
+  // directory as the sign that this broker already has data.
   await createDirectory(join(dataDirectory, 'nats'));
   const { despiteElections } = await import('@grevy/cluster');
   await withRestoringBrokers(progress, settings, options, async (cluster, barrier) => {

@@ -88,9 +88,9 @@ export class ServerTaskSource implements TaskSource {
   }
 
   /**
-   * Returns this broker's own read model once it has reached the position, so that a partition's notifications do not depend on
-   * other partitions.
-   * @throws {ReadModelUnavailableError}
+   * Waits until this broker's own read model has reached the position, and returns it. The merged read model of the cluster is
+   * not used, so that a partition's notifications do not depend on other partitions.
+   * @throws {ReadModelUnavailableError} if the read model does not catch up in time
    */
   async #readModelAt({ partitionId, position }: DueTasksQuery | TaskDetailsQuery): Promise<ReadModel> {
     const readModel = await this.dependencies.history.ownReadModel(partitionId);

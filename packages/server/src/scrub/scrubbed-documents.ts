@@ -44,8 +44,8 @@ export function scrubbedDocuments(directories: readonly string[], place: Progres
 }
 
 /**
- * Scrubs the documents. The stored position is the name of the last checked entry, and stays before the first damaged one, so
- * that a restart finds the damage again.
+ * Verifies the documents in a directory, and returns a description of each damaged one. The saved progress never moves past a
+ * damaged document, so that the damage is found again after a restart.
  */
 async function findDamage(
   directory: string,
@@ -73,7 +73,8 @@ async function damageOf(store: DocumentStore, key: string, pace: Pace): Promise<
   } catch (error) {
     if (error instanceof DamagedDocumentError) return error.message;
     if (systemErrorCode(error) === 'EIO') return 'The disk cannot read a document.';
-    // An error other than a system error means that the document was deleted meanwhile.
+    // Errors of the operating system are rethrown. Any other error means that the document was deleted while it was being read,
+    // which is not damage.
     if (systemErrorCode(error) !== undefined) throw error;
   }
   return undefined;

@@ -30,7 +30,8 @@ export class SharedSecret {
   /** The secret that a standalone gateway uses while it has received none from a broker. */
   #fallback: string | undefined;
   /**
-   * Whether all brokers have returned their secrets once. Until then an older secret may exist, so every use queries them again.
+   * Whether every broker has returned its secret at least once. Until then, a silent broker may have an older secret, which would
+   * take precedence, so the brokers are asked again at every use.
    */
   #hasHeardAll = false;
   #pending: Promise<void> | undefined;

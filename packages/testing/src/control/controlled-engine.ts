@@ -21,7 +21,7 @@ export class ControlledEngine {
   readonly #changes = new Changes();
   #engine = this.#newEngine();
   #isStarted = false;
-  /** True if something was processed since the clock was moved, and no wait has reported it yet. */
+  /** Whether the engine has processed something since the clock was last moved, and `busy` has not reported that yet. */
   #hasNews = false;
 
   #gateway: GatewayHandle | undefined;

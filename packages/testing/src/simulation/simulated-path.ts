@@ -370,8 +370,8 @@ export class SimulatedPath {
         ([, { value }]) => value.messageName === name,
       );
       if (isOpen) {
-        // The subscription is already open. The message can still arrive before a subscription if a timer can interrupt this wait
-        // and the process can return to it later.
+        // The message was meant to arrive before its subscription, but that is already open. This remains possible only if a
+        // timer can interrupt the wait and the process can wait here again later. Otherwise the message arrives normally.
         const mayWaitAgain =
           this.model.repeatedElements(this.process).has(element.id) && this.#nextDueMs() !== undefined;
         if (!mayWaitAgain) this.#arrivals.set(name, 'in-time');
@@ -429,7 +429,7 @@ function messageOf(element: FlowNode): MessageDefinition | undefined {
   return 'message' in element.event ? element.event.message : undefined;
 }
 
-/** Returns an expression's text if it is static. Other names are not known until the subscription opens. */
+/** Returns the text of a static expression, such as a message name, or undefined if the value is computed at run time. */
 function staticText(expression: Expression | undefined): string | undefined {
   return expression?.kind === 'static' ? expression.text : undefined;
 }

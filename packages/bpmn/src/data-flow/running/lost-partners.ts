@@ -50,8 +50,8 @@ export function* lostPartners({ release, after }: Comparison, wasServed: WasServ
 }
 
 /**
- * Finds open jobs whose type the release does not serve. A migrated job keeps its type, which may then appear in no running
- * version.
+ * Finds the open jobs whose type the application's new release no longer serves. The models alone do not show them, because a
+ * migrated job keeps the type from its earlier process version.
  */
 export function unservedJobs(
   { state, version: { flow, process } }: Outlook,

@@ -26,8 +26,8 @@ export function* lostVariables(flow: ContractFlow, { all, byElement }: Exchanges
   for (const [name, writes] of flow.writes) {
     for (const write of used.has(name) ? [] : writes) {
       const { by, source, point } = write;
-      // The target of an input mapping counts as read if the contract does not list the job's inputs, as for a connector or an
-      // undeclared worker.
+      // If the contract does not declare a job's inputs, as for a connector, its worker may read any variable. The target of an
+      // input mapping therefore counts as read.
       const hasReader =
         point.stage === 'input' && byElement.get(by)?.some(({ job, supplies }) => job && !supplies);
       const evidence = hasReader === true ? undefined : evidenceOf(name, write, used, flow);

@@ -48,7 +48,8 @@ function timerProblem(
   if (result.expression.kind === 'feel' && !startsProcess) return undefined;
   if (readsUnknownVariables(result.expression, deployment)) return undefined;
   if (deployment.hasStartTimers === true && readsClusterVariables(result.expression)) return undefined;
-  // A static text of digits is never a valid timer. It is read as a number, because Zeebe's rejection message calls it a number.
+  // A timer text of only digits is invalid in any case. It is evaluated as a number just so that the rejection has the same
+  // wording as Zeebe's.
   const evaluation = evaluateConstant(numeric(result.expression), deployment);
   if (!evaluation.ok) return withWarnings(evaluation.failure, evaluation.warnings);
   const timer = timerOf(kind, evaluation.value, result.expression.text, deployment.runtime.zone);

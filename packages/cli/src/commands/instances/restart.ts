@@ -55,8 +55,8 @@ export async function restart(
   const skipped = () => [...formatEarlier(earlier()), ...formatSuccessors(successors)];
 
   /**
-   * Runs the dry run for one instance. A repeated search also finds instances that were themselves created by a restart. Such an
-   * instance is skipped if restarting it would repeat work.
+   * Runs the restart's dry run for one instance. If the user repeats a search, it also finds the instances that the earlier
+   * restarts have created. Such an instance is skipped if restarting it would run finished elements again.
    */
   const previewOne = async (row: ProcessInstance) => {
     const key = row.processInstanceKey;

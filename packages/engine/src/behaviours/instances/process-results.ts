@@ -31,8 +31,8 @@ export function joinWaitForResult(processing: Processing, key: Key, fetchVariabl
   const { state, awaitedResults } = processing;
   const started = `The idempotency key has already started process instance '${keyToText(key)}'`;
   const awaited = awaitedResults.get(key);
-  // An instance that is not in the state has normally ended. The exception is one that a request already awaits, which has not
-  // been activated yet.
+  // An instance that is missing from the state has ended, unless another request already awaits its result. In that case it has
+  // just been created, and is not activated yet.
   if (state.isBanned(key) || (awaited === undefined && !state.elementInstances.has(key))) {
     const reason = `${started}, which is no longer running. Its result is not kept: look the instance up by this key`;
     return processing.respondRejected('ALREADY_EXISTS', reason);

@@ -43,7 +43,8 @@ export function deliveredCopiesOf(
   const reopening = state.messageSubscriptions
     .inFlight(message)
     .filter(({ value }) => !value.interrupting && value.messageName === message.name);
-  // Interrupting subscriptions count only if no other message is queued ahead of this one, because that message may close them.
+  // If another message is queued ahead of this one, interrupting subscriptions are not counted, because that message may close
+  // them before this one is delivered.
   const isFirst = state.messageQueues.headOf(message) === undefined;
   const remaining = waiting.filter(({ value }) => isFirst || !value.interrupting);
   return remaining.length + reopening.length + 2 * starting.length;

@@ -99,8 +99,8 @@ export function setListItem(
 }
 
 /**
- * Whether a change of this list is logged as just the changed item. A list that exceeds the batch size is deliberately logged
- * whole, so that the write fails and the list cannot grow beyond that size.
+ * Whether a change of this list is logged as just the changed item, instead of the whole list. A list that exceeds the batch size
+ * limit is logged whole on purpose. That write fails, which keeps the list from growing without limit.
  */
 function isWrittenByItem({ state, environment }: Processing, { textLength }: JsonList): boolean {
   return (

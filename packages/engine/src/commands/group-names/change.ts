@@ -26,7 +26,8 @@ export function distributeGroupNames(
 
 export const changeGroupNames: CommandHandler<'GROUP_NAMES'> = {
   process(processing, command) {
-    // A change is resent if its acknowledgement is late, and must then not undo later changes.
+    // A change arrives twice if its acknowledgement was late. It is applied only if it is newer than the last one, so that a
+    // duplicate cannot undo later changes.
     if (command.key > processing.state.groupNames.status.lastChangeKey)
       applyChange(processing, command.key, command.value);
     else processing.reject('ALREADY_EXISTS', 'This change of the names of groups has been applied before');

@@ -110,7 +110,8 @@ const declaredByEventParts = declaredBy<EventDefinition>({
   // A plain string is the name of a link, which belongs to the diagram's structure. Other names are signal names.
   name: (name) => (typeof name === 'string' ? [] : one('SIGNAL_NAME', textOf(name))),
   condition: expression('CONDITION'),
-  // `declaredByEvent` adds the variable events to the condition's declaration.
+  // Nothing is declared here, because `declaredByEvent` includes a conditional event's `variableEvents` in the text of its
+  // condition.
   variableEvents: () => [],
   errorCode: 'applied',
   escalationCode: 'applied',

@@ -61,8 +61,8 @@ function triggeredEvent(
   const { instance, source } = mapped;
   const eventSubProcess = eventSubProcessesOf(source).find(({ startEvent }) => startEvent.id === eventId);
   if (eventSubProcess !== undefined) return startOfEventSubProcess(migration, mapped, eventSubProcess);
-  // An event that was triggered but not handled yet is expected only on a gateway with an incident, or on an activity that waits
-  // for a `canceling` listener. Anywhere else, another command is still being processed.
+  // A triggered but unhandled event can last only on a gateway with an incident, or on an activity that waits for a `canceling`
+  // listener. Anywhere else it means that another command is still being processed, so the migration is rejected.
   const isRestingGateway =
     source.elementType === 'EVENT_BASED_GATEWAY' && instance.state === 'ELEMENT_COMPLETING';
   if (!isRestingGateway && !isTerminating(instance)) return CONCURRENT_COMMAND;

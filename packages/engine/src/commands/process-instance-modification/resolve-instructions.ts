@@ -21,7 +21,10 @@ export interface Modification {
 export interface Move {
   readonly source: ElementInstance;
   readonly activation: ActivateInstruction;
-  /** Whether the token leaves a multi-instance activity together with an earlier token, whose activation covers both. */
+  /**
+   * Whether another token of the same multi-instance activity is already being moved out of it. The target is activated only once
+   * for all of them.
+   */
   readonly isMerged: boolean;
 }
 
@@ -106,7 +109,10 @@ function outermostBodyLeft(
   )?.key;
 }
 
-/** Returns the scope instances that a moved token leaves, innermost first. These are terminating or do not enclose the target. */
+/**
+ * Returns the enclosing scope instances that a moved token leaves, innermost first. It leaves a scope that does not contain the
+ * target element, or that is terminating.
+ */
 function scopesLeft(
   { state, process }: Modification,
   move: MoveInstruction,

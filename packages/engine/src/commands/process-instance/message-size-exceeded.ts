@@ -8,8 +8,8 @@ import { BatchSizeExceededError } from '../../kernel/errors.js';
 import type { Processing } from '../../kernel/processing.js';
 
 /**
- * Raises the incident for a batch size error. Returns false for other errors, and for the process element, which is retried in a
- * compact batch.
+ * Raises an incident if the error says that an element's records exceed the batch size, and returns whether it did. The process
+ * element gets no incident, because its command is retried in a compact batch, which stores repeated values only once.
  */
 export function raiseMessageSizeIncident(
   processing: Processing,

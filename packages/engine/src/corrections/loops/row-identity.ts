@@ -38,9 +38,9 @@ const WEIGHT_OF_STRING = 1.001;
 const KEPT_BY_CHANCE = 0.25;
 
 /**
- * Matches the rows of a list before and after a change: first equal rows, then rows that share the most unique values, and the
- * rest by position.
- * @returns the successor of each old row, or undefined if the changed list lacks that row
+ * Matches the items of a list before and after a change. Equal items are matched first, then items that share the most unique
+ * values, and the rest by their index.
+ * @returns for each old item, its place in the changed list, or undefined if it was removed
  */
 export function successorsOf(
   before: readonly JsonText[],
@@ -76,7 +76,8 @@ export function successorsOf(
   return before.map((_, from) => {
     const index = pairs.get(from);
     if (index === undefined || unchanged.has(index)) return index === undefined ? undefined : { index };
-    // The counts are halved, because each value is listed twice: with and without the name of its field.
+    // Count the values that only this list item had, and how many of them it has kept. Both counts are halved, because each value
+    // is listed twice: with and without the name of its field.
     const [own, kept] = [
       (ownValues.get(from)?.length ?? 0) / 2,
       Math.round(likeness.get(index)?.get(from) ?? 0) / 2,
@@ -110,8 +111,8 @@ function likenessOf(text: JsonText | undefined, owners: ReadonlyMap<string, numb
 }
 
 /**
- * Collects the scalar values of a row with their weights. Each is normalized and also listed without its field name, so that it
- * is recognized in a rewritten row.
+ * Collects the scalar values of a list item, each with its weight for matching. Values are trimmed and lower-cased, and are
+ * listed both with and without their field name, so that an item is still recognized after its fields were renamed.
  */
 function valuesOf(tree: JsonTree, name = '', depth = 0, values = new Map<string, number>()): typeof values {
   if ((tree.isObject || tree.isList) && depth < MAX_PATH_STEPS) {

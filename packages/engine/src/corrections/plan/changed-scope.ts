@@ -25,7 +25,10 @@ import {
 
 export interface ScopeRequest {
   readonly given: ReadonlyMap<string, GivenVariable>;
-  /** Whether the sender has asked to recompute this copy (a mapped input or loop item), regardless of its current value. */
+  /**
+   * Whether the request explicitly names this mapped input or multi-instance item as one to recompute, whatever its current value
+   * is.
+   */
   isNamed(name: string, isReached: boolean): boolean;
   /** If the scope is an iteration of a multi-instance activity, this returns how the request changes that activity's items. */
   readonly loop: (() => ChangedLoop) | undefined;
@@ -64,8 +67,8 @@ export interface ChangedScope extends ChangedView {
    */
   readonly hiding: readonly string[];
   /**
-   * The mapped inputs and multi-instance items that still differ from their source variables after the request, in fields that
-   * the request does not affect.
+   * The mapped inputs and multi-instance items that are out of date because of an earlier change of their source variables, which
+   * this request does not make up for.
    */
   readonly outdated: readonly string[];
 }
@@ -80,8 +83,8 @@ interface Computed {
 }
 
 /**
- * Computes the changed variables of one scope.
- * @param around the view of the parent scope, or of the call activity of a process
+ * Computes how a correction changes the variables that are visible in one scope.
+ * @param around the same result for the parent scope or, if this scope is a called process, for its call activity
  */
 export function changeScope(
   scope: ElementContext,
@@ -144,8 +147,9 @@ function reachedByEdits(
 }
 
 /**
- * Returns the masked parts for which the sender has sent a value instead of the placeholder. A part counts even if the sent value
- * equals the stored one. Otherwise a dry run would tell the sender that a guess was correct.
+ * Returns the masked fields that the request overwrites, because it has a real value for them instead of the placeholder. A field
+ * is included even if the sent value equals the stored one. Otherwise a dry run would reveal that the sender has guessed the
+ * value.
  */
 function overwrittenMasks(
   stored: JsonTree | undefined,
@@ -273,8 +277,8 @@ class CopyChanges {
       const previous = localValue(scope, name);
       const source = readsOuter(scope, name) ? outer.get(name) : undefined;
       if (input?.scope.key === scope.key) reached.delete(name);
-      // If the failed attempt has left a local variable of this name, the retry would read that variable instead of the outer
-      // source.
+      // If the failed attempt has left a local variable of this name, the retry would read that one instead of the corrected
+      // outer variable. The correction is therefore applied to the local variable too.
       if (source !== undefined)
         reached.set(name, previous === undefined ? source : { ...source, scope, previous, edits: undefined });
     }
@@ -300,7 +304,8 @@ class CopyChanges {
       ),
       after: once(() => (copy.isLoopItem ? rowOf(item()?.after) : copy.compute(after))),
     };
-    // There is no stored copy to change if a migration has added the mapping after the activation.
+    // The mapped variable does not exist if a migration has added the mapping after the element was activated. There is nothing
+    // to correct then.
     if (stored === undefined && !isComputedAnew) return;
     const current = once(() => (isComputedAnew ? textOf(scope, computed.before()) : stored));
     // Evaluating a multi-instance input collection takes time, so it is skipped if the request affects none of the variables that

@@ -1,4 +1,7 @@
-/** Finds the variables that finished steps may have computed from a changed value (spec 13 §9.7). Only the model can tell. */
+/**
+ * Finds the variables that finished elements may have computed from a value which is now being corrected (spec 13 §9.7). The
+ * engine does not record where values came from, so this is derived from the model.
+ */
 import { type FlowNode, mappedTargetsOf, type ProcessElement, type VariableMapping } from '@grevy/bpmn';
 import { memoize } from '@grevy/protocol';
 import type { ElementContext } from '../../elements/element.js';
@@ -18,8 +21,8 @@ export interface EarlierResult {
   /** Whether a value that the result was computed from really changes, rather than only being set again. */
   readonly isChanged: boolean;
   /**
-   * Whether only a worker, a decision or a function may have read a changed value. It is false if the element's own expression
-   * reads one.
+   * Whether it is only possible, and not certain, that the result depends on a changed value. That is so if a worker, a decision
+   * or a function may have read the value, but none of the element's own expressions does.
    */
   readonly isUncertain: boolean;
 }
@@ -156,8 +159,8 @@ function resultsOf(
 }
 
 /**
- * Returns the names of a call activity's inputs that depend on a changed value. The called process returns its inputs with its
- * other variables, so they become variables of the caller.
+ * Returns the names of a call activity's inputs that depend on a changed value. The called process hands all its variables back
+ * when it completes, including these inputs, so they also count as results of the call activity.
  */
 function returnedInputsOf(node: FlowNode, reads: (links: readonly Link[]) => boolean): readonly string[] {
   if (node.elementType !== 'CALL_ACTIVITY' || !node.propagateAllChildVariables) return [];

@@ -125,8 +125,8 @@ function checkProcessInstance(hierarchy: Hierarchy, node: Node, caller: Node | u
       );
     if (environment.enforcesUniqueBusinessIds !== true || value.businessId === '') return;
     const owner = subscriptionPartition(value.businessId, environment.partitionCount);
-    // If another partition is responsible for the business id, the release of the import claims the id there. That needs the
-    // feature level GREVY_1_1, so report the instance at lower levels.
+    // Another partition may be the one that keeps this business ID unique. The ID must then be claimed there when the import is
+    // released, which needs the feature level GREVY_1_1. At a lower level, the instance is reported as a problem.
     if (owner !== environment.partitionId && !hierarchy.state.featureLevel.has('GREVY_1_1'))
       hierarchy.report(
         'routing-differs',

@@ -28,11 +28,11 @@ export class Page<S, V extends Entity> {
   readonly stored: SlotSet<S>;
   /** Two sets of changed slots. One collects new changes, while the other is frozen and written to the running checkpoint. */
   readonly dirty: readonly [SlotSet<S>, SlotSet<S>];
-  /** Whether the page stands in the table's list of dirty pages, by generation. */
+  /** For each of the two sets in `dirty`, whether the page is already in the table's corresponding list of changed pages. */
   readonly listed: [boolean, boolean] = [false, false];
   /**
-   * The values that slots had when the running checkpoint began, for slots that have changed again before the checkpoint encoded
-   * them. `undefined` means that the slot was deleted at that time.
+   * A checkpoint must contain the values as they were when it began. If a slot changes before the running checkpoint has encoded
+   * it, its earlier value is saved here. `undefined` means that the slot was deleted at that time.
    */
   preserved: Map<S, V | undefined> | undefined;
   /** Whether the running checkpoint has already encoded the changed entities of this page. */

@@ -99,8 +99,8 @@ async function foldSource(
 }
 
 /**
- * Finds an instance's definition, or reports it as missing. It is needed immediately, because the fold uses the model to count
- * tokens.
+ * Looks up the process definition of an instance, or reports it as missing. This cannot wait until all records are read, because
+ * applying the instance's next records needs the model to count tokens.
  */
 function findDefinition(
   { resources, instances }: FoldedState,

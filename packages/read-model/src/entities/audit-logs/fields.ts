@@ -111,7 +111,7 @@ export const AUDIT_LOG_FIELDS = searchableOf('audit-logs', {
       'elementInstance',
       `${ownerIn('elementInstances')} UNION ALL SELECT key FROM processInstances WHERE key = ?1`,
     ),
-    // An entry about many jobs has their job type as its entity key, so textual entity keys are not job keys.
+    // An audit entry about all jobs of a type has that type, a text, as its entity key. Only the other entity keys are job keys.
     jobKey: ofEntity(
       `(CASE WHEN ${isAbout('JOB')} AND typeof(entityKey) <> 'text' THEN entityKey END)`,
       ownerIn('jobs'),

@@ -1,4 +1,7 @@
-/** Restores active incidents. An incident that the engine no longer has is resolved. */
+/**
+ * Restores the active incidents from the engine's state after a gap in the records. An incident that the engine no longer has is
+ * marked as resolved.
+ */
 import {
   endOlderRows,
   nameUnknownElements,

@@ -29,8 +29,9 @@ import {
 const COMPLETE_SINCE = `(SELECT completeSinceMs FROM partitions WHERE id = processInstances.key / ${2 ** 45})`;
 
 /**
- * If the filters ask for active elements of one definition, returns a variant of the element id field that searches only that
- * definition's elements. This is not possible for ended elements, which may belong to another definition from before a migration.
+ * If the filters ask for active elements of one process definition, this returns a faster search field for the element ID, which
+ * looks only at that definition's elements. Ended elements are excluded, because they may belong to an earlier definition from
+ * before a migration.
  */
 function elementIdWithinDefinition(filters: readonly Filter[]): Field | undefined {
   const valueOf = (name: string) =>

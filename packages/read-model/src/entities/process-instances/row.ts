@@ -61,10 +61,13 @@ export interface BannedInstanceRow {
   readonly message: string;
 }
 
-/** Only an instance that received its business id while it was running has this row. */
+/**
+ * Records that a process instance was assigned its business ID while it was running. Instances that started with their ID have no
+ * such row.
+ */
 export interface BusinessIdAssignmentRow {
   readonly instance: number;
-  /** The key of the event. */
+  /** The key of the log record that assigned the business ID. */
   readonly assignment: number;
   /**
    * The log position at which the business id was assigned. This field and `assignedMs` are 0 if that happened before the

@@ -1,7 +1,7 @@
 /**
- * Keeps the values that masking still needs after a calling instance is removed from the history (ADR 149). A called instance may
- * contain a copy of its caller's masked value, and the copy can be recognized only by comparing it with the original. These
- * originals are kept for all variables, because the masking rules can change later.
+ * A called instance may contain a copy of a masked value of its caller, and masking recognizes the copy only by comparing it with
+ * the original. So when a calling instance is removed from the history, this keeps those original values (ADR 149). It does so
+ * for all variables, because which ones are masked can change later.
  */
 import { keepScalars, scalarsIn } from '../../masking/json-tokens.js';
 import { prefixOf, TextFinder } from '../../masking/text-finder.js';

@@ -1,6 +1,6 @@
 /**
- * Assigns each value that an instance's variables have had to exactly one event. The values that no other event accounts for,
- * such as the inputs of a task that is still active, become events of their own.
+ * Assigns each value that an instance's variables have had to exactly one event in the instance's timeline, such as the
+ * completion of a task. Values that fit no event, such as the inputs of a task that is still active, get an event of their own.
  */
 import { BPMN_ELEMENT_TYPES } from '@grevy/protocol';
 import type { ElementInstanceRow } from '../../entities/element-instances/row.js';
@@ -42,7 +42,9 @@ export interface SeparateWrites {
 
 interface Owner {
   readonly source: EventSource;
-  /** The `key` of the event's row, or its position for a failure. */
+  /**
+   * Identifies the timeline event that the value belongs to: the `key` of its table row, or the log position for a job failure.
+   */
   readonly key: number;
   readonly isInput?: boolean;
 }
@@ -73,8 +75,8 @@ const ENTRIES = `SELECT key, instance, ${IS_VARIABLE_ENTRY} AS isVariable FROM a
   WHERE ${SUCCEEDED} AND (${IS_VARIABLE_ENTRY} OR ${isOperation('MODIFY')} AND description IS NULL) ORDER BY key`;
 
 /**
- * Selects the first catch event to end among those that were active when a value was written. Before 1.6, values did not record
- * their writer, so this event is taken as the writer of a signal's values.
+ * Selects the catch event that was active at a log position and that ended first. Before 1.6, variable values did not record
+ * which element wrote them. For values from a signal, this event is the best guess.
  */
 const CATCH_EVENT = `SELECT key FROM elementInstances WHERE instance = ?1 AND since < ?2 AND until > ?2
   AND ${isType('START_EVENT', 'BOUNDARY_EVENT', 'INTERMEDIATE_CATCH_EVENT')} ORDER BY until LIMIT 1`;

@@ -9,8 +9,9 @@ export interface Sample {
 }
 
 /**
- * Draws a sample to which each hourly count contributes in proportion to its size. The same rows always give the same sample.
- * @param select returns the keys of `size` of the counted instances, in the format of `group_concat`
+ * Draws a sample of process instances, in which each hour is represented in proportion to its number of instances. The same data
+ * always gives the same sample.
+ * @param select returns `size` instance keys of one hourly count, as a comma-separated string
  */
 export function sampleOf(
   counts: readonly HourlyCount[],

@@ -24,7 +24,8 @@ export function repeatedValuesOf(
   texts: readonly string[],
 ): string {
   const copied = groupBy(copies, ({ value }) => value);
-  // Terminated called instances are included, because their errors may have carried their values to the source.
+  // The values of terminated called instances are included, because a BPMN error may have passed them to the instance that is
+  // being restarted.
   const written = database
     .prepare<{ key: number }>(
       `SELECT key FROM processInstances WHERE key = ?1 OR root = ?1 AND +state = ${TERMINATED}`,

@@ -104,7 +104,8 @@ class ActivationCheck {
         other.tenantId === value.tenantId &&
         other.bpmnProcessId === value.bpmnProcessId &&
         !this.#unjudged.has(other.processInstanceKey) &&
-        // The other job does not count if a policy that applies only to that job may have held it back.
+        // Passing over the other job is no violation if a job policy restricts it but not the activated job, because that policy
+        // may have held it back.
         this.#policies.restricting(other).every((policy) => governs(policy, value)) &&
         (withLease || !this.#tokens.has(otherKey)) &&
         (other.priority === value.priority ? otherKey < key : other.priority > value.priority),

@@ -27,14 +27,15 @@ const REOPENED = [
 export function forgetLosses(reader: Reader, source: EngineState, twin: EngineState): void {
   for (const state of [source, twin]) normalizeGlobalListeners(state);
   forgetDeletedChecksums(source, twin);
-  // The import treats the trigger of a start event as an interruption. That is harmless, because a start event is never triggered
-  // twice.
+  // In the imported state, a triggered start event is marked as interrupted, so that it accepts no further triggers. That
+  // difference is harmless, because a start event is never triggered twice.
   take(source.elementInstances, twin.elementInstances, (row, { eventScope: { interrupted } }) =>
     row.value.bpmnElementType === 'START_EVENT'
       ? { ...row, eventScope: { ...row.eventScope, interrupted } }
       : row,
   );
-  // A call activity that waits for its end listeners still names the called instance, which has ended.
+  // A call activity that waits for its end listeners still has the key of its called instance, although that has ended. The
+  // import does not keep this key, so it is cleared for the comparison.
   take(source.elementInstances, twin.elementInstances, (row) =>
     source.elementInstances.has(row.calledChildInstanceKey)
       ? row
@@ -64,9 +65,9 @@ function normalizeGlobalListeners({ globalListeners }: EngineState): void {
 }
 
 /**
- * The source forgets a process's checksum when its latest version is deleted, while the imported twin has the checksum of the
- * version before. This copies the twin's checksum. The difference only decides whether deploying that older file again creates a
- * new version.
+ * Removes an expected difference. When a process's latest version is deleted, the original state forgets its checksum, but the
+ * imported state has that of the previous version. This only affects whether deploying that older file again creates a new
+ * version.
  */
 function forgetDeletedChecksums(source: EngineState, twin: EngineState): void {
   for (const [id, versions] of [...source.processVersions.entries()]) {
@@ -126,8 +127,8 @@ function forgetUnsearchable(source: EngineState, twin: EngineState): void {
   source.runtimeInstructions.clear();
   // The import evaluates each multi-instance input collection again, so the stored collections are left out of the comparison.
   take(source.inputCollections, twin.inputCollections, (_, other) => other);
-  // After an uncaught error, a job's element ID is replaced by a marker until the incident is resolved. A migration restores the
-  // real ID earlier, so the marker is put back here for the comparison.
+  // After an uncaught BPMN error, a job has a marker instead of its element ID until the incident is resolved. A migration
+  // replaces the marker with a real ID too early, so the marker is set again here before the states are compared.
   take(source.jobs, twin.jobs, (row) =>
     row.state === 'ERROR_THROWN' ? { ...row, value: { ...row.value, elementId: NO_CATCH_EVENT_FOUND } } : row,
   );

@@ -1,6 +1,6 @@
 /**
- * The processes and decisions in the records, parsed as a deployment would parse them. Given files replace the definitions that
- * the records lack.
+ * Parses the processes and decisions in a recorded log as a deployment would. The user may supply model files for the definitions
+ * that the log lacks.
  */
 import type { ExecutableProcess } from '@grevy/bpmn';
 import { readEachResource, type DeployedResource, type ReadFile } from '@grevy/engine/deployment';
@@ -53,7 +53,7 @@ interface Deployment {
 const FILE_DEPLOYMENT: Deployment = { highestKey: makeKey(1, MAX_KEY_COUNTER - 1) };
 
 export class RecordedDefinitions {
-  /** The ids of the definitions for which a given file was used. */
+  /** The IDs of the definitions that the records lack, and for which a file supplied by the user was used instead. */
   readonly replacedIds = new Set<string>();
   readonly #files = new Map<Key, ModelFile & { readonly deployment: Deployment }>();
   readonly #givenFiles = new Map<string, ModelFile>();
@@ -199,8 +199,8 @@ function read({ name, content }: ModelFile, runsUserTasksAsJobs: boolean): ReadF
 }
 
 /**
- * Returns the parsed resource, or throws if the file itself is rejected. Missing bound files are ignored, because each file is
- * read alone here.
+ * Returns the parsed resource, or throws if a deployment would reject the file. A reference to another file of the same
+ * deployment is not an error here, because each file is parsed alone.
  */
 function accepted(file: ReadFile | undefined, { name }: ModelFile): DeployedResource {
   if (file?.resource !== undefined) return file.resource;

@@ -1,7 +1,7 @@
 /**
- * Compares the results of elements that read the clock, a random number, a key or a person, field by field (ADR 219). If a field
- * differs, the instance is replayed with other random numbers and a shifted clock. A field that these probes do not change has
- * to have the recorded value.
+ * Some results may differ in a replay, because their element reads the clock, a random number, a key or the acting user (ADR
+ * 219). If a field of such a result differs, the instance is replayed again with other random numbers and a shifted clock. If the
+ * field does not change with these, the difference is real, and is reported.
  */
 import { elementsOf, membersOf, type AnyRecord } from '@grevy/protocol';
 import { DUE_DATE_TOLERANCE_MS } from '../../limits.js';
@@ -132,8 +132,9 @@ const DATE_TIME =
   /(\d{4}-\d\d-\d\dT\d\d:\d\d(?::\d\d(?:\.\d+)?)?)(Z|[+-]\d\d:\d\d)?(?:\[[\w/+-]+\]|@[\w/+-]+)?/g;
 
 /**
- * Judges a field that depends on the clock. The source read its clock shortly before it timestamped the record, so the recorded
- * value must lie between those of the two probes.
+ * Compares a recorded field that depends on the clock. `early` and `late` are its values in two more replays, with the clock
+ * shifted back and forward. The original engine read its clock at a time between these two, so the recorded value must lie
+ * between them.
  */
 function verdictByClock({ recorded, own }: Field, early: string, late: string): FieldVerdict {
   if (isSameJson(recorded, early) || isSameJson(recorded, late)) return 'same';
@@ -141,8 +142,8 @@ function verdictByClock({ recorded, own }: Field, early: string, late: string): 
   if (jsonTypeOf(own) === 'number') {
     const isBetween = (value: string): boolean =>
       (Number(value) - Number(early)) * (Number(value) - Number(late)) <= 0;
-    // If even the replay's own value is not between the two probed values, the number has wrapped around, as `now().second` does,
-    // and cannot be compared.
+    // The value in the normal replay should lie between those for the earlier and the later clock. If it does not, the number has
+    // wrapped around, as `now().second` does, and cannot be compared.
     if (!isBetween(own)) return 'clock';
     return isBetween(recorded) ? 'same' : 'different';
   }

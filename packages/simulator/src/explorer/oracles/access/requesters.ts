@@ -1,6 +1,6 @@
 /**
- * The rules for the responses of the operations for requesters. The usual rules do not apply, because a requester may not read
- * instances.
+ * Checks the responses of the operations for requesters, who are users that start processes and follow their own instances. The
+ * usual access rules do not apply, because a requester has no permission to read instances.
  */
 import { listOf, textOf } from './exchange.js';
 import type { ItemRule } from './readable-items.js';

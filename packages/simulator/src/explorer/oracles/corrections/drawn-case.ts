@@ -115,8 +115,8 @@ export function drawCase(dice: Dice, id: string): DrawnCase {
       return `subProcess ${attributes.join(' ')} {\n${flowOf([...outer, ...own], around)}\n}`;
     const passesAll = dice.chance(0.6) || !attributes.some((each) => each.startsWith('in.'));
     addProcess(`${elementId}_called`, passesAll ? [...outer, ...own] : own, around);
-    // Only call activities at the top level propagate the called process's variables back. A check can then tell from the
-    // top-level model alone which variables are returned.
+    // Only top-level call activities are generated with `propagateAllChildVariables`. The test's checks can then tell which
+    // variables are returned without following nested calls.
     const returns = depth === 0 && dice.chance(0.4);
     return `callActivity calls=${elementId}_called propagateAllParentVariables=${passesAll} propagateAllChildVariables=${returns} ${attributes.join(' ')}`;
   }
