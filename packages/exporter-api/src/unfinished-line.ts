@@ -43,10 +43,10 @@ const LINE_FEED = 0x0a;
 const TAIL_BYTES = 64 * 1024;
 
 /**
- * Makes the file end with a whole line. The beginning of one of the caller's own lines is cut off; other text is kept, and
- * gets a line feed. Nobody else may write meanwhile.
+ * Makes the file end with a complete line. If the unfinished last line begins like the caller's own lines, it is cut off. Any
+ * other text is kept, and gets a line feed. Nobody else may write to the file meanwhile.
  * @param file the result of `truncatable`; a bare handle fails on Windows
- * @param lineStart what each of the caller's lines begins with
+ * @param lineStart the text with which each of the caller's lines begins
  * @returns the size of the file afterwards
  */
 export async function repairUnfinishedLine(file: AppendedFile, lineStart: string): Promise<number> {

@@ -44,7 +44,10 @@ export class Scope {
     (binding) => new FieldInstance(binding, this),
   );
 
-  /** @param indexes the 1-based indexes of the enclosing rows and of this row */
+  /**
+   * Creates the scope of the whole form or, if `list` is given, of one row of that dynamic list.
+   * @param indexes the 1-based indexes of the enclosing rows and of this row
+   */
   constructor(
     readonly state: FormState,
     readonly layout: Layout,

@@ -42,7 +42,10 @@ export interface RoleGrant {
  * all of its grants apply.
  */
 export interface RoleRow extends RoleGrant {
-  /** The scopes in which the row applies: `always`, or only scopes of one kind. The scope's ID then replaces the resource `*`. */
+  /**
+   * When this grant applies: `always`, or only if the role is given for one kind of resource, such as a process. In the latter
+   * case, that resource's ID replaces the `*` in the grant.
+   */
   readonly when: 'always' | RoleScopeKind;
   /** The purpose of the row, as a sentence. */
   readonly purpose: string;

@@ -10,7 +10,7 @@ export class SampledHealth {
   #lastUpAt: number | undefined;
 
   /**
-   * @param name the name of the check, for the details
+   * Wraps a health check, so that it counts as down only after it has been down for `maxDowntimeMs`.
    * @param now returns the time of a monotonic clock, in milliseconds
    */
   constructor(

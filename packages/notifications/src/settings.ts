@@ -97,6 +97,6 @@ export interface AlertExporterArguments extends Omit<AlertSettings, 'kindsByChan
   readonly kinds: readonly AlertKind[];
   readonly channel: ChannelSettings;
   readonly language: NotificationLanguage;
-  /** The name that the server has passed to `serveSource`. */
+  /** The name under which the server offers its queries to the alert exporter (see `serveSource`). */
   readonly sourceName: string;
 }

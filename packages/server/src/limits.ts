@@ -124,8 +124,8 @@ export const CASE_SWEEP_OVERLAP_MS = 5 * 60_000;
 export const MISSING_INSTANCE_GRACE_MS = 86_400_000;
 
 /**
- * The number of consecutive failures of the case sweep that cause one warning. Some failures are normal during a start, a
- * failover or a rolling upgrade.
+ * One warning is logged for this many consecutive failures of the sweep that deletes the documents of removed instances. A few
+ * failures are normal during a start, a failover or a rolling upgrade.
  */
 export const CASE_SWEEP_FAILURES_PER_WARNING = 10;
 
@@ -158,7 +158,10 @@ export const ERASURE = {
    * A warning is logged if an erasure pass has to wait this long. A wait of a few seconds for exporters and replicas is normal.
    */
   warnAfterMs: 30_000,
-  /** The delay of the extra erasure pass after a jump in time. By then, the retention and the document sweep have run. */
+  /**
+   * After the clock has jumped, a second erasure pass runs this much later. By then, retention and the document sweep have
+   * deleted the data that the jump has made expire.
+   */
   repeatAfterJumpMs: 90_000,
   /** A temporary copy of data that has not changed for this long counts as left over from an abandoned transfer. */
   abandonedCopyMs: 24 * 3_600_000,
@@ -303,8 +306,8 @@ export const STEP_REREAD_MS = 100;
 export const MAX_STEP_REREADS = 30;
 
 /**
- * The interval between checks of all awaited instances, in ms. The minimum applies while notifications are incomplete, and the
- * maximum otherwise.
+ * How often the gateway polls the process instances that clients are waiting on, in ms. It uses the minimum while change
+ * notifications may be missing, and the maximum otherwise.
  */
 export const MIN_INSTANCE_CHECK_PAUSE_MS = 1_000;
 export const MAX_INSTANCE_CHECK_PAUSE_MS = 5_000;

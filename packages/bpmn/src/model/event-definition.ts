@@ -80,8 +80,8 @@ export interface LinkEventDefinition {
 export interface MessageThrowDefinition {
   readonly type: 'MESSAGE';
   /**
-   * The job that sends the message. An event with neither a job nor a publication acts as a none event, as `zeebe:publishMessage`
-   * does at semantics level 1.
+   * The job with which a worker sends the message. An event with neither a job nor a `publication` does nothing. That includes
+   * `zeebe:publishMessage` in a model that still has the oldest semantics (level 1).
    */
   readonly job: JobDefinition | undefined;
   readonly publication: MessagePublication | undefined;

@@ -1,8 +1,8 @@
 /**
- * Paces the batch operations of a partition, and ends those whose gateway has gone silent (ADR 124).
- *
- * Invariant: at most BATCH_OPERATION_ITEMS_PER_STEP items are on the log and not yet processed, so other commands never
- * wait behind more than these.
+ * Paces the batch operations of a partition, and ends an operation if the gateway that selects its items stops sending them (ADR
+ * 124).
+ * Invariant: at most BATCH_OPERATION_ITEMS_PER_STEP items are on the log and not yet processed, so other commands never wait
+ * behind more than these.
  */
 import { batchOperationSteps, failAbandonedSelection, type EngineState } from '@grevy/engine';
 import { invariant, partitionOfKey, type AnyRecord, type Key } from '@grevy/protocol';

@@ -113,8 +113,8 @@ export class Turn {
     const processes = work !== 'none';
     const { monotonicMs } = this.start.at;
     this.#ban(bans);
-    // A large command normally waits until the queue is empty. Follow-up commands might keep the queue filled forever, so it does
-    // not wait while any are queued.
+    // A command with large variables is normally written to the log only once the queue is empty. It does not wait while
+    // follow-up commands are queued, because those might keep the queue filled forever.
     const hasFollowUps = (logged.queued.last?.record.sourceRecordPosition ?? -1) >= 0;
     this.#log(incoming, logged, processes && !hasFollowUps);
     let passedMs = processes && logged.queued.length > 0 ? elapsedMs() : 0;

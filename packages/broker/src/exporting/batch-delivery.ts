@@ -64,8 +64,8 @@ export class BatchDelivery implements Delivery {
     this.#isOpen = true;
     const own = checks.targetPosition(await exporter.open?.({ position, metadata }));
     if (own === undefined) return undefined;
-    // Resume from the target's own position if it differs from the stored one. A position between `deliveredPosition` and the
-    // stored one does not count, because the exporter's filter has excluded the records in between.
+    // If the export target reports another position than the broker has stored, exporting resumes from the target's position. A
+    // position between `deliveredPosition` and the stored one is no mismatch, because the records in between were filtered out.
     if (own.position < deliveredPosition || own.position > position)
       return { position: own.position, metadata: own.metadata ?? metadata };
     progress.replaceMetadata(own.metadata);
@@ -114,8 +114,8 @@ export class BatchDelivery implements Delivery {
     if (!this.#isOpen) return;
     const { exporter, logger } = this.#options;
     try {
-      // If a flush is still unfinished at this point, the exporter has returned an invalid value. The batch is not exported
-      // again, because the exporter would return that value again.
+      // The last batch is exported before closing, unless its export was already begun and never finished. In that case the
+      // exporter has returned an invalid value, and would only do so again.
       if (this.#gathered.length > 0 && !this.#isFlushing) {
         await this.#export(this.#gathered);
         this.#taken();

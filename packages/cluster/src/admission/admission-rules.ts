@@ -123,8 +123,8 @@ function verdictByConfiguration(own: Candidate, observations: Observations): Ver
  */
 function verdictOnDuplicate(own: Candidate, duplicate: Peer): Verdict {
   const isPreferred = own.hasData === duplicate.hasData ? own.member < duplicate.member : own.hasData;
-  // The last messages of this broker's previous process may arrive late, so only a duplicate that keeps sending counts as
-  // running.
+  // A message with this node ID may be a late one from this broker's own previous process. The duplicate therefore counts as
+  // another running broker only if it keeps sending.
   const isRunning = duplicate.heardForMs >= ADMISSION_LISTEN_MS;
   return isRunning && !(duplicate.isWaiting && isPreferred)
     ? { kind: 'refuse', reason: duplicateNodeIdMessage(own.nodeId, duplicate.address) }

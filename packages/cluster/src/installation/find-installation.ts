@@ -100,8 +100,8 @@ export class InstallationFollower {
         greetings.some(({ contactPoint }) => contactPoint === point),
       );
     if (!knowsOnlyItself) return installationOf(greetings);
-    // A process that is the cluster's only contact point cannot query any other. It learns the installation from the refused
-    // logins of the brokers that dial it.
+    // If this process is the cluster's only contact point, it has nobody to ask for the installation. Instead it reads the
+    // restore ID from the server's log, where the brokers that tried to connect have left refused logins.
     if (this.#unconnectedRounds < ROUNDS_UNTIL_CALLERS_COUNT) return undefined;
     return onlyRestore(refusedRestoreIds(sinceLastStart(await readServerLog(settings.directory))));
   }

@@ -10,8 +10,8 @@ export interface DamagedReplica {
   /** The last committed sequence of the damaged replica; undefined if its files cannot be verified. */
   readonly committedSequence: number | undefined;
   /**
-   * Whether the replica's `nats-server` is in quarantine, which means that it runs without streams. Outside quarantine it still
-   * replicates other streams, and a repair would briefly interrupt all of them.
+   * Whether the replica's `nats-server` is in quarantine, which means that it runs without any streams. A repair then disturbs
+   * nothing. Otherwise it briefly interrupts the server's other streams.
    */
   readonly isQuarantined: boolean;
 }

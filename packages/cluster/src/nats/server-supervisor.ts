@@ -52,7 +52,8 @@ export function superviseServer(server: SupervisedServer, waiting: WaitingOption
     if (pid === undefined) return;
     const problem = await lastingProblem();
     if (problem === undefined) return;
-    // The restart waits for free space. On a full disk it would fail, and drop the routes that this broker's gateway still uses.
+    // The restart is postponed until the disk has free space. On a full disk the new server would fail to start, and this
+    // broker's gateway would lose the connections to the cluster that it still uses.
     if (!(await server.isDiskWritable())) {
       if (!isWaitingForDisk) {
         waiting.onWaiting(

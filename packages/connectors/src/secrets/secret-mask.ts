@@ -53,7 +53,10 @@ export class ErrorMask implements SecretMask {
   }
 }
 
-/** Returns a function that logs the first time that it is called, the tenth, the hundredth and so on. */
+/**
+ * Returns a function that warns that a credential was masked. To limit the noise, only the first call logs, then the tenth, the
+ * hundredth and so on.
+ */
 export function maskingWarning(log: Pick<Log, 'warn'>, subject: 'the result' | 'an event'): () => void {
   let count = 0;
   return () => {

@@ -17,7 +17,7 @@ interface Computed {
   readonly name: string;
   /** The FEEL text of the mapping's source, or of the loop's collection. */
   readonly expression: string;
-  /** The names of the variables from which the copy is computed. */
+  /** The names of the variables that the input mapping or the multi-instance collection reads. */
   readonly sources: readonly string[];
   readonly links: readonly Link[];
 }

@@ -6,7 +6,7 @@ import type { SearchConfiguration } from './search-configuration.js';
 import { shardsOf, valueFields } from './value-mappings.js';
 
 const RECORD_FIELDS = listedFields({
-  // `operationReference` belongs to later Zeebe versions, whose clients can set it.
+  // `operationReference` does not exist in Zeebe 8.3, but is mapped because newer clients can set it.
   long: 'position sourceRecordPosition key sequence operationReference',
   date: 'timestamp',
   integer: 'partitionId recordVersion',

@@ -29,7 +29,8 @@ export class RotatedFile {
   static async open(options: RotatedFileOptions): Promise<RotatedFile> {
     await createDirectory(resolve(dirname(options.path)));
     await withLockedFile(options.path, async (file) => {
-      // A pipe or a terminal cannot be synced or repaired, and the log of the server would get between the lines.
+      // Only a regular file is accepted. A pipe or a terminal cannot be synced or repaired, and on standard output the server's
+      // log would be mixed with the records.
       if (!(await file.stat()).isFile()) throw new Error(`${options.path} is not a regular file.`);
       await repairUnfinishedLine(truncatable(file, options.path), RECORD_START);
     });

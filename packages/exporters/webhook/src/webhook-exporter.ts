@@ -64,8 +64,9 @@ export class WebhookExporter implements BatchExporter {
   }
 
   /**
-   * Posts the records, and splits a rejected message until the faulty groups are isolated.
-   * @returns the records of the faulty groups
+   * Posts the records in one message. If the receiver rejects its content, the records are split and posted again, until the
+   * rejected groups of records are isolated.
+   * @returns the records that the receiver still rejects
    */
   async #deliver(records: readonly ExportedRecord[], signal: AbortSignal): Promise<readonly RefusedRecord[]> {
     try {

@@ -1,6 +1,5 @@
 /**
- * A map keyed by poll scope, so that requests that can get the same jobs share a value. It can also list all values of a job
- * type.
+ * A map whose keys are job polls. Polls that can get the same jobs share one entry. It can also list all values for a job type.
  */
 import { type PollRequest, scopeIdOf } from './poll.js';
 

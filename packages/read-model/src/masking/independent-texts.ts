@@ -1,6 +1,6 @@
 /**
- * Finds texts that equal a masked value but cannot have been copied from it, and therefore stay visible. If every equal text were
- * hidden, whoever sets a masked variable could hide any other field by choosing the same value (ADR 149).
+ * Masking also hides texts that equal a masked value. This file finds the exceptions: texts that cannot have been copied from
+ * that value (ADR 149). Without them, whoever sets a masked variable could hide any other field by choosing the same value.
  */
 import type { WrittenValue } from '../entities/variables/written-values.js';
 import { isStructure, scalarsIn } from './json-tokens.js';

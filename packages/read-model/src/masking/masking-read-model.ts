@@ -76,9 +76,8 @@ export abstract class MaskingReadModel implements Pick<ReadModel, 'search' | 'fi
     const items = await assembleResult(access, (count) =>
       ENTITIES[kind].masking.maskRows(count(page.items), masking),
     );
-    // When results are sorted by value, a cursor contains that value and could reveal a masked one. Cursors are therefore
-    // withheld if a value was masked, or if a cluster variable was truncated, because its cursor also has the part that was cut
-    // off.
+    // If results are sorted by value, a page cursor contains the full value of a variable. So no cursors are returned if a value
+    // on the page is masked, or if it is a truncated cluster variable, whose hidden rest the cursor would reveal.
     const isTelling = (row: Row, index: number) =>
       row.value !== page.items[index]?.value || (kind === 'cluster-variables' && row.isTruncated === true);
     const hasTellingCursors = query.sort.some(({ field }) => field === 'value') && items.some(isTelling);

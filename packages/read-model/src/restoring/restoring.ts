@@ -31,21 +31,29 @@ export interface Restoring<Rows> {
   readonly completeRows?: (database: Database, nowMs: number) => void;
 }
 
-/** The merge rule of each table. Rows are added in the order of the properties. */
+/**
+ * For each of an entity's tables, the rule by which rows are copied from an older database file. The tables are merged in the
+ * order in which they are listed.
+ */
 export type MergeRules<Rows> = { readonly [Table in keyof Rows]: MergeRule<keyof Rows[Table] & string> };
 
-/** Defines which rows the current file takes from a table of an older file. */
+/**
+ * When an older database file of the read model is merged into the current one, this defines which rows of a table are copied.
+ */
 export type MergeRule<Column extends string = string> =
   | HistoryTable<Column>
   | NumberedTable<Column>
   /**
-   * A table of sums that are kept after the counted rows are removed. The query `lowerBounds` returns minimum values, and each
-   * sum of the current file is raised to its minimum.
+   * A table of totals that outlive the rows which they count, and so cannot be recomputed. Each total in the current database
+   * file is raised to at least the value that the query `lowerBounds` returns for it.
    */
   | { readonly kind: 'sums'; readonly lowerBounds?: string }
   /** The counters are replaced with the result of the query `rows`. */
   | { readonly kind: 'counters'; readonly rows: string }
-  /** The table describes the current state, which the current file already has from the engine. */
+  /**
+   * The table describes only the engine's current state. Nothing is copied from the older database file, because the current one
+   * already has that state.
+   */
   | { readonly kind: 'present' };
 
 /** The merge rule for a table of historical rows: the current database file copies the rows that it lacks from the older file. */
@@ -65,7 +73,10 @@ interface HistoryTable<Column extends string> {
   readonly references?: Readonly<Partial<Record<Column, string>>>;
 }
 
-/** A table whose rows each file numbers independently, so the references to them are translated. */
+/**
+ * A table whose rows have different IDs in each database file. When files are merged, the references to these rows are
+ * translated.
+ */
 export interface NumberedTable<Column extends string = string> {
   readonly kind: 'numbered';
   readonly id: Column;

@@ -26,7 +26,10 @@ export interface ObjectStorage {
   /** Removes an object. It does nothing if the object does not exist, or if its bytes differ from `expected`. */
   remove(folder: ObjectFolder, name: string, expected?: Uint8Array): Promise<void>;
   list(folder: ObjectFolder): Promise<readonly string[]>;
-  /** @throws StorageError (`full`) if the disk of this machine has no space for documents */
+  /**
+   * Checks that this machine's disk has space for another document.
+   * @throws StorageError (`full`) if it has not
+   */
   checkSpace?(): void;
   /** Removes the files that crashed calls of `create` have left behind before the given time. */
   removeUnfinished?(beforeMs: number): Promise<void>;

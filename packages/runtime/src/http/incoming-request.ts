@@ -23,7 +23,10 @@ export class IncomingRequest {
   /** Set when the first bytes did not fit the budget; they and the rest are discarded. */
   #isOverBudget = false;
 
-  /** @param awaitsContinue whether the client sends its body only after `100 Continue` */
+  /**
+   * Wraps a request, and holds its body back until a handler reads it.
+   * @param awaitsContinue whether the client sends its body only after `100 Continue`
+   */
   constructor(
     readonly request: IncomingMessage,
     readonly response: ServerResponse,

@@ -18,7 +18,7 @@ export interface BackedUpBrokers {
    * @returns the partitions that have taken part
    */
   carryOut(step: BackupStep, backupId: number): Promise<readonly number[]>;
-  /** Makes this broker record the failures that it could not record while the store was down. */
+  /** Makes this broker mark the backups as failed whose failure it could not record while the backup store was unreachable. */
   failInterrupted?(): Promise<void>;
 }
 

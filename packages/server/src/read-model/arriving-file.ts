@@ -1,6 +1,6 @@
 /**
- * The file into which a replica fetches a read model. A metadata file beside it records the source image and the durable length,
- * so that the transfer resumes after a restart of this broker.
+ * The file into which a replica downloads another broker's read model. A metadata file beside it records which copy is being
+ * downloaded and how many bytes are durable, so that the download resumes after a restart.
  */
 import { appendFile, readFile, rm, truncate, writeFile } from 'node:fs/promises';
 import { writeFileAtomically } from '@grevy/broker';

@@ -23,7 +23,10 @@ export class ContractGuard {
   /** A pending contract violation. The test's next call throws it, because a worker may swallow the rejection. */
   #failure: string | undefined;
 
-  /** @param named a contract that replaces the contracts next to the models, or false for no contract */
+  /**
+   * Creates the guard. By default, it uses the contract files that lie next to the deployed models.
+   * @param named a contract to use instead of those files, or false to check no contract
+   */
   constructor(private readonly named: LoadedContract | false | undefined) {
     if (named) this.#contracts = [named];
   }

@@ -20,7 +20,7 @@ export class StandIns {
   /** An error that a test's callback threw, or a partition's rejection. The test's next call throws it. */
   #failure: Error | undefined;
 
-  /** @param tenantIds the tenants whose jobs the mock workers take */
+  /** Creates the registry of mock workers, which take the jobs of the tenants `tenantIds`. */
   constructor(
     private readonly partitions: Pick<MemoryPartitions, 'submit' | 'all'>,
     private readonly tenantIds: readonly string[],

@@ -1,4 +1,4 @@
-/** The BPMN file of a process definition, in which a connector reads its element. */
+/** Looks up the BPMN file of a deployed process definition, from which a connector reads the settings of its element. */
 import type { EngineState } from '@grevy/engine';
 import type { Key } from '@grevy/protocol';
 import { xmlText } from '@grevy/xml';

@@ -100,8 +100,9 @@ const isLongWait = ({ bpmnElementType, bpmnEventType }: ValueOf<'PROCESS_INSTANC
   bpmnElementType === 'USER_TASK' || bpmnEventType === 'TIMER';
 
 /**
- * Finds the messages that were lost because they arrived before the instance had subscribed. If the instance does not get stuck,
- * a loss is reported only if it is likely: the message came during a long wait, or between two waits for it.
+ * Finds the messages that were lost because they arrived before the instance had subscribed. A loss is always reported if it
+ * leaves the instance stuck. Otherwise it is reported only if it is likely in practice: the message came during a user task or a
+ * timer, or between two subscriptions to it.
  */
 function lostMessages({ state, process, early, records, end }: SimulatedPath): readonly FoundOnPath[] {
   return early.flatMap(({ name, correlationKey, recordCount, during }) => {

@@ -324,8 +324,8 @@ export class SimulatedPath {
         subProcess.elementType === 'AD_HOC_SUB_PROCESS' ? { result: this.#decision(subProcess) } : {};
       this.#play({ kind: 'complete', variables: this.sent.ofJob(job), ...place, ...result });
     } else {
-      // A task listener may not return variables. A simulated start listener returns none either, because they would be local and
-      // shadow results of the same name. At a gateway, a start listener does return variables.
+      // A task listener must not return variables. A start listener without a contract returns none either, because they would be
+      // local and shadow later results of the same name. Start listeners of gateways are the exception.
       const isSilent =
         job.jobKind === 'TASK_LISTENER' ||
         (declared === undefined &&

@@ -93,7 +93,8 @@ export function findEscalationCatchEvent(
 function* scopesOutwards(state: EngineState, startKey: Key): Generator<ElementInstance, void, undefined> {
   let instance = state.elementInstances.get(startKey);
   while (instance !== undefined) {
-    // The key is read from the process instance, because elements that a modification has activated name no call activity.
+    // The call activity's key is read from the process instance, because an element that a modification has activated does not
+    // store it.
     const callActivityKey = state.instanceOf(instance.value.processInstanceKey).value
       .parentElementInstanceKey;
     let scope: ElementInstance | undefined = instance;

@@ -1,8 +1,7 @@
 /**
- * Writes variables: the two merges of spec 10 §5.2 (spec 13 §8.2, §8.3).
- *
- * A variable's value is its canonical JSON text everywhere; two values are equal when their texts are.
- * Conditional events are evaluated after each write, when its whole document is merged (spec 30 §3.2).
+ * Writes variables, either into one scope or by propagating them to the enclosing scopes (spec 10 §5.2, spec 13 §8.2, §8.3).
+ * A variable's value is always its canonical JSON text, so two values are equal if their texts are. Conditional events are
+ * evaluated once per write, after all its variables have been set (spec 30 §3.2).
  */
 import {
   documentEntries,
@@ -170,8 +169,9 @@ export function mergeDocument(
 }
 
 /**
- * Writes every entry of a document into one scope.
- * @param secretPlaces given only by input mappings; no other write adds or removes secret places
+ * Sets all variables of a document in one scope.
+ * @param secretPlaces the paths in these variables that hold references to secrets. Only input mappings pass them; other writes
+ * leave the stored paths unchanged.
  */
 export function mergeLocal(
   processing: Processing,

@@ -1,4 +1,7 @@
-/** CATCH_UP CONTINUE and FLUSH: waits for the replies of other partitions, and then releases the earliest missed event (ADR 106). */
+/**
+ * Processes CATCH_UP CONTINUE and FLUSH, with which a resumed instance catches up on what it missed while suspended (ADR 106). It
+ * waits for the outstanding replies of other partitions, and then handles the earliest missed timer or command.
+ */
 import { type CatchUpValue, type Key, keyToText, partitionOfKey } from '@grevy/protocol';
 import { nextCommandOfCatchUp } from '../../behaviours/instances/catch-up.js';
 import { releaseCommand } from '../../behaviours/instances/suspension.js';

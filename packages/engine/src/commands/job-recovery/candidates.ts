@@ -35,7 +35,10 @@ function* inPartition(state: EngineState, fromKey: Key, endKey: Key): Generator<
   }
 }
 
-/** Walks the element instances depth-first. The path stays usable if elements on it have ended since the last step. */
+/**
+ * Walks a process instance's element instances depth-first, resuming at `path`, the keys from the root to the next element. That
+ * works even if elements on the path have ended since it was saved.
+ */
 function* inInstance(state: EngineState, path: Key[], endKey: Key): Generator<Candidate> {
   let afterKey = NO_KEY;
   for (let scopeKey = path.at(-1); scopeKey !== undefined; scopeKey = path.at(-1)) {

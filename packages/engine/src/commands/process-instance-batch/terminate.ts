@@ -7,7 +7,8 @@ import { skipStuckListeners } from '../process-instance/stuck-listeners.js';
 export const terminateBatch: CommandHandler<'PROCESS_INSTANCE_BATCH'> = {
   process(processing, { value }) {
     if (!value.isForced && !value.skipsStuckListeners) return terminateChildren(processing, value);
-    // The listeners, or another cancellation, may have ended the instance in the meantime.
+    // The process instance may have ended since this command was written, because its listeners have finished or it was canceled
+    // again.
     const instance = processing.state.elementInstances.get(value.processInstanceKey);
     if (instance === undefined) return;
     if (value.isForced) forceTermination(processing, instance);

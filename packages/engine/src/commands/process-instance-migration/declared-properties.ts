@@ -75,8 +75,8 @@ const declaredByTask = declaredBy<NativeUserTaskDefinition>({
   ...USER_TASK_RULES,
   priority: expression('TASK_PRIORITY'),
   headers,
-  // Only the `creating` listeners are compared, because only they have already run. The listeners of later events are read from
-  // the target model anyway.
+  // Only the `creating` listeners are compared, because only they have already run. The listeners of later events are still to
+  // come.
   listeners: ({ creating }) => listeners('creating', creating),
 });
 
@@ -161,7 +161,8 @@ export const declaredByElement = declaredBy<ExecutableElement>({
   publication: 'passed',
   startFormId: 'passed',
 
-  // A job without a priority of its own has the priority of its process, and job-plan.ts compares that between the versions.
+  // This is the process's default priority for its jobs. It is not compared here, because job-plan.ts compares the resulting job
+  // priorities of the two versions.
   jobPriority: 'applied',
   cancelRemainingInstances: 'applied',
   completionCondition: 'applied',

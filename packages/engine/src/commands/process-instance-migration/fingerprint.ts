@@ -10,8 +10,9 @@ import type { ElementPlan } from './element-plan.js';
 const DIGEST_BYTES = 12;
 
 /**
- * Computes the fingerprint. Keys and token counts are left out, so that a busy multi-instance activity keeps its fingerprint. The
- * texts of kept properties are left out too: the definitions determine them, and the client may not be allowed to read them.
+ * Computes a digest of an instance's state, which shows whether it has changed since a migration's dry run. Keys and token counts
+ * are left out, so that a busy multi-instance activity does not change it. Texts from the models are left out, because the
+ * definition keys determine them, and the client may not be allowed to read them.
  */
 export function fingerprintOf(
   elements: readonly ElementPlan[],

@@ -1,4 +1,4 @@
-/** One part of a migration that fits into no batch. The element instances are migrated depth first (ADR 271). */
+/** Migrates a process instance that is too large for one batch, in several parts and in depth-first order (ADR 271). */
 import { type Key, NO_KEY, type ProcessInstanceRepairValue as Repair, type ValueOf } from '@grevy/protocol';
 import { fireInclusiveJoins } from '../../behaviours/tokens/inclusive-join.js';
 import { startByBufferedMessageWithId } from '../../behaviours/messages/message-start-events.js';

@@ -32,7 +32,8 @@ export function planReferences(
     ...(migration.processing.state.runtimeInstructions.get(key)?.afterElementIds ?? []),
   ];
   const eventIds = new Set(eventScope.triggers.map(({ targetElementId }) => targetElementId));
-  // The trigger that holds the instance's own result needs no rename here, because ELEMENT_MIGRATED renames it.
+  // The result of the element's own job is stored as a trigger under the element's ID. It is skipped here, because
+  // ELEMENT_MIGRATED renames it.
   eventIds.delete(value.elementId);
 
   const renames: Rename[] = [];
@@ -71,9 +72,9 @@ function triggeredEvent(
 }
 
 /**
- * Renames the trigger of an event sub-process, which stays in the scope until that sub-process is activated. If no instance of
- * the sub-process is activating, then either it was terminated, or its activation command is still in the log (see
- * commands/process-instance/current-value.ts).
+ * Maps the pending trigger of an event sub-process to the target process. The trigger stays in the scope until the sub-process is
+ * activated. If no instance of the sub-process is activating, it has either been terminated, or its activation command has not
+ * been processed yet (see commands/process-instance/current-value.ts).
  */
 function startOfEventSubProcess(
   migration: Migration,

@@ -29,8 +29,8 @@ export function terminateBanned(processing: Processing, { key, value }: ElementI
 }
 
 /**
- * Requests the termination of banned called instances again. A ban may have interrupted their termination, and a repeated
- * cancellation would not reach them otherwise.
+ * When an instance is canceled again, this repeats the termination of the banned instances that it has called. A ban may have
+ * interrupted their termination, and nothing else would resume it.
  */
 export function continueBannedTerminations(processing: Processing, root: ElementInstance): void {
   const { state } = processing;

@@ -1,4 +1,7 @@
-/** A correlation is removed with its process instance. A correlation without an instance expires by itself. */
+/**
+ * The retention rules for message correlations. A correlation is removed with its process instance or, if it has none, when it is
+ * old enough.
+ */
 import { IN_INSTANCES, partitionOf, type TableRules } from '../../retention/table-rule.js';
 import type { CorrelationTables } from './row.js';
 

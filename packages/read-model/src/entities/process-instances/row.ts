@@ -118,7 +118,7 @@ export interface InstanceCountRow {
 export interface HourlyCountRow {
   readonly definition: number;
   readonly hour: number;
-  /** A `Measure`, or a bucket of durations. */
+  /** What this row counts: either a `Measure`, or the instances whose duration falls into one bucket of a histogram. */
   readonly measure: number;
   readonly n: number;
 }

@@ -1,4 +1,7 @@
-/** A query of the server itself. An erasure has to see what other tenants and processes refer to, so no access restricts the rows. */
+/**
+ * Defines queries that only the server itself may run, and that return the rows of all tenants and processes. An erasure needs
+ * them to see whether anything else still refers to the data that it deletes.
+ */
 import { seesEveryProcess } from '../../search/permissions.js';
 import type { Database } from '../../storage/sqlite.js';
 import { hasNoValues, type QueryDefinition } from '../query-definition.js';

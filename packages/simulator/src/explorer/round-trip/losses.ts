@@ -138,7 +138,8 @@ function forgetUnsearchable(source: EngineState, twin: EngineState): void {
   );
   take(source.elementInstances, twin.elementInstances, (row, { value, eventScope }) => ({
     ...row,
-    // In the source, an element that a modification has activated lacks the keys of its process's caller.
+    // In the original state, an element that a modification has activated lacks the keys of the calling instance and call
+    // activity. The import fills them in, so the imported keys are accepted.
     value:
       row.value.bpmnElementType === 'PROCESS'
         ? row.value

@@ -18,7 +18,10 @@ export interface VolatileResult {
   readonly element: VolatileElement;
   /** The JSON that the replay has computed. */
   readonly own: string;
-  /** The difference to report unless the probes explain it, or undefined if the value matches the record. */
+  /**
+   * The difference between the replayed and the recorded value, or undefined if they match. It is not reported if the clock or
+   * random numbers turn out to explain it.
+   */
   readonly difference: Difference | undefined;
 }
 
@@ -36,8 +39,9 @@ const RANDOM_PROBES: readonly Probe[] = [0, 1 - Number.EPSILON, 0.25, 0.5, 0.75]
 const ABSENT = '';
 
 /**
- * Returns the first difference, or else the fields that could not be compared.
- * @throws NotRepeatable if a probe does not reach a result that differs
+ * Compares the results that depend on the clock or on random numbers with the recorded ones. Returns the first real difference,
+ * or else the fields that could not be compared.
+ * @throws NotRepeatable if a replay with another clock or other random numbers does not get as far as a differing result
  */
 export function compareResults(
   results: VolatileResults,

@@ -121,7 +121,8 @@ class AccessOracle implements Oracle {
     if (rights.username !== ADMINISTRATOR && administrator.hasTenantsOf(rights))
       await checkSummary(this.#product, exchange, rights, administrator, this.#entities);
     if (verdict !== false) return;
-    // Statistics about an entity that the caller may not read can be empty instead of denied.
+    // The read succeeded although the caller lacks the permission. That is acceptable for statistics about one entity, provided
+    // that the response is the same as for an unknown key.
     const keys = request.api === 'rest' ? keysIn(request.path ?? null) : [];
     if (keys.length === 0) throw unpermitted(exchange);
     await checkLooksUnknown(this.#product, exchange, keys, 'without the permission');
