@@ -21,7 +21,10 @@ import { type Options, readOptions } from './options.js';
 
 export interface FormState {
   readonly feel: FormFeel;
-  /** The root scope of the form as it was opened. It is undefined if this state is itself the opened form. */
+  /**
+   * The form's root scope with the values that it had when it was opened, before any input. It is undefined if this object is
+   * itself that initial state.
+   */
   readonly opened: Scope | undefined;
   /**
    * Returns the value that an expression reads for a field. It is also called for a dynamic list, only to record that the list
@@ -211,7 +214,8 @@ export class FieldInstance implements FieldContext {
       binding: { type },
     } = this;
     const { defaultValue } = this.field.properties;
-    // This provisional value prevents endless recursion if the field's options come from its own variable.
+    // Computing the displayed value may evaluate the field's options, which may read this very value. The provisional value
+    // prevents endless recursion in that case.
     this.#shown = type?.empty ?? null;
     if (variable instanceof Masked) this.#shown = variable;
     else if (variable !== undefined) this.#shown = type?.show(variable, this) ?? null;
@@ -318,5 +322,5 @@ export class FieldInstance implements FieldContext {
 
 const ROW_NAME = /^_?(?:this|parent|i)_?$/;
 
-/** form-js gives this option to a field that names no source of options. */
+/** The options of a field that has no source of options. As in form-js, there is the single option `value`. */
 const DEFAULT_OPTIONS = ['value'];

@@ -351,8 +351,8 @@ export function readerQueueFull(): GrpcError {
 }
 
 /**
- * The error for models or expressions that exceed the reader's limits. It is not RESOURCE_EXHAUSTED, because clients would retry
- * that.
+ * The error for models or expressions that need too much time or memory to parse or evaluate. It is not RESOURCE_EXHAUSTED,
+ * because clients would retry that automatically.
  */
 export function readerTaskTooExpensive(limit: string): GrpcError {
   return invalidArgument(

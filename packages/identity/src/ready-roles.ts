@@ -243,7 +243,10 @@ export const READY_ROLES: Readonly<Record<ReadyRoleId, ReadyRole>> = {
   },
 };
 
-/** The permissions that feature level 5 added to the ready roles. Owners who already had a role receive them once (ADR 205). */
+/**
+ * The permissions that feature level 5 added to the predefined roles. Whoever had such a role before the upgrade is granted them
+ * once (ADR 205).
+ */
 export const PERMISSIONS_GAINED_WITH_8_10: readonly PermissionType[] = [
   'SUSPEND_PROCESS_INSTANCE',
   'CREATE_BATCH_OPERATION_SUSPEND_PROCESS_INSTANCE',

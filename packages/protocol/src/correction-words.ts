@@ -64,8 +64,8 @@ export function formatCorrectionReason(
 }
 
 /**
- * Formats the advice on how to skip a loop item. It does not suggest terminating the item, because that would end a sequential
- * loop.
+ * Formats the advice on how to skip a failed iteration of a multi-instance activity. It does not suggest terminating the
+ * iteration, because that would end a sequential activity.
  */
 export function formatSkipAdvice(syntax: OptionSyntax | undefined): string {
   const commands = syntax?.skipJob === undefined ? '' : `: ${syntax.skipJob}`;

@@ -122,7 +122,10 @@ export class SearchWord {
     const match = this.#pattern.exec(comparableText(text));
     if (match === null) return undefined;
     const lengthUpTo = (offset: number) => comparableText(text.slice(0, offset)).length;
-    /** Returns the length of the longest prefix of the text whose comparable form has at most `length` characters. */
+    /**
+     * Converts an offset in the normalized text to one in the original text. It returns the length of the longest prefix whose
+     * normalized form has at most `length` characters.
+     */
     const offsetOf = (length: number) => {
       let [low, high] = [0, text.length];
       while (low < high) {

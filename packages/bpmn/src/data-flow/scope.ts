@@ -30,7 +30,7 @@ export interface Value {
    * one out.
    */
   readonly isExact: boolean;
-  /** The variables that are tested by the conditions which decide whether this variable is null. */
+  /** If conditions decide whether this variable is null, the variables that those conditions test. */
   readonly chosenBy: readonly string[];
   /** Whether the value comes from a variable that the engine has stored, rather than from the target of an earlier mapping. */
   readonly isStored?: boolean;
@@ -92,7 +92,10 @@ type ReadSubject =
       readonly name: string;
       readonly scope: Scope;
       readonly found: Field | undefined;
-      /** Whether the name may be an unknown field of a list item instead of a variable. */
+      /**
+       * Whether the name might not be a variable at all, but a field of a list item whose fields are unknown, as `price` in
+       * `items[price > 5]`.
+       */
       readonly mayBeField: boolean;
       /** The variable's value. It is undefined for a name that the expression itself binds. */
       readonly value: Value | undefined;
@@ -104,11 +107,14 @@ type ReadSubject =
        */
       readonly handlesNull: boolean;
     }
-  /** A read of a field that the owner's shape does not have. */
+  /** A read of a field, such as `b` in `a.b`, that the known type of the object `owner` does not have. */
   | { readonly kind: 'missing-field'; readonly name: string; readonly owner: Operand }
-  /** A read of a field that the owner's shape does not list, although it allows other fields. */
+  /** A read of a field that the known type of the object `owner` does not list, although that type allows further fields. */
   | { readonly kind: 'unlisted-field'; readonly name: string; readonly owner: Operand }
-  /** An operand of an operator or a function, which gives null unless the operand is of one of the accepted kinds. */
+  /**
+   * A value is used as an operand of an operator or a function, whose result is null unless the value has one of the `accepted`
+   * types.
+   */
   | {
       readonly kind: 'operand';
       readonly operand: Operand;

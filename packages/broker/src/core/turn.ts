@@ -37,7 +37,7 @@ export interface EngineException {
 
 export interface TurnResult {
   readonly firstPosition: number;
-  /** 0 when the turn has nothing for the log. */
+  /** The number of records that the turn has written, which is 0 if there is nothing to append to the log. */
   readonly recordCount: number;
   readonly payload: Uint8Array;
   readonly responses: readonly EngineResponse[];
@@ -66,8 +66,8 @@ export interface TurnQueues {
 }
 
 /**
- * Which commands a turn processes. `urgent` omits postponed commands other than cancellations and suspensions. With `none`,
- * commands are only written to the log.
+ * Which commands one turn of the partition's loop processes. `urgent` skips the commands that were postponed, except for
+ * cancellations and suspensions. With `none`, commands are only written to the log.
  */
 export type TurnWork = 'all' | 'urgent' | 'none';
 

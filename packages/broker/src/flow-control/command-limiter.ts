@@ -1,9 +1,8 @@
 /**
- * The back-pressure of one partition. It rejects clients' commands beyond the limit, beginning with the new work of the processes
- * that cause the most load (spec 15 §7).
- *
- * A command is in flight from its acceptance until it is processed, whether or not its client still waits. A command that only
- * awaits the result of its process instance is therefore no longer in flight.
+ * The back-pressure of one partition. It rejects clients' commands when too many are in flight, beginning with new work for the
+ * processes that cause the most load (spec 15 §7).
+ * A command is in flight from its acceptance until it is processed, whether or not its client still waits. So a process start
+ * stops counting once it is processed, even if its client goes on waiting for the instance's result.
  */
 import type { DueCommand, EngineState, RequestId } from '@grevy/engine';
 import { type AnyRecord, invariant } from '@grevy/protocol';

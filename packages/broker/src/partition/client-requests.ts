@@ -30,8 +30,8 @@ export class ClientRequests {
   readonly #resumptionWait: ResumptionWait;
   readonly #catchUp: DeploymentCatchUp;
   /**
-   * The requests that are held until this partition has caught up with deployments. They get temporary negative IDs, because the
-   * core assigns the real IDs only when it accepts a request.
+   * The requests that are held until this partition has received the deployments that it has missed. They get temporary negative
+   * IDs, because the partition's core assigns the real ID only when it accepts a request.
    */
   readonly #heldRequests = new WaitingRequests();
   #lastHeldId: RequestId = 0;

@@ -23,7 +23,7 @@ import { hasProvider, listPeople, type PeopleOptions } from './people.js';
 export interface SaveOptions extends OutputOptions {
   readonly firstAdmin?: boolean;
   readonly samePerson?: boolean;
-  /** Whether to read a new password. */
+  /** Whether the command asks for a new password for the user. */
   readonly password?: boolean;
 }
 

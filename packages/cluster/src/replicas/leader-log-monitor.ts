@@ -8,7 +8,7 @@ import { STREAM_FOLLOWS_AFTER_MS, STREAM_FOLLOWS_PERIOD_MS } from '../limits.js'
 import { StreamReplicaMonitor, type StreamReplicaMonitorOptions } from './stream-replica-monitor.js';
 import { StallMonitor, type StallMonitorOptions } from './stall-monitor.js';
 
-/** The stream that keeps a log. */
+/** The NATS stream that stores a partition's log. */
 export interface LogStream
   extends Pick<StreamReplicaMonitorOptions, 'missingReplicas'>, Pick<StallMonitorOptions, 'probe'> {
   /** Asks the leaders of the partition's NATS streams to step down in favour of this machine, without waiting for them. */

@@ -97,8 +97,8 @@ export class ReplicaState {
   }
 
   /**
-   * Runs a step that reads the log from its start. If the step fails and the log has been compacted meanwhile, the replica
-   * catches up and repeats it.
+   * Runs a step that reads the log from its start. If the step fails and the log was compacted meanwhile, the replica catches up
+   * from a snapshot if necessary, and runs the step again.
    */
   async despiteCompaction(closed: AbortSignal, step: () => Promise<void>): Promise<void> {
     const { log } = this.options;

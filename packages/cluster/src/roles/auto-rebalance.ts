@@ -10,7 +10,7 @@ import type { ReplicaSet } from './replica-set.js';
 export interface AutoRebalanceOptions {
   readonly delayMs: number;
   readonly replicas: Pick<ReplicaSet, 'electable' | 'isClusterChanging' | 'partitionCount'>;
-  /** Returns the pauses that are set on this replica. */
+  /** Returns whether an operator has paused processing or exporting on this replica. */
   readonly pauses: () => Pauses;
 }
 

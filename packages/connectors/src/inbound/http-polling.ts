@@ -38,7 +38,10 @@ interface WaitingInstance {
   readonly subscription: Subscription;
   /** When the next request is due, in monotonic time. It is infinite while a request is running. */
   dueAt: number;
-  /** Whether the instance has been sent its message. It is then not polled again, unless the next search still finds it. */
+  /**
+   * Whether a polled response has been published as a message to this instance. Polling then stops, unless the next search for
+   * waiting instances still finds it.
+   */
   isAnswered?: boolean;
   /** The failure of the last request, if it has failed. */
   failure?: Failure | undefined;

@@ -21,7 +21,8 @@ export function guardedRoutes(guard: AddressGuard): RouteGuard {
         return isListed || host === target.host ? target : { host, advice };
       } catch (error) {
         if (error instanceof ConnectorInputError) throw error;
-        // A listed name that cannot be resolved here is passed on, because often only the proxy can resolve public names.
+        // If the allow list contains the host name but this machine cannot resolve it, the name is passed to the proxy. Often
+        // only the proxy can resolve public names.
         if (isListed) return target;
         throw new Error(`${messageOf(error)}. ${advice}`, { cause: error });
       }

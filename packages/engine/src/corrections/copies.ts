@@ -1,4 +1,7 @@
-/** The variables that an element instance has computed from others: its loop item and the targets of its mappings. */
+/**
+ * Describes the variables that an element instance derives from other variables, called copies here: its multi-instance item and
+ * the targets of its mappings.
+ */
 import { type MappedTarget, mappedTargetsOf, type VariableMapping } from '@grevy/bpmn';
 import { CAMUNDA_VARIABLE, contextOf, type FeelExpression, type FeelValue, type Lookup } from '@grevy/feel';
 import { readExpression, readsOf } from '@grevy/feel/syntax';
@@ -15,7 +18,7 @@ import { treeOf } from './parsed-variables.js';
 
 interface Computed {
   readonly name: string;
-  /** The FEEL text of the mapping's source, or of the loop's collection. */
+  /** The FEEL text of the mapping's source, or of the multi-instance activity's input collection. */
   readonly expression: string;
   /** The names of the variables that the input mapping or the multi-instance collection reads. */
   readonly sources: readonly string[];

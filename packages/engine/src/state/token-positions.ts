@@ -10,7 +10,10 @@ import { copyOf, type ChangedInstance, type ElementInstance } from './element-in
 import type { EngineState } from './engine-state.js';
 import { countTokens, joinsTokens, withAllFlowsTaken, withTokensConsumed } from './taken-sequence-flows.js';
 
-/** Records a token that is on its way to an element, where it will not wait for other tokens. */
+/**
+ * Records that a token is on its way to an element which does not join tokens, and so will be activated as soon as the token
+ * arrives.
+ */
 export function tokenApproaches(scope: ChangedInstance, target: FlowNode): void {
   scope.approachedElementIds = [...scope.approachedElementIds, target.id];
   recountTokens(scope);

@@ -51,7 +51,7 @@ export class RefusalBudget {
     return isAdmitted;
   }
 
-  /** Returns the counts that have not been reported yet. */
+  /** Returns and resets, for each caller, the number of refusals that got no audit entry because of the rate limit. */
   takeOmitted(): readonly OmittedRefusals[] {
     this.#timer?.cancel();
     this.#timer = undefined;

@@ -30,8 +30,8 @@ export class SourceRuns {
   }
 
   /**
-   * Returns the ID of an element at which the scope was not at rest when it was canceled. Either a token was on its way to that
-   * element, or the element started or completed during the cancellation.
+   * Returns the ID of an element at which the scope was still in motion when it was canceled, if there is one. Either a token was
+   * on its way to that element, or the element started or completed during the cancellation.
    */
   movingElementIn({ key }: CanceledElement, isInterrupted: boolean): string | undefined {
     const { position } = this.source;

@@ -2,8 +2,8 @@
 import type { EventVariable, InstanceEvent } from '@grevy/api';
 
 /**
- * Returns one line for each variable of an event. The first line begins with "set" or "with", and the following lines continue
- * that phrase. Removed variables come last, each with its own "removed".
+ * Formats the variables of an event in an instance's timeline, one per line, such as `set total = 5`. Only the first line has the
+ * verb "set" or "with". Removed variables come last, as in `removed note`.
  */
 export function valueLinesOf({ kind, variables, omittedVariables }: InstanceEvent): readonly string[] {
   const verb = kind === 'VARIABLES_SET' ? 'set ' : 'with ';

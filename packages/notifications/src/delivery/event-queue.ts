@@ -27,7 +27,7 @@ export class EventQueue {
     return this.#records[0] ?? [];
   }
 
-  /** The log position up to which no record is needed any more. */
+  /** The log position up to which all events have been taken from the queue, so that the exporter can acknowledge it. */
   get takenPosition(): number {
     const { oldest } = this;
     return oldest === undefined ? this.#lastPosition : oldest.position - 1;

@@ -1,4 +1,4 @@
-/** The order in which the element instances of an imported hierarchy come to exist. */
+/** Orders the element instances of an imported call hierarchy so that each is created after its parent. */
 import type { Key } from '../key.js';
 import type { ImportedElementInstance, InstanceEntry } from '../values/import-entries.js';
 
@@ -17,7 +17,7 @@ export function elementsFromRoot(rootKey: Key, entries: readonly InstanceEntry[]
     if (siblings === undefined) children.set(parentKeyOf(value), [value]);
     else siblings.push(value);
   }
-  // The loop also visits what it appends.
+  // `ordered` grows during this loop, so the children that are appended get their own children appended in turn.
   for (const { key } of ordered) {
     for (const child of children.get(key) ?? []) ordered.push(child);
     children.delete(key);

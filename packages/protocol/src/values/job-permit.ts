@@ -12,20 +12,23 @@ export const permitBalance = object((field) => ({
   settled: field.long(0),
   used: field.long(0),
   activeJobs: field.int(0),
-  /** How many unused permits the partition wants to have. */
+  /** How many unused job permits the partition would like to have in stock. */
   demand: field.int(0),
 }));
 export type PermitBalance = Infer<typeof permitBalance>;
 
 const reportedActivations = object((field) => ({ reportedMs: field.long(), count: field.int() }));
 
-/** What the coordinator knows of the permits of one policy. */
+/** The coordinating partition's record of the job permits of one job policy. */
 export const permitLedger = object((field) => ({
   /** The balance of each partition, in the order in which the partitions get their next permit. */
   balances: field.listOf(permitBalance),
-  /** Whether every partition has reported its active jobs. A partition that is added afterwards starts without jobs. */
+  /**
+   * Whether every partition has reported its active jobs to the coordinator. A partition that is added later need not report
+   * first, because it starts without jobs.
+   */
   isComplete: field.boolean(false),
-  /** The activations that still count for the rate, oldest first. */
+  /** The job activations that are recent enough to count against the rate limit, oldest first. */
   activations: field.listOf(reportedActivations),
 }));
 export type PermitLedger = Infer<typeof permitLedger>;
@@ -49,11 +52,11 @@ export const jobPermit = object((field) => ({
 export type JobPermitValue = Infer<typeof jobPermit>;
 
 export const jobPermitIntents = {
-  // These intents are used on every partition, unlike those below, which only the coordinating partition uses.
+  // These intents are used on every partition, whether or not it coordinates the permits.
   REPORTED: event(0),
   GRANT: command(1),
   GRANTED: event(2),
-  // These intents are only written on the coordinator.
+  // These intents are used only on the partition that coordinates the permits.
   REPORT: command(3),
   ALLOCATED: event(4),
 } as const;

@@ -33,7 +33,10 @@ export const messageQueueIntents = {
    */
   DELIVER: command(1),
   BLOCKED: event(2),
-  /** Asks another partition to reply with DELIVER. That reply arrives after the partition's replies to all earlier commands. */
+  /**
+   * Asks another partition to reply with DELIVER. Commands between partitions keep their order, so when this reply arrives, that
+   * partition's replies to all earlier commands have arrived too.
+   */
   FLUSH: command(3),
   FLUSHED: event(4),
   /**

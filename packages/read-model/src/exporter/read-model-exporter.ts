@@ -27,7 +27,10 @@ import { awaitedChannel, writtenChannel, type Announced, type Awaited, type Writ
 /** The arguments of the exporter. They must be plain data, because they are sent to the exporting thread. */
 export interface ReadModelExporterArguments extends CleanupSettings {
   readonly file: string;
-  /** Why a gap in the file could not be filled. The exporter then writes and acknowledges nothing, so the log is kept. */
+  /**
+   * If the read model's database has a gap in its history that could not be filled, this is the reason. The exporter then writes
+   * and acknowledges nothing, which keeps the log from being compacted.
+   */
   readonly gapFailure?: string;
 }
 

@@ -17,7 +17,7 @@ export interface InstanceTokens {
   readonly processInstanceKey: string;
   /** The names of the variables in the root scope. */
   readonly variables: readonly string[];
-  /** Equal tokens, such as those of a multi-instance activity, are listed once. */
+  /** The instance's tokens. Tokens in the same state, such as those of a multi-instance activity, are listed only once. */
   readonly tokens: readonly InstanceToken[];
   /**
    * The forms of open tasks and the versions of running called instances. A broker of version 1.3 sends neither this field nor

@@ -48,7 +48,9 @@ export type MergeRule<Column extends string = string> =
    * file is raised to at least the value that the query `lowerBounds` returns for it.
    */
   | { readonly kind: 'sums'; readonly lowerBounds?: string }
-  /** The counters are replaced with the result of the query `rows`. */
+  /**
+   * A table of counters that can be recomputed. After the merge, its contents are replaced with the result of the query `rows`.
+   */
   | { readonly kind: 'counters'; readonly rows: string }
   /**
    * The table describes only the engine's current state. Nothing is copied from the older database file, because the current one
@@ -80,7 +82,7 @@ interface HistoryTable<Column extends string> {
 export interface NumberedTable<Column extends string = string> {
   readonly kind: 'numbered';
   readonly id: Column;
-  /** The columns by which a row is recognized in another file. */
+  /** The columns by which the same row is recognized in the older and in the current database file. */
   readonly uniqueKey: readonly Column[];
 }
 

@@ -31,8 +31,8 @@ export function closedFilesReleased(): Promise<void> {
 }
 
 /**
- * Returns V8's `gc` function. It comes from a new context, because the flag exposes it only in contexts that are created
- * afterwards.
+ * Returns V8's `gc` function. It is taken from a new VM context, because `--expose-gc`, when set at run time, affects only the
+ * contexts that are created afterwards.
  */
 function garbageCollector(): () => void {
   setFlagsFromString('--expose-gc');

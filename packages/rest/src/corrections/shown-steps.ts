@@ -35,7 +35,10 @@ export function shownStep(
 ): CorrectedStep {
   const isConnector = isConnectorType(step.jobType);
   let { isIncomplete } = step;
-  /** Collects distinct items and stops at the limit, so a large variable costs no more than a small one. */
+  /**
+   * Converts single values to items for the response, without duplicates. It stops at `MAX_SHOWN_STEP_VALUES`, so a large
+   * variable costs no more than a small one.
+   */
   const collect = <Item>(
     leaves: Iterable<Leaf>,
     itemOf: (leaf: Leaf) => Item | undefined,

@@ -43,7 +43,10 @@ export class IncomingRequest {
     if (encoding === undefined) this.#catchWholeBody(Number(length));
   }
 
-  /** Marks the caller as admitted, so that a flood of other requests cannot evict this request while it is served. */
+  /**
+   * Notes that the server has accepted the caller and begun to serve the request. It is then no longer dropped to make room when
+   * many other requests arrive.
+   */
   admitted(): void {
     this.slot.protect();
   }

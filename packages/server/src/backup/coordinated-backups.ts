@@ -18,7 +18,10 @@ export interface BackedUpBrokers {
    * @returns the partitions that have taken part
    */
   carryOut(step: BackupStep, backupId: number): Promise<readonly number[]>;
-  /** Makes this broker mark the backups as failed whose failure it could not record while the backup store was unreachable. */
+  /**
+   * Makes this broker mark its interrupted backups as failed. It could not do so earlier if it was stopped or the backup store
+   * was down.
+   */
   failInterrupted?(): Promise<void>;
 }
 

@@ -1,4 +1,7 @@
-/** The placeholders by which steps name keys. `$7.job.0` is the key of the first job that appeared in the records of step 7. */
+/**
+ * A scenario's steps refer to keys by placeholders. For example, `$7.job.0` is the key of the first job that appeared in the
+ * records of step 7.
+ */
 import { type AnyRecord, type Key, keyToText, NO_KEY, type ValueType } from '@grevy/protocol';
 
 /** The kind of key that the events of each value type have. */

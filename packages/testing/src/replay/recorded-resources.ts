@@ -71,7 +71,10 @@ export class RecordedResources {
     return [...tagged.map((file) => [file]), together].map((files) => this.#deploy(files));
   }
 
-  /** Returns the deployments that must precede these events, so that the definitions which they use are the latest versions. */
+  /**
+   * Returns the deployments that a replay test must make before it repeats these log records, so that each definition which they
+   * use is the latest version at that time.
+   */
   before(events: readonly AnyRecord[]): readonly Deployment[] {
     return [
       ...this.#takeLinked(events[0]?.position ?? 0).map((file) => this.#deploy([file])),

@@ -189,7 +189,10 @@ export class SimulatedPath {
     this.#play({ kind: 'advance', durationMs: Math.max(dueMs - nowMs, 0), ...pauses });
   }
 
-  /** The message or signal that a start event waits for. Its name may be an expression, which the deployment has evaluated. */
+  /**
+   * Returns the name of the message or signal that a start event waits for. It is read from the subscription, because the model
+   * may only have an expression for it.
+   */
   #subscribedName(startEventId: string | undefined): string {
     const { messageStartEventSubscriptions, signalSubscriptions } = this.state;
     for (const [, { value }] of messageStartEventSubscriptions.table.entries()) {

@@ -15,10 +15,14 @@ export interface Overlap {
   readonly preferred: SequenceFlow;
   /** Whether the overlap is proven. An unproven overlap needs a combination of unrelated variables, which may never occur. */
   readonly isProven: boolean;
-  /** Values that make both conditions true. Equal or unrelated conditions are reported even if no such values were found. */
+  /**
+   * Variable values that make both conditions true. It may be undefined, because two conditions that are equal, or that share no
+   * variables, are reported even without an example.
+   */
   readonly example: Case | undefined;
   /**
-   * The flow that the engine takes for the example, which may be neither of the two. It is undefined if no example decides it.
+   * The flow that the engine takes for the values in `example`. It may be a third flow, whose condition is checked earlier. It is
+   * undefined if there is no example that decides this.
    */
   readonly taken: SequenceFlow | undefined;
   /**
@@ -50,7 +54,10 @@ export class Overlaps {
     this.#examples = new Map(conditions.map((each) => [each, this.#find([each])]));
   }
 
-  /** Yields at most one overlap for each flow, so that all suggestions can be applied together. */
+  /**
+   * Yields the overlaps of the gateway's conditions. Each flow is asked to change at most once, so that all suggested conditions
+   * can be applied together.
+   */
   *all(): Generator<Overlap> {
     const counts = { proven: 0, suspected: 0 };
     const ranked = this.#ranked();

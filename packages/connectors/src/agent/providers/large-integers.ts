@@ -1,6 +1,6 @@
 /**
- * Passes large integers through the AI SDK, which supports only doubles. An integer above 2^53 travels as a marked string, so
- * that it keeps its digits.
+ * Passes large integers through the AI SDK, which supports only doubles. An integer above 2^53 is sent as a string with a unique
+ * prefix, and converted back afterwards, so that it keeps all its digits.
  */
 import { randomUUID } from 'node:crypto';
 

@@ -25,7 +25,10 @@ const queueValue = VALUE_TYPES.MESSAGE_QUEUE.value;
 
 interface Blocker {
   readonly partitionId: number;
-  /** The subscription that blocks the message. It is undefined if a claim on a business id blocks the message. */
+  /**
+   * The subscription that keeps the message from being delivered. It is undefined if the message instead waits for another
+   * partition to decide whether a business ID is free.
+   */
   readonly subscription?: MessageSubscription;
 }
 

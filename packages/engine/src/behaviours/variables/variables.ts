@@ -27,7 +27,10 @@ export interface VariableOwner {
   readonly tenantId: string;
 }
 
-/** The variables that one write has changed; undefined while no conditional event of the process instance could notice a change. */
+/**
+ * The variables that one write has changed. It is undefined if the process instance has no conditional event, because the changes
+ * need not be tracked then.
+ */
 type Changes = VariableChange[] | undefined;
 
 function noChangesYet({ state }: Processing, owner: VariableOwner): Changes {

@@ -13,8 +13,8 @@ interface Candidate {
 }
 
 /**
- * Yields the candidates of a recovery, from its cursor on.
- * @param endKey the key of the recovery. Newer entities are left out, so that a recovery also ends on a busy partition.
+ * Yields the jobs that a job recovery (ending backoffs, or releasing activated jobs) has to examine, starting at its cursor.
+ * @param endKey the key of the recovery. Newer jobs are left out, so that a recovery also ends on a busy partition.
  */
 export function* candidatesOf(
   state: EngineState,

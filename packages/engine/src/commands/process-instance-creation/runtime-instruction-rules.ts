@@ -1,6 +1,6 @@
 /**
- * Validates runtime instructions. An instance may be terminated only after an element that a modification could activate (spec 30
- * §7.3).
+ * Validates the runtime instructions of a process start, which terminate the instance after a given element. That element must be
+ * of a type that a modification could activate (spec 30 §7.3).
  */
 import type { ExecutableProcess } from '@grevy/bpmn';
 import type { ValueOf } from '@grevy/protocol';

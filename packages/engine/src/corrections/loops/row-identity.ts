@@ -7,7 +7,7 @@ import { groupBy } from '@grevy/protocol/group-by';
 import { JsonTree } from '@grevy/protocol/json-tree';
 
 export interface Successor {
-  /** The row's index in the changed list, counted from 0. */
+  /** The item's index in the changed list, counted from 0. */
   readonly index: number;
   /** Whether the edit has changed nearly all values that distinguish this list item, so that it counts as a different item. */
   readonly isReplaced?: boolean;
@@ -19,15 +19,15 @@ export interface Successor {
 }
 
 interface Options {
-  /** Maps old row indexes to new ones, as far as the request determines them. An undefined value stands for a removed row. */
+  /** Maps old item indexes to new ones, as far as the request itself shows them. An undefined value stands for a removed item. */
   readonly known?: ReadonlyMap<number, number | undefined> | undefined;
   /** Whether two list entries that share no values still count as the same entry if they have the same index. */
   readonly pairsByPosition?: boolean;
 }
 
 /**
- * The weight of a string when rows are matched by shared values. It breaks ties in favour of strings, because IDs and names are
- * strings.
+ * The weight of a shared string when list items are matched by their values. It is just above that of other values, so that
+ * strings, such as IDs and names, win ties.
  */
 const WEIGHT_OF_STRING = 1.001;
 
@@ -88,7 +88,7 @@ export function successorsOf(
   });
 }
 
-/** Maps each value that only one row has to the index of that row. */
+/** Maps each value that occurs in only one list item to the index of that item. */
 function ownersOfValues(rows: readonly JsonText[]): ReadonlyMap<string, number> {
   const owners = new Map<string, number>();
   const shared = new Set<string>();

@@ -35,8 +35,8 @@ export interface ScopeRequest {
   /** The names of the variables and fields that the sender cannot see. */
   readonly maskedNames: RegExp | undefined;
   /**
-   * The variables with which a failed step was completed. They are never recomputed from an input mapping, even if its target has
-   * the same name.
+   * The variables with which the element's job was completed before the element failed. They are never recomputed from an input
+   * mapping, even if its target has the same name.
    */
   readonly result: ReadonlyMap<string, JsonText>;
   /**

@@ -128,7 +128,7 @@ export const PROCESS_INSTANCE_FIELDS = searchableOf('process-instances', {
     incidentCauseId: { ...OF_ACTIVE_INCIDENTS, field: ACTIVE_CAUSE_ID },
     waitingJobType: {
       ...OF_JOBS,
-      // The first condition lets SQLite use the partial index of open jobs.
+      // `IS_OPEN_JOB` is implied by the second condition, but lets SQLite use the partial index of open jobs.
       only: {
         sql: `${IS_OPEN_JOB} AND phase IN (${JobPhase.WAITING}, ${JobPhase.BACKING_OFF})`,
         parameters: [],

@@ -23,8 +23,8 @@ export const CALLED_INSTANCES = `
   SELECT key FROM tree WHERE key <> ?1`;
 
 /**
- * Selects the error messages of a called instance's incidents and jobs. They are checked too, because a worker's message may
- * quote a value of the calling instance that is in no variable of the called instance.
+ * Selects the error messages of a called instance's incidents and jobs. They are searched for the caller's values too, because a
+ * worker's message may quote such a value even if no variable of the called instance has it.
  */
 const MESSAGES = `SELECT message FROM incidents WHERE instance = ?1
   UNION SELECT errorMessage FROM jobs WHERE instance = ?1 AND errorMessage IS NOT NULL`;

@@ -24,7 +24,10 @@ interface WriteRow extends ActorColumns {
 }
 
 export interface Write extends WriteRow {
-  /** Whether the process has set a local variable for the element's own use, as an input mapping does. */
+  /**
+   * Whether the value is a local variable that was set for the element's own use, for example by an input mapping, rather than
+   * one of its results.
+   */
   readonly isInput: boolean;
 }
 

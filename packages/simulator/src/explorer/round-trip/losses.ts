@@ -95,8 +95,8 @@ function forgetUnexported(source: EngineState, twin: EngineState): void {
     ...row,
     value: { ...row.value, inbound: NO_INBOUND_EVENT, publishedBy: '' },
   }));
-  // The number of items (`loopCardinality`) does not matter for two kinds of multi-instance body. A sequential body follows its
-  // current input collection, and a terminating body starts no more items.
+  // The stored number of items (`loopCardinality`) is not compared where it has no effect. A sequential multi-instance body uses
+  // its current input collection instead, and a terminating body starts no more items.
   take(source.elementInstances, twin.elementInstances, (row, { loopCardinality }) => {
     const element = source.modelElement(row.value);
     return 'loop' in element && (element.loop.isSequential || row.state === 'ELEMENT_TERMINATING')
@@ -107,7 +107,8 @@ function forgetUnexported(source: EngineState, twin: EngineState): void {
   take(source.elementInstances, twin.elementInstances, (row) => ({
     ...row,
     value: { ...row.value, startedBy: '' },
-    // The caught error is lost, which the import reports with the finding `caught-error`.
+    // Exported records lack the error that a pending trigger carries, so it is not compared. The import warns of this with the
+    // finding `caught-error`.
     eventScope: {
       ...row.eventScope,
       triggers: row.eventScope.triggers.map((trigger) => ({ ...trigger, caughtError: EMPTY_DOCUMENT })),
@@ -132,7 +133,8 @@ function forgetUnsearchable(source: EngineState, twin: EngineState): void {
   take(source.jobs, twin.jobs, (row) =>
     row.state === 'ERROR_THROWN' ? { ...row, value: { ...row.value, elementId: NO_CATCH_EVENT_FOUND } } : row,
   );
-  // If searches cannot tell whether a job is activated, the import treats it as activated until its last deadline.
+  // If the source's search API does not show whether a job is activated, the import assumes that it is, until its last deadline.
+  // That difference is accepted.
   take(source.jobs, twin.jobs, (row, { state }) =>
     row.state === 'ACTIVATABLE' && state === 'ACTIVATED' ? { ...row, state } : row,
   );
@@ -160,7 +162,8 @@ function forgetUnsearchable(source: EngineState, twin: EngineState): void {
     // A modification inside an event sub-process may have cleared this ID in the original state, so the imported ID is accepted
     // then.
     interruptingElementId: row.interruptingElementId || other.interruptingElementId,
-    // After a modification, the source may count fewer tokens than wait at its joins.
+    // After a modification, the original state may count fewer tokens than actually wait at its joins. The import counts them
+    // anew, so the higher count is accepted.
     activeSequenceFlows: Math.max(row.activeSequenceFlows, other.activeSequenceFlows),
     // The count of started listeners is not compared while the element has an incident, because resolving the incident runs all
     // listeners again.

@@ -11,8 +11,8 @@ type JsonObject = Readonly<Record<string, Json>>;
 /** How often an optional field is present, if the seed enables the field. */
 const SHARE_OF_OPTIONAL_FIELDS = 0.3;
 /**
- * Objects with more properties than this are filters, which get fewer optional fields because many conditions would match
- * nothing.
+ * An object with more properties than this is assumed to be a search filter. It gets fewer optional fields, because a filter with
+ * many conditions would match nothing.
  */
 const MANY_PROPERTIES = 8;
 

@@ -23,8 +23,8 @@ export function withLargeVariables(action: Action, maxMessageBytes: number, rand
 }
 
 /**
- * Returns actions that publish large buffered messages. A scenario begins with them, because such a large message is only
- * accepted while nothing waits for it.
+ * Returns actions that publish messages of almost the maximum size, with a long time to live. A scenario begins with them,
+ * because once a subscription is open, delivering such a message would exceed the batch size, and it would be rejected.
  */
 export function largeBufferedMessages(maxMessageBytes: number): Action[] {
   return MESSAGE_NAMES.flatMap((name) =>

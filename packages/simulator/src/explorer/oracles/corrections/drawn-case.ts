@@ -15,7 +15,7 @@ export const CASE_VARIABLES = {
 
 export const JOB_TYPE = 'step';
 
-/** The name of every variable that holds the result of a script, or a copy of one. */
+/** Matches the names of the generated variables that hold a script's result, or that are mapped from such a result. */
 export const RESULT_NAME = /^result/;
 
 type Type = 'string' | 'number' | 'customer' | 'address' | 'item' | 'items';
