@@ -1,7 +1,7 @@
 /** Every limit of the BPMN package, with the message that is reported when it is reached. */
 
 export const BPMN_LIMITS = {
-  /** The check for warnings evaluates constant expressions only up to this length. */
+  /** The maximum length of a constant expression that is evaluated to find model warnings. */
   maxJudgedConstantLength: 1_000,
   /**
    * The check for warnings evaluates constant expressions. This is its budget of evaluation steps per character of an expression.
@@ -19,7 +19,7 @@ export const BPMN_LIMITS = {
   maxCronLength: 1_000,
   /** Longest static text that is taken for a number. */
   maxStaticNumberLength: 1_000,
-  /** Longest path of the straight-through loop check, in elements. */
+  /** The maximum number of elements on a path that is followed in the search for loops without a wait state. */
   maxPathLength: 5_000,
   /** The lookups that the straight-through loop check charges to a `ReadMeter` for each element that it visits. */
   lookupsPerVisit: 50,
@@ -29,7 +29,7 @@ export const BPMN_LIMITS = {
   cronCharactersPerStep: 16,
   /** The most elements that the warning about an incomplete diagram names. Further elements are only counted. */
   maxNamedUndrawnElements: 5,
-  /** Most elements with an id in a file whose diagram is completed. */
+  /** The maximum number of elements with an id in a BPMN file for which automatic layout is done. */
   maxLayoutElements: 10_000,
   /** The most comparisons of routes with obstacles in one diagram. After that, the remaining edges ignore obstacles. */
   maxLayoutComparisons: 10_000_000,
@@ -48,8 +48,8 @@ export const MAX_BUSINESS_ID_CHARACTERS = 256;
 /** Limits of the data-flow analysis. Beyond them, a type is unknown and no mistake is reported. */
 export const DATA_FLOW_LIMITS = {
   /**
-   * The most steps for all files together. A step is one node of an expression or one field of a type. A stored read or write
-   * costs more.
+   * The maximum number of analysis steps for all files together. Visiting one node of an expression or one field of a type costs
+   * one step. Recording a read or write of a variable costs several.
    */
   maxSteps: 5_000_000,
   /** The deepest nesting of expressions, including those of variables that are computed from each other. */
@@ -72,7 +72,10 @@ export const DATA_FLOW_LIMITS = {
   maxProofCases: 20_000,
   /** The most warnings about overlapping conditions at one gateway. The same limit applies to notes. */
   maxOverlapsPerGateway: 10,
-  /** The most items of a list, or characters of a string, that are generated to satisfy a condition on their count. */
+  /**
+   * The maximum length of a list or string in a generated example value, which is built to satisfy a condition such as
+   * `count(items) > 100`.
+   */
   maxExampleItems: 10_001,
   /** The most characters of an example or a suggested condition that a message shows. */
   maxQuotedLength: 1_000,
@@ -81,7 +84,7 @@ export const DATA_FLOW_LIMITS = {
 } as const;
 
 /**
- * The most runs of a daily or monthly timer cycle that are skipped one by one when it is resumed after a pause. If more were
- * missed, the next run is one interval after the resumption.
+ * When a paused daily or monthly timer cycle resumes, it steps through its missed runs to find the next one. This is the maximum
+ * number of steps. If more runs were missed, the next run is one interval after the resumption.
  */
 export const MAX_SKIPPED_CALENDAR_RUNS = 4_000;

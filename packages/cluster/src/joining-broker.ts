@@ -17,7 +17,7 @@ export interface JoiningBroker {
   readonly fillReadModel?: FillReadModel | undefined;
   /** Whether the read model of a replica has no gap and keeps up with the log; undefined if the broker has no read model. */
   readonly isReadModelCaughtUp?: ((partitionId: number) => boolean) | undefined;
-  /** The program for replicas on other threads. Without it, all replicas run on the broker's thread. */
+  /** The program that worker threads run to host replicas. If it is omitted, all replicas run on the broker's main thread. */
   readonly replicaProgram?: ReplicaProgram;
   /**
    * Whether the broker brings the data of a single broker (see `ClusterSettings.bringsData`). If so, `prepare` has to call

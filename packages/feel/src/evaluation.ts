@@ -11,7 +11,7 @@ export interface EvaluationEnvironment {
   readonly nowMs: number;
   /** Time zone of `now()` and `today()`: a region id or an offset. */
   readonly zone: string;
-  /** A number in [0, 1). */
+  /** Returns a random number in [0, 1). */
   random(): number;
   readonly budget?: Budget;
 }

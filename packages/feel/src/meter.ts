@@ -35,7 +35,7 @@ export interface Budget {
 class Meter {
   /** The estimated memory of the values that were built and may still be reachable. */
   heldBytes = 0;
-  /** The part of `heldBytes` that `release` leaves alone. */
+  /** The part of `heldBytes` that stays counted when `release` frees the memory of temporary values. */
   retainedBytes = 0;
   /** The estimated memory of the parsed variables, which stay cached until the evaluation ends. */
   cachedBytes = 0;

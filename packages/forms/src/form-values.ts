@@ -19,7 +19,10 @@ export class Masked extends FeelError {
   }
 }
 
-/** A property of a masked object. No field can change it, because nobody can see what the entry would replace. */
+/**
+ * A property of a masked object. A form field cannot change it, because the user cannot see the value that the input would
+ * overwrite.
+ */
 export class MaskedPart extends Masked {}
 
 /** The result of an expression that needs a masked value. */

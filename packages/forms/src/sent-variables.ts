@@ -29,9 +29,9 @@ export class HiddenPartSent extends Error {}
 
 interface Patch {
   /**
-   * Whether the patch really changes a value. It is false for a field that the person has not touched, and that is empty or
-   * unchanged. Such a field is written into an existing variable only if another field changes that variable too. It never
-   * replaces a value of another type.
+   * Whether the patch really changes a value. It is false for an untouched form field that is empty or unchanged. Such a field is
+   * written into an existing variable only if another field changes that variable anyway. Even then, the field never overwrites a
+   * value of a different type.
    */
   readonly isChange: boolean;
   applyTo(value: Value): FeelValue;
@@ -144,7 +144,8 @@ function patchOfList(list: FilledField, original: Value, latest: Value): Patch |
     });
   const isUnchanged = isSame(original, latest);
   if (!isUnchanged) {
-    // Rows have no identity, so after a concurrent change of the list, an entry or a masked value could land in the wrong row.
+    // Someone else has changed the list since the form was opened. Its rows are matched only by position, so an entered or masked
+    // value could end up in the wrong row. The checks below reject the form in that case.
     const masked: Masked[] = [];
     const sent = writeValue(rowsFrom(original), (value) => masked.push(value));
     const isResized = itemsOf(latest)?.length !== list.opened.rows.length;

@@ -33,9 +33,9 @@ const ATTACHMENT = 1 << 5;
 /** Says that the record has the sender's permissions. It is only written from feature level ENGINE_OF_8_9 on. */
 const SENDER_PERMISSIONS = 1 << 6;
 /**
- * Set in the first record of a batch whose values may contain references (ADR 244), from feature level ENGINE_OF_8_10 on. Older
- * readers cannot read such a batch. This is the last free flag: to add more, write EXTENDED as the record type in the second byte
- * too.
+ * Set in the first record of a batch whose values may refer to a text earlier in the batch instead of repeating it (ADR 244). It
+ * is written from feature level ENGINE_OF_8_10 on, because older versions cannot read such a batch. This is the last free bit. To
+ * add more flags, write EXTENDED as the record type in the second byte too.
  */
 const SHARES_TEXTS = 1 << 7;
 const EXTENDED_DETAILS = OPERATION_REFERENCE | SENT_BY_USER | SENT_BY_CLIENT;

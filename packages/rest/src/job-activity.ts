@@ -23,7 +23,8 @@ export async function recentJobActivity(call: Call): Promise<readonly JobActivit
     return entry;
   };
   for (const row of rows) entryOf(row.type).rows.push(row);
-  // Only a caller who may read all instances sees the types of idle workers, which could belong to other people's processes.
+  // A job type that has workers but no visible jobs is shown only to a caller who may read all instances, because it could belong
+  // to a process that the caller may not see.
   const seesAllTypes = isPermitted(access.permissions, 'PROCESS_DEFINITION.READ_PROCESS_INSTANCE');
   for (const worker of workers) {
     const { jobType, tenantIds, isPolling, isStream } = worker;

@@ -43,8 +43,8 @@ export function checkPermission(
 }
 
 /**
- * Restricts a requester or a clerk to the allowed operations and fields, for changes whose permission no partition checks (ADR
- * 205).
+ * Checks that a caller with only the task list role `requester` or `clerk` uses just the operations and fields that these roles
+ * allow (ADR 205). It is used for changes whose permissions the engine does not check.
  * @throws Problem (FORBIDDEN) for any other operation or field
  */
 export function checkTaskListFields(

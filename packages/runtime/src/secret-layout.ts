@@ -35,8 +35,8 @@ export function mayStayUnlisted(error: unknown): boolean {
 }
 
 /**
- * Whether a secret's name could form the environment variable of another tenant, because it starts with an underscore or has two
- * in a row.
+ * Whether a secret's name starts with an underscore or contains two in a row. The environment variable for such a name could be
+ * the same as that of another tenant's secret.
  */
 export function maySpellOtherTenant(name: string): boolean {
   return /^_|__/.test(name);

@@ -51,7 +51,10 @@ export const schedule = object({
 
 export type Schedule = Result<typeof schedule>;
 
-/** The facts from which the check of a release predicts the start timers of a new version. */
+/**
+ * The current state of a process's timer start events. The check before a deployment uses it to predict when the timers of a new
+ * version will fire.
+ */
 export const scheduleState = object({
   /** The MD5 of the latest version's file in hexadecimal; null if the process is not deployed. */
   checksum: nullable(text),

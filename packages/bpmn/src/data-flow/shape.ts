@@ -87,7 +87,10 @@ export function objectOf(fields: Fields, extent: ObjectShape['extent']): Shape {
 
 export type PathEntry = readonly [path: readonly string[], field: Field];
 
-/** Builds the objects around values that have paths such as `order.customer.name`. */
+/**
+ * Builds nested object fields from values with paths. For example, `order.customer.name` gives a field `order` that contains an
+ * object `customer`.
+ */
 export function fieldsOf(entries: readonly PathEntry[], extent: 'whole' | 'partial'): Fields {
   const fields = new Map<string, Field>();
   const objects = new Map<string, PathEntry[]>();
@@ -161,8 +164,8 @@ export function unionOfObjects(objects: readonly ObjectShape[]): ObjectShape {
 }
 
 /**
- * Returns the shape after a mapping or a form has written some fields of an object. A patch that is not such a partial object
- * replaces the old value.
+ * Returns the type of a variable after a mapping or a form has written `patch` to it. If the patch sets only some fields of an
+ * object, they are merged into the old type. Any other patch replaces the old type.
  */
 export function patched(patch: Shape, old: () => Shape): Shape {
   if (patch.object?.extent !== 'partial' || patch.object.others !== undefined) return patch;

@@ -80,7 +80,10 @@ function shiftBeyond(
   }
 }
 
-/** The innermost sub-process or pool that can grow without touching a neighbour; undefined for the whole plane. */
+/**
+ * Returns the area within which shapes must move when a container grows: the innermost surrounding sub-process or pool that has
+ * room to grow without touching a neighbour. Returns undefined if the whole diagram is affected.
+ */
 function affectedRegion(plane: Plane, container: Shape, axis: Axis, distance: number): Box | undefined {
   const shapes = [...plane.shapes.values()];
   const parallelLines = [...plane.edges.values()]

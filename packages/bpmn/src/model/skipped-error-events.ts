@@ -33,8 +33,8 @@ export function errorEventsSkippedBy(handler: EventSubProcess): readonly Skipped
 }
 
 /**
- * Explains why an event that seems to catch the error does not, and suggests a fix. Returns undefined if no skipped event matches
- * the code.
+ * Returns a message that explains why an error thrown from an interrupting event sub-process is not caught by an error event with
+ * a matching code, and suggests a fix. Returns undefined if the error skips no such event.
  */
 export function whyErrorIsNotCaught(handler: EventSubProcess, errorCode: string): string | undefined {
   const skipped = errorEventsSkippedBy(handler).find(({ code }) => code === '' || code === errorCode);

@@ -15,8 +15,9 @@ export class FeedBatch {
   #logged: readonly AnyRecord[] | undefined;
 
   /**
-   * @param payload must contain at least one record
-   * @param form the format that is built at once
+   * Decodes a batch of log records for the exporters.
+   * @param payload the encoded batch, which must contain at least one record
+   * @param form the record format to decode now. Other formats are decoded on demand.
    * @throws {DecodeError} if the bytes are not records, or are records of a newer version
    */
   constructor(

@@ -91,8 +91,8 @@ export class RefusedBacklog {
   }
 
   /**
-   * Takes over refused records from another broker. They go into the claimed file, because the exporter may be appending to its
-   * own file.
+   * Takes over refused records from another broker. They are appended to the file of records that are claimed for a retry,
+   * because the exporter may be writing to the main file at the same time.
    */
   adopt(lines: readonly string[]): Promise<void> {
     return this.#inTurn(() => storeRefusedLines(this.#claimedPath, lines));

@@ -8,12 +8,15 @@ export interface LatencySample {
   readonly inFlight: number;
   /** The monotonic time at which the log confirmed the command. */
   readonly atMs: number;
-  /** Whether the partition is not congested. The latency is then that of the disk, and a lower limit would not shorten it. */
+  /**
+   * Whether the partition could handle more commands. If so, the measured latency comes from the disk and not from queueing, so
+   * lowering the limit would not reduce it.
+   */
   readonly hasSpareCapacity: boolean;
 }
 
 export interface ConcurrencyLimit {
-  /** A whole number, at least 1. */
+  /** The number of commands that may be in flight at once. It is a whole number, at least 1. */
   readonly limit: number;
   observe(sample: LatencySample): void;
 }

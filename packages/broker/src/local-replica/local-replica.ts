@@ -81,7 +81,7 @@ class LocalReplica implements Replica {
     exporters.onCommandsStopped((isStopped) => {
       processing.setBlocked('exporter-lag', isStopped);
       if (isStopped) return;
-      // A checkpoint is taken at once, to compact the records that the log has kept for the exporters.
+      // The exporters have caught up. Take a checkpoint at once, so that the log can drop the records that it has kept for them.
       partition.checkpoint().catch((error: unknown) => {
         context.logger.error({ error, partitionId }, 'A checkpoint could not be written');
       });

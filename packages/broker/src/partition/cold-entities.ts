@@ -1,8 +1,7 @@
 /**
- * Reads evicted entities back from the checkpoint, and remembers if a read has failed.
- *
- * The engine treats every exception as its own bug, rejects the command and continues. After a failed read, however, nothing that
- * was decided without the entity may be kept, so the partition checks for a failure after every turn.
+ * Reads evicted entities back from the checkpoint, and remembers if a read has failed. Throwing is not enough, because the engine
+ * catches every exception, rejects the command and continues. Results that were computed without the entity must not be
+ * committed, so the partition checks `failure` after each round of processing.
  */
 import type { Checkpoints } from '@grevy/store';
 

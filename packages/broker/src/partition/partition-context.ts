@@ -1,5 +1,6 @@
 /**
- * The services that a partition needs from its broker. Except for offers to subscriptions, they are called only after the commit.
+ * The services that a partition needs from its broker. They are called only after the records are committed, except that a new
+ * job may be offered to waiting polls earlier.
  */
 import type { JobPush, JobStreamRegistry } from '@grevy/engine';
 import type { CommandRequest } from '@grevy/protocol';

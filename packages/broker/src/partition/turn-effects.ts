@@ -49,7 +49,7 @@ export class TurnEffects {
       // The core handles this task.
       case 'due-date':
         break;
-      // The metrics count this task with its turn.
+      // Nothing needs to be done, because this task exists only for the metrics, which count it elsewhere.
       case 'jobs-skipped':
         break;
     }

@@ -16,11 +16,11 @@ type Settings = LoadedConfiguration['server'];
 type Addresses = Pick<Server, 'gatewayAddress' | 'restAddress' | 'managementAddress'>;
 
 /**
- * Checks what it can before the server starts.
- * @param environment has the secrets and proxies
- * @param clientEnvironment has the credentials for the server
+ * Checks the connectors' options and credentials before the server starts.
+ * @param environment the environment variables with the secrets and proxy settings
+ * @param clientEnvironment the environment variables with the credentials for the server
  * @returns the function that starts the connectors once the server listens
- * @throws UsageFailure
+ * @throws UsageFailure if something that the connectors need is missing
  */
 export async function prepareConnectors(
   flags: ConnectorFlags,

@@ -103,7 +103,7 @@ function asLiteral(text: string): string {
   return text.replace(/[${}]/g, (character) => `\0${HIDDEN.indexOf(character)}`);
 }
 
-/** Hides the pairs of braces that belong to no reference, as in `${LIMITS:-{"max":5}}`. */
+/** Escapes the braces that are not part of a `${…}` reference, such as the inner pair in `${LIMITS:-{"max":5}}`. */
 function withLiteralBraces(template: string): string {
   const open: string[] = [];
   return template.replace(/(?<!\\)\$\{|[{}]/g, (brace) => {

@@ -26,7 +26,10 @@ export async function writeBundleWithProgress(
   }
 }
 
-/** @param advice further lines for the human-readable output */
+/**
+ * Prints a summary of a bundle that has been written.
+ * @param advice further lines for the human-readable output
+ */
 export function printWrittenBundle(
   directory: string,
   bundle: BundleDescription,

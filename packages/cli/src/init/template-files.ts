@@ -13,7 +13,7 @@ const CONTRACT = 'models/contract.yaml';
 
 /** Returns the contents of the template's files, by their paths in the project. */
 export async function templateFiles(grevyFolder: string, name: TemplateName): Promise<Map<string, string>> {
-  // `grevy example` prints the same process.
+  // The model of the `order` template comes from a constant instead of a template file, because `grevy example` prints it too.
   const files = new Map(name === 'order' ? [['models/order.bpmn', ORDER_PROCESS]] : []);
   for (const part of ['shared', name]) {
     const root = join(grevyFolder, 'template', part);

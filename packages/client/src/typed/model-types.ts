@@ -15,8 +15,8 @@ import type {
 } from './variables.js';
 
 /**
- * Looks up a name in a table of generated types. It uses an indexed access, which unlike a conditional type is covariant, so a
- * `JobContext<'charge'>` is also a `JobContext`.
+ * Looks up a name in a table of generated types. It uses an indexed access type, because that is covariant and a conditional type
+ * is not. This keeps `JobContext<'charge'>` assignable to `JobContext`.
  */
 type Lookup<Table, Key extends string, Untyped> = IfTyped<
   (WithoutIndexSignature<Table> & Record<string, Untyped>)[Key],

@@ -129,8 +129,8 @@ export class Admission {
     const { known, settings } = this.options;
     const stored = this.#stored;
     if (stored !== undefined && (hasChanged(stored) || hasChanged(known.current))) {
-      // A broker that was removed adopts the cluster's configuration even if its own has a higher version, because the cluster
-      // may have been restored from a backup since.
+      // If the broker's own configuration says that it was removed from the cluster, that configuration is replaced even if its
+      // version is higher. The cluster may since have been restored from a backup, which lowers its version.
       const isMember = brokerOf(known.current, settings.nodeId) !== undefined;
       await (isMember ? known.follow(stored) : known.replace(stored));
     } else if (this.#createdWith !== undefined && !hasSameDimensions(this.#createdWith, settings)) {

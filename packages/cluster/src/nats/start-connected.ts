@@ -19,7 +19,10 @@ export interface ConnectedServer {
   readonly system: SystemAccount;
   readonly report: () => Promise<NatsReport>;
   readonly secret: Pick<ClusterSecret, 'isRotating'>;
-  /** Restarts the server with the passwords of another installation. Only a server without streams may be moved. */
+  /**
+   * Restarts the NATS server with the passwords of the installation that has this restore ID. This is allowed only while the
+   * server has no streams.
+   */
   moveTo(restoreId: string | undefined): Promise<void>;
   /** Ends the connections and the server. */
   close(): Promise<void>;

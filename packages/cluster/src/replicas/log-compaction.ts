@@ -157,8 +157,8 @@ export class LogCompaction {
   async #write(newest: StoredSnapshot | undefined): Promise<number | undefined> {
     const { log, disk, snapshots, takeCheckpoint, peers, transfers } = this.#options;
     await takeCheckpoint();
-    // A later checkpoint may be the one that is copied below. This cursor is still valid for it, because a later checkpoint never
-    // needs older records.
+    // `disk.copy()` below may copy a checkpoint that is newer than the current one. This log cursor is valid for that checkpoint
+    // too, because a newer checkpoint never needs older records.
     const cursor = await log.find(neededPosition(disk.checkpoints));
     if (cursor.position <= (newest?.cursor.position ?? 0)) return undefined;
     // No snapshot is taken while a replica downloads an older one. That replica needs the log from the older snapshot on, so the

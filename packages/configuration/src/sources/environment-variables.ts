@@ -70,7 +70,8 @@ function byVariable(nameOf: (path: string) => string): ReadonlyMap<string, Named
       const { prefix, means } = GATEWAY_ALIAS;
       const variables = [nameOf(path)];
       if (path.startsWith(means)) variables.push(nameOf(prefix + path.slice(means.length)));
-      // An alias may be a command-line flag. Adding it is harmless, because no variable has such a name.
+      // Register the setting's alias as a variable name too. Some aliases are command-line flags, which does no harm because no
+      // environment variable has such a name.
       if (!isTreeSetting(setting) && setting.alias !== undefined) variables.push(setting.alias);
       return variables.map((variable) => [variable, named]);
     }),
@@ -156,8 +157,8 @@ function listItemOf(variable: string): readonly string[] | undefined {
 }
 
 /**
- * Sorts variables so that a setting's proper name comes last and wins, both over the spelling with extra underscores and over the
- * standalone gateway's prefix.
+ * Orders environment variables by precedence, lowest first, so that the last variable for a setting wins. Variables that start
+ * with `ZEEBE_GATEWAY_` come before the others. Within each group, an alias comes before the setting's regular variable name.
  */
 function byAliasThenName([a]: readonly [string, unknown], [b]: readonly [string, unknown]): number {
   const rank = (name: string) =>

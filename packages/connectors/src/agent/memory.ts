@@ -114,9 +114,9 @@ export async function saveMemory(
 }
 
 /**
- * Serialises the conversation. Each message has both `content`, which processes read, and `text`, which the previous release's
- * workers read. If the result is too large for a variable, `text` is left out. The field `mcpServers` is then renamed, so that
- * those older workers reject the conversation instead of misreading it (ADR 161).
+ * Serialises the conversation. Each message has both `content`, for processes, and `text`, for workers of the previous release.
+ * If the result is too large for a variable, `text` is left out. Older workers would misread that form, so `mcpServers` is
+ * renamed in it, which makes them reject it (ADR 161).
  */
 function conversationJson({ messages, mcpServers }: Memory, storage: Storage): string {
   const written = messages.map((message) => ({ ...message, content: contentOf(message) }));

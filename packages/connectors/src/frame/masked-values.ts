@@ -11,8 +11,8 @@ import { isJsonList, isJsonObject, parseJson } from '../json.js';
 export const MASKED_VARIABLE = 'MASKED_VARIABLE';
 
 /**
- * Replaces a masked value. Unlike the server's placeholder, it is random, so it cannot occur in an event that the same
- * expressions read.
+ * The string that stands for a masked part of a variable. The server's fixed placeholder could also occur in the data of an
+ * inbound event, which the same expressions read. This string is random, so it cannot.
  */
 const MARKER = `(hidden ${randomUUID()})`;
 
@@ -68,8 +68,8 @@ class GuardedContext extends FeelContext {
 }
 
 /**
- * Whether the server may mask variables. It is true unless the server reports that it has no masks. Version 1.5 never reports
- * that.
+ * Whether the server might mask variables. The result is false only if the server's health response says that it has no masks.
+ * Version 1.5 does not report this, so the result is true for it.
  */
 export async function hasMasks(rest: RestGateway): Promise<boolean> {
   try {

@@ -59,7 +59,8 @@ export async function findWaiting(
 }
 
 /**
- * Whether an instance of the element's version may still reach it, because more instances are running than wait there.
+ * Whether a running instance of the element's process version may still reach the element. This is assumed if the version has
+ * more running instances than there are instances waiting at the element.
  * @throws GatewayError if a search fails
  */
 export async function mayYetBeReached(rest: RestGateway, element: InboundElement): Promise<boolean> {

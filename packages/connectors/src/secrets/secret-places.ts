@@ -53,7 +53,10 @@ function inTarget(target: string | Targets, scope: Scope): readonly SecretPlace[
   return parsed.ok ? inNode(parsed.node, scope) : [];
 }
 
-/** Traces the entries of a context in order, because each entry can see the entries before it. */
+/**
+ * Finds where secret placeholders end up in the entries of a FEEL context. The entries are processed in order, because each can
+ * refer to the earlier ones.
+ */
 function inEntries<T>(
   entries: Iterable<readonly [string, T]>,
   outer: Scope,
@@ -106,7 +109,7 @@ function inNode(node: Node, scope: Scope): readonly SecretPlace[] {
   return anywhere(inParts(node, scope));
 }
 
-/** Returns the places of secrets in all literals and names of a part of the syntax tree. */
+/** Returns where secret placeholders occur in the literals and variables of a subtree of a FEEL expression. */
 function inParts(part: unknown, scope: Scope): readonly SecretPlace[] {
   if (typeof part !== 'object' || part === null) return [];
   const isLeaf = 'kind' in part && (part.kind === 'literal' || part.kind === 'variable');
@@ -150,7 +153,10 @@ function under(step: string | number, places: readonly SecretPlace[]): readonly 
   return places.map((place) => ({ ...place, path: [step, ...place.path] }));
 }
 
-/** Returns the place of a secret after its string was concatenated with other strings. */
+/**
+ * Returns where a secret placeholder is in a concatenated string. `isFirst` and `isLast` tell whether the string that contained
+ * it is the first or the last operand.
+ */
 function joined(place: SecretPlace, isFirst: boolean, isLast: boolean): SecretPlace {
   const { position } = place;
   if (position === 'below') return place;

@@ -20,7 +20,7 @@ import type { DecisionLogic, LogicResult } from './logic.js';
 export interface InputColumn {
   readonly id: string;
   readonly label: string;
-  /** The column's name in the audit. */
+  /** The name under which this input appears in the record of a decision evaluation. */
   readonly auditName: string;
   readonly expression: FeelExpression;
 }

@@ -1,6 +1,6 @@
 /**
- * Errors for DMN models on which Zeebe's reader throws an exception instead of reporting a validation failure. As in Zeebe, the
- * deployment's rejection names the resource only for these errors.
+ * Errors for DMN models that make Zeebe's reader throw an exception instead of reporting a validation failure. They are kept
+ * apart because Zeebe, and so Grevy, includes the resource name in the rejection only for such errors.
  */
 import type { XmlElement } from '@grevy/xml';
 

@@ -48,8 +48,8 @@ export class ChainLoops {
   /** The lowest key of the instances that this chain has started. Keys ascend, so any lower key predates the chain. */
   #firstStartedKey = Infinity;
   /**
-   * The loop budget that the latest activation was charged to, or undefined if that activation was not a repetition. The records
-   * and deliveries that follow it are charged to the same budget.
+   * The loop budget to which the latest element activation was charged, or undefined if that activation was not part of a loop.
+   * The records and the commands to other partitions that follow the activation are charged to the same budget.
    */
   #repeating: LoopBudget | undefined;
   #loopSteps = 0;
@@ -58,7 +58,10 @@ export class ChainLoops {
     this.#budgetOfStarts = new LoopBudget(limits);
   }
 
-  /** The total steps of all loops in the chain, not counting the steps that are allowed for non-repeating work. */
+  /**
+   * The number of steps that all loops in this chain of commands have taken. Steps that are covered by the allowance for one-time
+   * work are not counted.
+   */
   get loopSteps(): number {
     return this.#loopSteps;
   }
@@ -85,7 +88,10 @@ export class ChainLoops {
     for (const edge of starts) this.#starts.add(edge);
   }
 
-  /** Records in the start graph that a process instance throws a message or signal to which these start events subscribe. */
+  /**
+   * Records that a process instance throws a message or signal which triggers these start events. This adds edges to the graph of
+   * which process starts which, in which cycles are detected.
+   */
   starts(processInstanceKey: Key, subscriptions: readonly StartSubscription[], state: EngineState): void {
     const root = this.#roots.of(processInstanceKey, state);
     if (root === undefined || root.processInstanceKey < this.#firstStartedKey) return;

@@ -4,7 +4,9 @@ import { unpublishedGroups } from '../commands/group-names/named-groups.js';
 import type { EngineState } from '../state/engine-state.js';
 import type { DueCommand } from './due-command.js';
 
-/** Returns the command that distributes the unpublished groups, or undefined if there are none. */
+/**
+ * Returns the command that sends the other partitions the group names that they do not have yet, or undefined if there are none.
+ */
 export function dueGroupNames(state: EngineState): DueCommand | undefined {
   const [first] = unpublishedGroups(state, NO_KEY);
   if (first === undefined) return undefined;

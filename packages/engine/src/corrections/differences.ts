@@ -12,8 +12,8 @@ export interface Difference {
 }
 
 /**
- * Yields the differences between two values. If a list has gained, lost or moved an item, the whole list is one difference. Each
- * item that was replaced by a changed version is a further difference.
+ * Yields the differences between two JSON values. If a list has gained, lost or moved an item, the whole list is yielded as one
+ * difference. Independently of that, each list item that was edited is yielded as a difference of its own.
  */
 export function* differencesOf(
   before: JsonTree | undefined,

@@ -1,4 +1,7 @@
-/** The variables of one name in the scopes around a failed step, and whether they are copies of each other (spec 13 §9.7). */
+/**
+ * Finds the variables that share a name in the scopes around a failed element, and whether an inner variable is a copy of an
+ * outer one (spec 13 §9.7).
+ */
 import type { JsonText } from '@grevy/protocol';
 import { isWithin, type VariablePath } from '@grevy/protocol/variable-path';
 import type { ElementContext } from '../elements/element.js';
@@ -85,8 +88,8 @@ export function passesUnchanged(scope: ElementContext, [name, ...steps]: Variabl
 }
 
 /**
- * Whether a step's result variable is a copy of the outer variable. That is so if it was merged without output mappings, or if a
- * called process returned it unchanged.
+ * Whether a result variable of an element is a copy of the outer variable of the same name. It can be if the result is merged
+ * without output mappings, or if a called process has returned the variable unchanged.
  */
 function isSharedResult(outer: Namesake, { scope, value }: Namesake, name: string): boolean {
   const { element, processing, key } = scope;

@@ -55,7 +55,10 @@ export const adHocSubProcess: ContainerProcessor<AdHocSubProcess, Step, Step> = 
     return 'wait';
   },
 
-  /** Writes the output only after the next step has been evaluated, so that resolving an incident does not append it twice. */
+  /**
+   * Appends to the output collection only after the next step has been evaluated without failure. Otherwise, resolving an
+   * incident of that step would run this again and append the output twice.
+   */
   beforePathCompletes(context, child) {
     const output = nextOutput(context, child);
     if (isFailure(output)) return output;

@@ -23,8 +23,8 @@ export const batchOperation = object((field) => ({
   /** The partitions that have completed their items. Only the coordinator fills this list. */
   completedPartitions: field.listOf(completedPartition),
   /**
-   * The partition count when the operation was created, or 0 for the cluster's initial count. Partitions added later do not take
-   * part.
+   * The number of partitions when the operation was created. The value 0 stands for the number with which the cluster was first
+   * started. Partitions that were added later do not take part in the operation.
    */
   partitionCount: field.int(0),
 }));

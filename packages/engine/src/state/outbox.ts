@@ -16,7 +16,10 @@ import type { TableSet } from './table/table-set.js';
 
 /** The first value types of `SENT_VALUES`. Their order determines their stored numbers. */
 const FIRST_SENT_VALUES = {
-  /** Marks a logged entry whose value is omitted, because the state has that value (delivery/sent-commands.ts). */
+  /**
+   * Stands in for a command's value in the log record of an outbox entry, if that value can be read from the state instead
+   * (delivery/sent-commands.ts).
+   */
   OMITTED: object(() => ({})),
   COMMAND_DISTRIBUTION: VALUE_TYPES.COMMAND_DISTRIBUTION.value,
   DEPLOYMENT: VALUE_TYPES.DEPLOYMENT.value,

@@ -10,7 +10,7 @@ const purgeStatus = object((field) => ({
   clearedId: field.long(0),
   purgedId: field.long(0),
   completedId: field.long(0),
-  /** The key of the last PURGED. */
+  /** The key of the last PURGED event. */
   purgedKey: field.key(NO_KEY),
   /** The log position of the command that last deleted the state. */
   commandPosition: field.long(0),

@@ -23,7 +23,7 @@ export type UserTaskState = (typeof USER_TASK_STATES)[number];
 /** The states in which a change of the task is under way. */
 export type ChangingState = Exclude<UserTaskState, 'CREATED'>;
 
-/** A change that waits for its listeners. */
+/** A pending change of a user task, such as an assignment, which takes effect once its task listeners have completed. */
 const change = object((field) => ({
   /** The task as it would be after the change and the corrections so far. */
   value: field.object(VALUE_TYPES.USER_TASK.value),
@@ -44,7 +44,10 @@ export const NO_CHANGE: UserTaskChange = change.create({ value: VALUE_TYPES.USER
 
 const userTask = object((field) => ({
   state: field.enumeration(USER_TASK_STATES),
-  /** The task without its pending change. While the task is CREATING, it has the assignee of the model. */
+  /**
+   * The task without the change that is waiting for task listeners. While the task is CREATING, this value already has the
+   * assignee that the model defines.
+   */
   value: field.object(VALUE_TYPES.USER_TASK.value),
   change: field.object(change, NO_CHANGE),
 }));

@@ -27,8 +27,8 @@ export function shardsOf(valueType: ValueType): number {
 }
 
 /**
- * Returns the indexed fields of a value type. A field from 8.3 keeps its kind in later formats, because one alias covers the
- * indices of all formats.
+ * Returns the indexed fields of a value type. A field that exists in format 8.3 keeps its mapping type in later formats, because
+ * the indices of all formats are searched through one alias and must not conflict.
  */
 export function valueFields(format: RecordFormat, valueType: ValueType): IndexFields {
   const of8_3 = listedFields(MAPPINGS_OF_8_3[valueType]?.fields ?? {});
@@ -72,7 +72,7 @@ function kindOfConstant(json: string): IndexKind {
 
 function fieldsOfKind(format: RecordFormat, kind: FieldKind, path: string): readonly IndexField[] {
   switch (kind.name) {
-    // Identifiers are indexed like free text, because users choose them and their length is unlimited.
+    // Identifiers get the same mapping as arbitrary strings, because users choose them and their length is unlimited.
     case 'identifier':
     case 'string':
     case 'jsonText':

@@ -35,7 +35,10 @@ const JAAS_OPTION =
 
 const QUOTED_LOGIN = /\b(?:username|password)\s*=\s*"[^"]*"/g;
 
-/** Matches backslashes that are meant literally, as in `CORP\tom`. Java would need four backslashes to express one. */
+/**
+ * Matches backslashes that are meant literally, as in `CORP\tom`. In a JAAS entry of a Java properties file, one literal
+ * backslash would have to be written as four.
+ */
 const PLAIN_BACKSLASHES = /(?<!\\)(?!(?:\\{4})+(?!\\))\\+(?![\\"'=:#! ]|u[\da-fA-F]{4})/g;
 
 /**

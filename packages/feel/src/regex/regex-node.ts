@@ -90,8 +90,9 @@ export function lengthOf(node: RegexNode): Length {
 }
 
 /**
- * Returns the shortest and longest match of a repetition. As in Zeebe, an unbounded repetition counts as `MAX_REPETITIONS` times.
- * Its maximum is infinite only if its body is longer than one character, or can match in several ways.
+ * Returns the minimum and maximum length of a match of a repetition. As in Zeebe, an unbounded repetition counts as
+ * `MAX_REPETITIONS` repetitions, so `a*` has a finite maximum. It is infinite if the repeated part is longer than one character
+ * or can match in several ways.
  */
 function lengthOfRepeat({ body, min, max }: Extract<RegexNode, { type: 'repeat' }>): Length {
   const one = lengthOf(body);

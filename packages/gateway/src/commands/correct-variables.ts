@@ -42,8 +42,8 @@ export type CorrectWithReport = CorrectVariables & ExactChange;
 const permission = perResource('PROCESS_DEFINITION.UPDATE_PROCESS_INSTANCE');
 
 /**
- * Corrects variables, and resolves to the changes. Below feature level 10, it resolves to undefined, and its rejections are not
- * `CorrectionError`s.
+ * Corrects variables, and resolves to the changes. While the cluster is below feature level 10, an older form of the command is
+ * sent. The result is then undefined, and a rejection is not a `CorrectionError`.
  */
 export const correctVariables: UnaryCommand<CorrectVariables, readonly VariableChange[] | undefined> = {
   permission,

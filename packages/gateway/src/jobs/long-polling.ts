@@ -202,7 +202,8 @@ export class LongPolling {
       const result = await this.#lastAttempts.during(request, (holdAlone) =>
         this.#rounds.run(poll, table, holdAlone),
       );
-      // A poll's round may leave jobs for the streams, and a stream's round for the polls, so wake the other side.
+      // Long polls and job streams compete for the same jobs. An activation for a poll may leave jobs over for the streams and
+      // vice versa, so wake the other kind of consumer.
       if (isOfStream(request)) this.#queues.get(request)?.wake();
       else if (this.#mayHaveJobs(request, true)) this.feeds.feedOf(request)?.jobsAvailable();
       return result;

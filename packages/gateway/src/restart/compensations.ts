@@ -25,8 +25,9 @@ interface Node extends Pick<SourceStep, 'key' | 'elementId' | 'completedAt'> {
 }
 
 /**
- * Returns the completed activities whose compensation the restart restores, and reports those that it loses.
- * @param rerunKeys the canceled elements that run again as a whole, so their content is not restored
+ * Returns the completed activities of a canceled instance that can still be compensated after its restart. Activities that can no
+ * longer be compensated are reported as findings.
+ * @param rerunKeys the canceled elements that run again from their start, so that the activities inside them are not restored
  */
 export function completedActivitiesOf(
   cancellation: Cancellation,
@@ -53,8 +54,8 @@ export function completedActivitiesOf(
       0,
       path.findIndex((each) => each.completedAt === null),
     );
-    // Compensation subscriptions inside a handler or an event sub-process end with that scope, as do those inside a terminated
-    // scope.
+    // Skip an activity inside a completed event sub-process or compensation handler. It can no longer be compensated, because its
+    // compensation subscription ended with that scope.
     if (
       completed
         .slice(1)
@@ -147,8 +148,8 @@ function uncompensated(nodes: readonly Node[]): readonly Node[] {
 }
 
 /**
- * Whether a compensation throw event in `scope` could reach the activity at this log position, through scopes that had completed
- * by then.
+ * Whether a compensation throw event in `scope`, thrown at this log position, would compensate the activity. It reaches an
+ * activity in a nested scope only if that scope had completed by then.
  */
 function isVisible(activity: Node, scope: Node | undefined, position: number): boolean {
   const isInner = (node?: Node) => node?.element?.elementType === 'AD_HOC_SUB_PROCESS_INNER_INSTANCE';

@@ -230,8 +230,8 @@ function UnreachableTasks({ problem }: KindProps) {
 function UnservedJobs({ problem, status, countsInstances = false }: KindProps) {
   const { jobType = '', missingPermission } = problem;
   const instances = useInstanceCount(problem, countsInstances);
-  // The time of the last poll is shown only if all workers are gone. It would mislead while workers poll for other processes or
-  // tenants.
+  // The time of the last poll is shown only if the job type has no workers left. If workers still poll for other processes or
+  // tenants, a recent time would wrongly suggest that these jobs are being served.
   const isAbandoned = status?.workers.every((worker) => !isThere(worker, Date.now())) === true;
   if (missingPermission !== undefined) return <Row problem={problem} instances={instances} />;
   return (

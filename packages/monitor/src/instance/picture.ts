@@ -24,7 +24,10 @@ export function pictureOf(
   moment: InstanceAt | undefined,
   places: readonly WaitState[],
   idleElementIds: ReadonlySet<string>,
-  /** Exact counts for each element, which are needed if `moment` does not include all element instances. */
+  /**
+   * The exact instance counts of each element. They are needed if `moment`, the state that is shown, lists only some of the
+   * element instances.
+   */
   exact: readonly ElementStatistics[],
   selected: string | undefined,
 ): { readonly marks: Marks; readonly badges: readonly Badge[] } {

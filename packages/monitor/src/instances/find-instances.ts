@@ -87,8 +87,8 @@ export async function findInstances(
 }
 
 /**
- * Whether the list shows only one instance for each case. That is so for a search by words, unless a term such as `process:`,
- * `at:` or `state:incident` asks for specific instances.
+ * Whether the result list shows one row per business case instead of every matching instance. It does so for a free-text search,
+ * unless a term such as `process:`, `at:` or `state:incident` asks for specific instances.
  */
 export function isSearchForCases(line: string, within: Filter): boolean {
   const terms = termsOf(line, INSTANCE_TERMS);
@@ -111,8 +111,8 @@ export function isOnlyWider(line: string): boolean {
 }
 
 /**
- * Returns the search text for the substring search, which runs once all exact matches are listed, or undefined if none is needed.
- * A search for a key or with `anywhere:` is widened only if it has found nothing.
+ * Returns the text for a substring search that supplements the exact search, or undefined if none should run. It runs only once
+ * all exact matches are listed. After a search for a key or with `anywhere:`, it runs only if there was no exact match.
  */
 export function widerLineOf(line: string, exact: InstanceList | undefined): string | undefined {
   if (isOnlyWider(line)) return line;

@@ -122,9 +122,9 @@ export class Notifier {
   }
 
   /**
-   * Awaits a query. If it is the first since the partition's position was read, the next such read is postponed. Under load, that
-   * query waits long for the read model to reach the position. The position would otherwise be read anew, and awaited again,
-   * before every notification.
+   * Awaits a query of the read model. The first query after the partition's position was read must wait until the read model
+   * reaches that position, which is slow under load. So the timer for the next reading of the position restarts when that query
+   * ends. Otherwise every notification would cause a new reading and a new wait.
    */
   async #query<Result>(query: Promise<Result>): Promise<Result> {
     const result = await query;
@@ -161,8 +161,8 @@ export class Notifier {
     };
     const { oldest } = this.#queue;
     if (oldest === undefined || !holdsLogTooLong(oldest)) return;
-    // If the tasks cannot be read, their notifications are treated as still valid instead of waiting for the read model, because
-    // the log has to be freed in any case.
+    // If the read model is unavailable, assume that the notifications are still valid. Waiting for it is not an option, because
+    // these notifications are keeping the log from being compacted.
     let canRead = true;
     const isCurrent = async (event: TaskEvent): Promise<boolean> => {
       try {
@@ -192,14 +192,14 @@ export class Notifier {
   async #findOverdueTasks(backlog: Backlog): Promise<void> {
     const { partitionId, reportsOverdue, runtime } = this.options;
     const { nowMs, position } = this.#reading;
-    // The query stops at the oldest queued event, so that after an outage a task is reported as new before it is reported as
-    // overdue.
+    // Search only for tasks that were due by the time of the oldest queued event. Otherwise, after an outage, a task could be
+    // reported as overdue while the notification of its creation is still queued.
     const untilMs = Math.min(nowMs, this.#queue.oldest?.atMs ?? Infinity);
     const after = backlog.watermark.place;
     if (untilMs < after.dueMs || runtime.monotonicMs() < this.#nextQueryMs) return;
     const limit = OVERDUE_TASKS_PER_QUERY;
-    // While overdue notifications are switched off, the watermark still advances. Switching them on then does not report tasks
-    // that became overdue in the past.
+    // The watermark marks the due date up to which tasks have been checked. It advances even while overdue notifications are
+    // switched off, so that switching them on does not report tasks that became overdue earlier.
     const tasks = reportsOverdue
       ? await this.#query(this.#source.dueTasks({ partitionId, position, after, untilMs, limit }))
       : [];

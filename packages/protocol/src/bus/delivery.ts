@@ -46,8 +46,9 @@ export interface DeliveryAcknowledgement {
   readonly fromPartitionId: number;
   readonly sequence: number;
   /**
-   * The sequence number of the last unacknowledged command that the receiver has sent back to the sender, or 0. The receiver's
-   * responses to the acknowledged commands all have this number or a lower one.
+   * The acknowledging partition may have replied with commands of its own. This is the sequence number of the last command that
+   * it has sent in that direction and that is still unacknowledged, or 0. No reply to the acknowledged commands has a higher
+   * number.
    */
   readonly responseSequence: number;
 }

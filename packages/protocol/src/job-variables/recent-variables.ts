@@ -20,7 +20,7 @@ interface RecentValue {
   readonly name: string;
   /** The position of the record that contains the whole value. */
   readonly position: number;
-  /** The running total of cached characters, up to and including this value. */
+  /** The total length of all values that had been cached up to and including this one. */
   readonly writtenLength: number;
   /** The variable's value; undefined once it has been replaced or evicted. */
   value: JsonText | JsonList | undefined;

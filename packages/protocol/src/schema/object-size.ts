@@ -26,7 +26,10 @@ const INTEGER_BYTES = 9;
  */
 const BYTES_PER_UNIT = 3;
 
-/** The size functions in which the estimate and the exact measurement differ. */
+/**
+ * The functions that give the size of each kind of field. There is one set for the quick estimate and one for the exact
+ * measurement.
+ */
 interface Measure {
   /** The size of an integer, as a constant or as a function of the value. */
   readonly integer: number | Size;

@@ -21,8 +21,8 @@ export const businessIdClaim = object((field) => ({
   /** The time until which the message may wait for the business ID, in epoch milliseconds. */
   deadline: field.long(0),
   /**
-   * A copy of the start message, which is only set in REQUESTED. It is kept because the message may expire before the reply
-   * arrives.
+   * A copy of the message that is to start the instance; only set in REQUESTED. The copy is needed because the original may
+   * expire before the owning partition replies to the claim.
    */
   message: field.variant(START_VALUES),
   /** The key of a process instance that has just ended, and whose correlation key and business ID the new instance takes over. */

@@ -95,8 +95,8 @@ export const identitySetup = object((field) => ({
   /** The reasons why entries could not be created. It is only set in the event. */
   problems: field.identifiers(),
   /**
-   * A string by which an operator requests that deleted initial entries are created again. APPLY does so only if the partition
-   * has not seen this string before.
+   * A token with which an operator asks for deleted entries of the initial identity data to be created again. APPLY recreates
+   * them only the first time that the partition sees this token.
    */
   restoreToken: field.string('', STORED_ONLY_SINCE_HARDENING),
   /** In REMEMBERED, the IDs of the initial entries that must not be created again. */

@@ -30,7 +30,10 @@ export const jobPolicy = object((field) => ({
   ratePeriodMs: field.long(0),
   /** In SET, whether the stored value of `paused` is kept. */
   keepsPause: field.boolean(false),
-  /** The key of the change that gave the policy a `maxActive` or rate limit. It identifies the policy's permits. */
+  /**
+   * The key of the change that gave the policy a `maxActive` or rate limit. The permits to activate jobs, which enforce the
+   * limit, refer to it by this key.
+   */
   limitKey: field.key(NO_KEY),
 }));
 export type JobPolicyValue = Infer<typeof jobPolicy>;
@@ -45,8 +48,8 @@ export const jobPolicyIntents = {
   UPDATED: event(5),
   DELETED: event(6),
   /**
-   * Applies a policy from the settings, on the first partition only. A policy that the settings no longer list is sent with
-   * nothing set.
+   * Applies a job policy from the broker's configuration, on the first partition only. For a policy that was removed from the
+   * configuration, the command is sent with no limits set.
    */
   CONFIGURE: command(7),
   CONFIGURED: event(8),

@@ -27,7 +27,7 @@ const DEFERRED_VALUES = {
   CONDITIONAL_SUBSCRIPTION: conditionalSubscription,
   COMPENSATION_SUBSCRIPTION: compensationSubscription,
   PROCESS_MESSAGE_SUBSCRIPTION: processMessageSubscription,
-  /** Deferring a signal needs the feature level GREVY_1_1. */
+  /** A signal command is deferred only if the partition has reached the feature level GREVY_1_1. */
   SIGNAL: signal,
 } as const;
 
@@ -44,15 +44,19 @@ export const processInstanceSuspension = object((field) => ({
   /** The username or client id of the sender; empty without authentication. */
   actor: field.identifier(''),
   /**
-   * In COMMAND_DEFERRED, this field and the next two describe the deferred command. In a RELEASE that continues an earlier one,
-   * this field is the key of the last COMMAND_DEFERRED event to release.
+   * In COMMAND_DEFERRED, the key of the deferred command; the next two fields hold its intent and value. Releasing the deferred
+   * commands may take several RELEASE commands. In each after the first, this is the key of the last COMMAND_DEFERRED event that
+   * is to be released.
    */
   commandKey: field.key(NO_KEY, STORED_ONLY_SINCE_8_10),
   commandIntent: field.identifier('', STORED_ONLY_SINCE_8_10),
   commandValue: field.variant(DEFERRED_VALUES, STORED_ONLY_SINCE_8_10),
   /** In CONDITIONS_DEFERRED, the conditional subscriptions whose variables have changed. */
   subscriptionKeys: field.keys(STORED_ONLY_SINCE_8_10),
-  /** In RELEASE, the job with which the release continues. */
+  /**
+   * In a RELEASE command, the key of the next job to release. It is set if an earlier RELEASE could not release all of the
+   * resumed instance's jobs.
+   */
   nextJobKey: field.key(NO_KEY, STORED_ONLY_SINCE_8_10),
   /** In COMMAND_DEFERRED, the time at which the command was deferred. */
   deferredMs: field.long(0, STORED_ONLY_SINCE_1_1),

@@ -1,8 +1,7 @@
 /**
  * The tables of the change feed, from which an exporter learns which rows it has to copy into another database (ADR 239).
- *
- * Invariant: unless a partition's feed is off, its rows of `feedChanges` name every exported row that the records after
- * `fromPosition` have changed, up to `untilPosition`.
+ * Invariant: while a partition's feed is on, `feedChanges` lists every exported row that was changed by a log record between
+ * `fromPosition` (exclusive) and `untilPosition`.
  */
 import type { HistoryDeletionValue } from '@grevy/protocol';
 
@@ -27,7 +26,7 @@ export interface ChangeFeedRow {
   readonly partition: number;
   /** A `FeedPhase`. */
   readonly phase: string;
-  /** The id by which the target knows this installation. */
+  /** The id under which the export's target database knows this Grevy installation. */
   readonly installation: string | null;
   readonly fromPosition: number;
   /** The timestamp of the record at `fromPosition`. Like `untilMs`, it is null if the read model has missed that record. */
@@ -72,8 +71,8 @@ export interface FeedDeletionRow {
 }
 
 /**
- * A range of positions and keys that a partition has skipped (ADR 76). The row is written even without a feed, because the export
- * may be switched on later.
+ * A range of log positions and keys that a partition has jumped over without using them (ADR 76). The row is written even while
+ * the change feed is off, because the export may be switched on later.
  */
 export interface FeedSkipRow {
   readonly partition: number;
@@ -81,6 +80,6 @@ export interface FeedSkipRow {
   /** The last position before the skipped range. `highestKey` is the last key before it. */
   readonly fromPosition: number;
   readonly highestKey: number;
-  /** The timestamp of the skip's own records. */
+  /** The timestamp of the log records that performed the skip of positions and keys. */
   readonly skippedMs: number;
 }

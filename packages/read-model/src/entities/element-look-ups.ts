@@ -10,8 +10,9 @@ import { PLACE } from './shared-fields.js';
 const FIELDS = ['elementId', 'processDefinitionId', 'processDefinitionKey'] as const;
 
 /**
- * Returns lookups for the element fields that avoid the index of elements.
- * @param isOfOpenRows whether a filter is met only by the rows of a partial index
+ * Returns SQL builders for filters by element ID and process definition. They keep SQLite from using the index on `element` when
+ * another filter already limits the search to the open rows, which have a partial index.
+ * @param isOfOpenRows whether a filter matches only rows of that partial index
  */
 export function elementLookUps(isOfOpenRows: (filter: Filter) => boolean): Readonly<Record<string, LookUp>> {
   const lookUpOf = (name: (typeof FIELDS)[number]): LookUp => {

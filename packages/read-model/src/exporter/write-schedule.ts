@@ -1,6 +1,7 @@
 /**
- * Decides when the changes of a partition are written (ADR 49). A transaction rewrites the same index pages however few rows it
- * has, so changes are only announced at first. They are written when a query needs them, or else after `MAX_WRITE_DELAY_MS`.
+ * Decides when a partition's changes are written to the read model's database (ADR 49). Many small transactions are costly,
+ * because each rewrites the same index pages. So readers are at first only told that changes are pending. The changes are written
+ * when a query needs them, or after `MAX_WRITE_DELAY_MS` at the latest.
  */
 import type { ExporterController, ScheduledTask } from '@grevy/exporter-api';
 import {
@@ -20,7 +21,10 @@ export interface WriteScheduleOptions {
   readonly projection: Pick<Projection, 'position' | 'writtenPosition'>;
   readonly file: Pick<WrittenFile, 'unwritten'>;
   readonly controller: Pick<ExporterController, 'scheduleCancellableTask'>;
-  /** Notifies the readers of unwritten changes, so that their next query requests the write. */
+  /**
+   * Tells the readers that there are changes which are not yet written to the database file. A reader then asks for them to be
+   * written when it runs its next query.
+   */
   readonly announce: () => void;
   /** Writes the changes. It must end by calling `written` or `failed`. */
   readonly write: () => void;
@@ -31,7 +35,8 @@ export class WriteSchedule {
   #awaitedPosition = 0;
   #writesSinceAwaited = 0;
   /**
-   * The position up to which readers have been notified of writes. The projection also writes on its own, before certain records.
+   * The log position up to which readers have been told that the changes are in the database. The database may be further ahead,
+   * because the projection also writes by itself before certain records.
    */
   #publishedPosition: number;
   #announcement: ScheduledTask | undefined;
@@ -92,7 +97,8 @@ export class WriteSchedule {
       this.#pausesSinceRecord += 1;
       const isBusy =
         this.#pausesSinceRecord < IDLE_ANNOUNCEMENT_PAUSES && this.options.file.unwritten > FEW_ROWS;
-      // Write even if the highest awaited record has not arrived yet, because other readers may be waiting for earlier records.
+      // Write if any reader is waiting. The latest record that is being waited for may not have arrived yet, but other readers
+      // may be waiting for earlier records.
       if (this.#isAwaited) this.options.write();
       else if (isBusy && pause < MAX_ANNOUNCEMENT_PAUSES) this.#planAnnouncement(pause + 1);
       else this.options.announce();

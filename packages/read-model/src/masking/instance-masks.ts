@@ -21,16 +21,22 @@ import { TextFinder } from './text-finder.js';
 export interface InstanceMask {
   /** The masked values of the instance, of its callers, and of the instances whose errors they may have read, as JSON text. */
   readonly values: readonly string[];
-  /** The texts that contain a masked value without being a copy of it. */
+  /**
+   * Texts that happen to contain a masked value but were not copied from it, such as a constant of the model. They need not be
+   * hidden.
+   */
   readonly independentTexts?: readonly string[];
-  /** The sentences that the errors of connectors have under masked names. */
+  /**
+   * The message sentences in the errors of connectors. They are shown although their field has a masked name; only the parts that
+   * repeat a masked value are hidden.
+   */
   readonly sentences?: readonly ShownSentence[];
   readonly isTooLarge?: true;
 }
 
 /**
- * The mask of an instance whose masked values are too large. It hides every text of the instance, because failing instead would
- * let one instance break all searches.
+ * The mask for an instance whose masked values are too large to read. It hides all texts of the instance. Throwing an error
+ * instead would let one instance break every search that finds it.
  */
 export const TOO_LARGE_MASK: InstanceMask = { values: [], isTooLarge: true };
 
@@ -43,8 +49,8 @@ interface Instance {
 }
 
 /**
- * The texts that may have gone into the variables of any instance of a call hierarchy, such as constants of the models. They are
- * shared, because variables pass between callers and called instances in both directions.
+ * The texts that may have been written to variables anywhere in a call hierarchy, such as constants of the models. All instances
+ * of the hierarchy share one list, because variables pass between callers and called instances in both directions.
  */
 interface Hierarchy extends ModelSources {
   readonly textsOfPeople: readonly string[];
@@ -70,8 +76,8 @@ const TERMINATED_CALLS = `SELECT i.key, e.definition AS callingModel FROM proces
   WHERE i.root = ?1 AND +i.state = ${TERMINATED}`;
 
 /**
- * Selects the starter and the assignees in a call tree. The audit log has the assignees that commands have named, but not those
- * that an expression has taken from a variable.
+ * Selects the names of the user who started a call hierarchy and of its task assignees. The assignees come from the audit log, so
+ * they include those that a command has set, but not those that an expression has taken from a variable.
  */
 const PEOPLE = `${TREE} SELECT username AS name FROM instanceStarters WHERE instance = ?1
   UNION SELECT assignee FROM tree CROSS JOIN auditLog ON instance = tree.key WHERE assignee IS NOT NULL`;
@@ -82,7 +88,8 @@ export class InstanceMasks {
     // `mask` is cached beside `built` only so that `estimatedBytes` counts its size. That function cannot see the private fields
     // of `built`.
     const mask = this.of(key, false);
-    // If the independent texts are too large to read, there are none, so every occurrence of a masked value is hidden.
+    // The independent texts contain a masked value only by chance, and may be shown. If they are too large to read, the list is
+    // empty, and every occurrence of a masked value is hidden.
     const built = new MaskedValues(mask.values, () => this.of(key).independentTexts ?? [], mask.sentences);
     return { mask, built: mask.isTooLarge ? UNKNOWN_VALUES : built };
   });
@@ -98,15 +105,15 @@ export class InstanceMasks {
   ) {}
 
   /**
-   * Yields the items, and meanwhile prefetches the masked values of their instances in batches. The prefetched values serve
-   * `valuesOf`, and `of` if it is called without independent texts.
+   * Yields the items, and prefetches the masked values of their process instances in batches. Calls of `valuesOf(key)` and
+   * `of(key, false)` use the prefetched values.
    */
   *readingAhead<Item>(items: readonly Item[], instanceOf: (item: Item) => number): Generator<Item> {
     for (let from = 0; from < items.length; from += INSTANCE_MASKS_PER_READ) {
       const batch = items.slice(from, from + INSTANCE_MASKS_PER_READ);
       const keys = [...new Set(batch.map(instanceOf))];
-      // A batch with only one instance is not prefetched. If that instance has many tasks, all its variables would be read again
-      // for every batch.
+      // Skip the prefetch if all items of the batch belong to one instance. An instance with many tasks fills many such batches,
+      // and prefetching would read all its variables again for each batch.
       this.#plainValues = keys.length > 1 ? plainValuesOf(this.database, this.names, keys) : new Map();
       yield* batch;
     }
@@ -136,8 +143,8 @@ export class InstanceMasks {
     const chain = this.#withCallers(key);
     const top = chain.at(-1);
     if (top === undefined) return { values: [] };
-    // The outermost known instance may have a caller that is missing from the history. It is then unknown which of the passed
-    // values were masked, so all of them are treated as masked.
+    // If the outermost known instance has a caller that is missing from the history, it is unknown which of the values from that
+    // caller were masked. So all initial variables of that instance are treated as masked.
     const passed = top.parent === null ? [] : top.written.filter(({ isInitial }) => isInitial === 1);
     const { own, sentences } = this.#withoutSentences(chain, passed);
     const masked = this.names.hidesAnyRepetitions ? [...own, ...passed, ...this.#thrownValues(top.root)] : [];
@@ -167,8 +174,9 @@ export class InstanceMasks {
   }
 
   /**
-   * Separates the sentences in connectors' errors from the masked values. Such a sentence is shown although its field has a
-   * masked name. Only the parts of it that repeat a masked value are hidden, also in the incident's message, which quotes them.
+   * Takes the message sentences of connector errors out of the masked values. Such a sentence is shown even though its field has
+   * a masked name. Only the parts of it that repeat a masked value stay hidden, both there and in the incident message that
+   * quotes it.
    */
   #withoutSentences(
     chain: readonly Instance[],
@@ -219,7 +227,8 @@ export class InstanceMasks {
       .prepare<{ key: number; callingModel: number | null }>(TERMINATED_CALLS)
       .all(root);
     if (terminated.length === 0) return [];
-    // If a calling model is unknown because it was deleted, assume that it has read the error.
+    // If the model of a calling process has been deleted, assume that it has read the error of the called instance, which may
+    // contain masked values.
     const mayBeRead = terminated.some(
       ({ callingModel }) => callingModel === null || this.#model(callingModel)?.readsCaughtErrors !== false,
     );

@@ -45,8 +45,8 @@ export interface Purge {
   /** The change id of the purge, or 0 if there was no purge. */
   readonly changeId: number;
   /**
-   * The key of the purge. It is higher than the key of any resource that was deployed before the purge, and lower than any later
-   * key.
+   * The key that was generated for the purge. Resources that were deployed before the purge have lower keys, and later resources
+   * have higher keys.
    */
   readonly key: number;
 }

@@ -17,14 +17,15 @@ import { removeInstances } from './remove-instances.js';
 export interface Retention {
   readonly afterEndMs: number | null;
   /**
-   * The retentions that differ from the default, by process id. An entry whose id matches only in another spelling can lengthen a
-   * process's retention, but not shorten it.
+   * The retentions that differ from the default, by process id. An entry also applies to a process whose id is only spelled
+   * differently, but then it can only lengthen that process's retention.
    */
   readonly ofProcess: Readonly<Record<string, number | null>>;
   /** The audit log is kept this long, or as long as the history if that is longer. Default: 30 days. */
   readonly auditMs?: number | null;
   /**
-   * A running instance keeps its ended parts for this long, or for the retention of its process if that is longer. Default: null.
+   * How long a running instance keeps the history of what has already ended in it, such as resolved incidents. If the retention
+   * of its process is longer, that applies instead. Default: null (for ever).
    */
   readonly whileRunningMs?: number | null;
   /** How long a deleted resource can still be read. Default: null. */
@@ -38,7 +39,8 @@ export interface Retention {
 
 /**
  * Removes one batch of expired history. The projection must write its pending changes both before and after this call.
- * @param sweptMs the time up to which released document references may be removed, because the document sweep has seen them
+ * @param sweptMs the time up to which the cleanup of documents has processed released document references. Only those may be
+ * removed.
  * @returns whether there may be more to remove
  */
 export function removeExpired(

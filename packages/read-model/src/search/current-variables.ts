@@ -28,9 +28,9 @@ const LAST_START_POSITION = `(
   WHERE newest.instance = ended.key AND newest.scope IS NULL ORDER BY newest.key DESC LIMIT 1)`;
 
 /**
- * Whether the element instance `holder` was terminated together with its process instance. It must have ended after the command
- * that began the termination, or at the same time as the instance if that command is unknown. Also, no top-level element may have
- * started after it ended.
+ * An SQL condition: whether the element instance `holder` was terminated together with its process instance, and not earlier. It
+ * must have ended after the command that terminated the process instance. If that command is unknown, both must have the same end
+ * time. In addition, no top-level element may have started after `holder` ended.
  */
 const ENDED_WITH_INSTANCE = `holder.state = ${TERMINATED} AND NOT holder.isOutcomeUnknown AND EXISTS (
   SELECT 1 FROM processInstances ended WHERE ended.key = holder.instance AND ended.state = ${TERMINATED}
@@ -67,8 +67,8 @@ export function currentOwners(variable: Condition, from = 'variables'): Conditio
 }
 
 /**
- * Runs a query of `currentOwners` immediately, and returns a condition that lists the keys found. A filter with hundreds of
- * conditions would be many times slower as one statement with all of their queries.
+ * Runs a query that `currentOwners` has built, and returns an SQL condition that lists the instance keys found. Embedding the
+ * query as a subquery instead would be many times slower for a filter with hundreds of conditions.
  */
 export function isListedOwner(database: Database, { sql, parameters }: Condition): Condition {
   const keys = database

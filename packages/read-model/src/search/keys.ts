@@ -8,7 +8,7 @@ import type { Condition, Searchable } from './searchable.js';
 /** The key of a row, with the values that the list is sorted by as `s0`, `s1` and so on. */
 export interface SortedKey {
   readonly key: SqlValue;
-  /** The number of all matching rows after the cursor. Only a page with `isSorted` has it. */
+  /** The total number of matching rows after the cursor. It is present only if the page was requested with `isSorted`. */
   readonly matches?: number;
   readonly [criterion: `s${number}`]: SqlValue;
 }

@@ -134,8 +134,8 @@ export function businessValueCondition(
 const IS_TAGGED: Condition = { sql: 'tags IS NOT NULL', parameters: [] };
 
 /**
- * Whether looking up business ids and tags is cheaper than checking each candidate. No index finds a tag, so its lookup scans all
- * tagged instances.
+ * Whether it is cheaper to search all instances for a business id or tag than to test each candidate instance. Tags are not
+ * indexed by value, so searching for one scans all instances that have tags.
  */
 function paysToLookUpLabels(database: Database, businessId: Condition, tags: Condition, plan: Plan): boolean {
   if (isPossible(businessId) && !paysToLookUp(database, 'processInstances', businessId, plan)) return false;
@@ -146,7 +146,10 @@ function paysToLookUpLabels(database: Database, businessId: Condition, tags: Con
   );
 }
 
-/** Returns a condition that checks each process instance for a business value. */
+/**
+ * Returns an SQL condition that tests, row by row, whether a process instance has the searched value as its business id, as a tag
+ * or in a variable.
+ */
 export function triedValue(database: Database, entity: Searchable, filter: ValueFilter): Condition {
   const { businessId, tags } = labelsWithValue(filter, entity);
   return join([businessId, tags, hasCurrentVariable(join(variablesWithValue(database, filter), 'OR'))], 'OR');

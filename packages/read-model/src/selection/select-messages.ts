@@ -1,4 +1,7 @@
-/** Selects the messages of an erasure, without those that other cases have received or may still need (ADR 125). */
+/**
+ * Selects the messages to delete when cases (process instances with their data) are erased. Messages that other cases have
+ * received or may still need are left out (ADR 125).
+ */
 import { type BatchOperationItem, batchOperationItem, FULL_ACCESS, type Key } from '@grevy/protocol';
 import { receiversIn } from '../entities/messages/projection.js';
 import type { CaseMessage } from '../queries/erasure/case-parts.js';
@@ -16,8 +19,9 @@ export interface SelectedMessages {
 }
 
 /**
- * Selects the messages of the erased cases.
- * @param includesWaiting also selects buffered messages without a receiver, which may be meant for the next case with their key
+ * Selects the messages of the cases that are being erased.
+ * @param includesWaiting whether to also select buffered messages that no instance has received yet. Such a message may be meant
+ * for a future case with the same correlation key.
  */
 export async function selectMessages(
   readModel: ReadModel,

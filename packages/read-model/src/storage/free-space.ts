@@ -59,7 +59,8 @@ export async function makeShrinkable(file: string, requireSpace?: RequireSpace):
     database.close();
   }
   await closedFilesReleased();
-  // A closed connection may keep these files until it is garbage collected. The write-ahead log is empty.
+  // Remove SQLite's side files, which a closed connection may leave until it is garbage collected. No data is lost, because the
+  // write-ahead log is empty.
   for (const part of ['-wal', '-shm']) rmSync(file + part, { force: true });
   renameSync(copy, file);
   // The copy has no write-ahead log yet, and only a writing connection can create one.

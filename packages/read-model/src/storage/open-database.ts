@@ -43,7 +43,8 @@ export function openDatabase(file: string, steps: readonly string[] = SCHEMA_STE
     database.exec(
       `PRAGMA journal_mode = WAL; PRAGMA synchronous = FULL; PRAGMA wal_autocheckpoint = ${MAX_LOG_PAGES}`,
     );
-    // Freed pages must be zeroed immediately, because the pass that erases deleted data skips pages that are freed while it runs.
+    // Make SQLite zero each page as it is freed. The separate pass that overwrites deleted data would miss pages that are freed
+    // while it runs.
     database.exec('PRAGMA secure_delete = ON');
     if (versionOf(database) < steps.length) migrate(database, steps);
     const version = versionOf(database);

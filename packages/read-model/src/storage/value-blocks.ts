@@ -12,9 +12,9 @@ import { isStorageFailure } from './storage-failure.js';
 import { inTransaction } from './transaction.js';
 
 /**
- * Rebuilds the value indexes with blocks, under the same names, because queries of older releases name them. `variablesByBlock`
- * must be created before any index is dropped. Otherwise SQLite would move a table's root page into the freed place, and the
- * salvage of a damaged file would not find that page.
+ * The SQL that rebuilds the indexes of variable values with a block column. The indexes keep their names, because older releases
+ * name them in queries. `variablesByBlock` must be created before any index is dropped. Otherwise SQLite would move a table's
+ * root page into the freed space, where the recovery of a damaged file would not find it.
  */
 const INDEXES = `
   CREATE INDEX variablesByBlock ON variables (valueBlock) WHERE valueBlock <> 0;
@@ -24,8 +24,8 @@ const INDEXES = `
   CREATE INDEX numericVariables ON variables (name, valueBlock, ${NUMERIC_VALUE}, instance) WHERE ${IS_NUMERIC}`;
 
 /**
- * SQL for the variables outside block 0. The condition is `<> 0` and not `> 0`, because SQLite would seek by that range instead
- * of the query's own, and read all earlier blocks.
+ * SQL for the variables whose `valueBlock` is not 0. It says `<> 0` and not `> 0`, because queries add a range such as
+ * `valueBlock > id`. Given two ranges, SQLite would start its index scan at `> 0` and read all earlier blocks.
  */
 export const IN_LATER_BLOCKS = 'variables INDEXED BY variablesByBlock WHERE valueBlock <> 0';
 
@@ -39,7 +39,10 @@ export function hasBlocks(database: Pick<Database, 'prepare'>): boolean {
   return database.prepare("SELECT 1 FROM pragma_index_info('variablesByBlock', 'main')").get() !== undefined;
 }
 
-/** Rebuilds the indexes with blocks, unless that would delay the start. */
+/**
+ * Replaces the variable indexes of an older file with indexes that are divided into blocks. It does nothing if the file has so
+ * many variables that reindexing would delay the start.
+ */
 export function addBlocks(database: Database): void {
   if (hasBlocks(database)) return;
   try {

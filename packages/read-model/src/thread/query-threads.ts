@@ -53,7 +53,8 @@ export class QueryThreads {
     const queries: FileQueries = {
       isRunning: () => this.#quick?.hasEnded === false,
       ask: async (request, signal) => {
-        // The broker itself reads the progress, and must get it however slow the machine is.
+        // A request for the read model's progress has no deadline, because the broker itself sends it and needs the result even
+        // on a very slow machine.
         const deadlineMs = request.kind === 'progress' ? Infinity : sharedClockMs() + QUERY_TIMEOUT_MS;
         const { grow, release } = memory.reserve('access' in request ? ownerOf(request.access) : []);
         if (!grow(estimatedBytes(request))) throw new QueryLimitError('RESOURCE_EXHAUSTED');

@@ -1,6 +1,6 @@
 /**
- * Checks whether existing user tasks or started instances already name the username of a new user, who would inherit them (ADR
- * 205). The engine then decides whether the username was another person's.
+ * Checks whether existing user tasks or started instances already refer to the username of a new user, who would gain access to
+ * them (ADR 205). The result goes to the engine, which decides whether the username belonged to someone else before.
  */
 import type { Filter } from '@grevy/api';
 import { FULL_ACCESS, type UsernameUse } from '@grevy/protocol';

@@ -53,7 +53,8 @@ async function checkEach(
   call: Call,
 ): Promise<readonly Partial<MigrationVariables>[]> {
   const { gateway } = call.services;
-  // Wait for the read model to catch up, so that the check does not use older tokens than the engine has just seen.
+  // Wait until the read model has caught up with the engine. Otherwise the check could see tokens at elements that they have
+  // already left.
   const readModel = await call.currentReadModel();
   const server = {
     modelsOf: async (key: string) =>

@@ -20,8 +20,9 @@ export function secretInMemory(): ReadSecret {
 }
 
 /**
- * Mixes the ID of the last restore into the secret, so that a restore ends all sessions. A backup lacks later sign-outs, and a
- * configured secret would survive the restore.
+ * Mixes the ID of the last restore into the session secret, so that restoring a backup ends all sessions. Otherwise a session
+ * that was signed out after the backup would be valid again, because the backup lacks the sign-out and a configured secret stays
+ * the same.
  */
 export function secretSinceRestore(readSecret: ReadSecret, bus: Pick<Bus, 'topology'>): ReadSecret {
   let known: ClusterTopology | undefined;

@@ -12,7 +12,10 @@ export function brokersAre(ids: readonly number[]): string {
   return `B${formatBrokers(ids).slice(1)} ${ids.length === 1 ? 'is' : 'are'}`;
 }
 
-/** Describes the current step of a change. After its last step, a change moves the leaders. */
+/**
+ * Describes the current step of a cluster change. If no step is pending, the change is in its final phase, which moves the
+ * leaders to their preferred brokers.
+ */
 export function formatCurrentStep(completedCount: number, pending: readonly ChangeStep[]): string {
   const [step] = pending;
   if (step === undefined) return 'Moving leaders to their preferred brokers';

@@ -1,4 +1,4 @@
-/** How people sign in with a browser at an issuer of tokens, and what seals their sessions. */
+/** Reads the settings for browser sign-in at an identity provider, and the secret that protects the sessions. */
 import { authenticationModeOf, ConfigurationError, SETTINGS, type Configuration } from '@grevy/configuration';
 import type { BrowserSignInSettings } from '@grevy/rest';
 import { MIN_SESSION_SECRET_LENGTH } from '../limits.js';
@@ -29,8 +29,8 @@ export function signInNotices(configuration: Configuration): readonly string[] {
 }
 
 /**
- * Returns the configured session secret, or else a long enough cluster secret. Returns undefined to use the secret of the
- * installation.
+ * Returns the secret for browser sessions: the configured session secret, or else the cluster secret if it is long enough.
+ * Returns undefined if there is neither, and the installation's own secret is then used.
  * @throws ConfigurationError if the session secret is too short
  */
 export function sessionSecret(configuration: Configuration): string | undefined {

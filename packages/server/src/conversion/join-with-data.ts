@@ -66,8 +66,8 @@ async function convert(cluster: Cluster, data: SingleBrokerData, options: Conver
     );
     await data.directory.noteConverted();
   }
-  // The configuration is restored first. Otherwise the other brokers would open their partitions with the routing of the settings, and
-  // treat a restored copy as production.
+  // Restore the cluster configuration before the bootstrap lets the other brokers start. Otherwise they would take the routing
+  // from their own settings, and would treat data that is a restored copy as production data.
   await restoreConfigurationOfCluster(cluster.configuration, data.carried, report, stopped);
   await cluster.bootstrap();
   await data.removeReadModel();

@@ -56,8 +56,8 @@ export class CoordinatedRefusedRecords implements RefusedRecordsControl {
   }
 
   /**
-   * Collects the leaders' counts of unresolved records. A broker that does not respond is skipped, because the listing of files
-   * reports it.
+   * Collects from the partition leaders how many refused records have been neither retried nor discarded. A broker that does not
+   * respond is skipped silently, because `#listFiles` already reports it as a problem.
    */
   async #unresolved(exporterId: string | undefined): Promise<readonly UnresolvedRecords[]> {
     const counts = await Promise.all(

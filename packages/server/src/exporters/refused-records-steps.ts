@@ -1,4 +1,7 @@
-/** The steps that a broker carries out for the coordinator of the work on refused records, which may be a standalone gateway. */
+/**
+ * The requests by which a coordinator makes a broker list, retry or discard the records that an export target has refused. The
+ * coordinator may be a standalone gateway.
+ */
 import type { RefusedClaim, RefusedLines } from '@grevy/broker';
 import type { RefusedRecordsFile } from '@grevy/management';
 
@@ -25,7 +28,7 @@ export interface Steps {
   /** Makes the leader export the lines at the given position of the file. */
   export: { given: FilePosition; result: { readonly records: number; readonly offset: number } };
   release: { given: FilePosition; result: unknown };
-  /** Stores lines that come from a broker whose replica has left. */
+  /** Stores the refused records of another broker, which no longer has a replica of the partition. */
   adopt: { given: { readonly file: FileId; readonly lines: readonly string[] }; result: unknown };
   discard: { given: { readonly file: FileId }; result: unknown };
 }

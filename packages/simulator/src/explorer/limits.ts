@@ -10,8 +10,9 @@ export const REST_TIMEOUT_MS = 120_000;
 export const MAX_RECORDS = 15_000;
 
 /**
- * The record limit for scenarios with a small loop budget. Such a scenario takes no further steps after `MAX_RECORDS`, and its
- * loops should then stop. So reaching this higher limit is reported as a bug.
+ * The record limit for scenarios that test runaway loops with a small loop budget. Such a scenario sends no more requests after
+ * `MAX_RECORDS` records, and the engine should then stop its loops. Reaching this higher limit means that it has not, which is
+ * reported as a bug.
  */
 export const MAX_RUNAWAY_RECORDS = 150_000;
 
@@ -29,7 +30,10 @@ export const MAX_STEPS = 400;
 /** A generated scenario has an inspection step at this interval. */
 export const STEPS_PER_INSPECTION = 40;
 
-/** A scenario with round trips makes one for each import reader, at a random step within this range. */
+/**
+ * The range of steps in which a scenario performs its round trips, which export its state and import it again. It performs one
+ * for each import reader, at a random step.
+ */
 export const FIRST_ROUND_TRIP_STEP = 40;
 export const LAST_ROUND_TRIP_STEP = 130;
 
@@ -40,8 +44,8 @@ export const MAX_SHRINKING_RUNS = 500;
 export const SCENARIO_TIMEOUT_MS = 300_000;
 
 /**
- * The maximum message size in scenarios with large variables. It must be larger than the space that the engine reserves in a
- * compact batch, because otherwise the reserve would hide bugs in the size calculation.
+ * The maximum message size in scenarios with large variables. It must exceed the safety margin that the engine reserves in a
+ * record batch, because otherwise that margin would hide bugs in the calculation of sizes.
  */
 export const SMALL_MESSAGE_BYTES = 128 * 1024;
 

@@ -13,8 +13,8 @@ import { generateSync } from './schema-libraries.js';
 import { violationOf } from './validation.js';
 
 /**
- * The keywords with which a schema defines its own choices or parts. Such a schema does not take a suggested value, which would
- * override them.
+ * The JSON Schema keywords that list the allowed values or describe nested values. If a schema has one of them, its value is
+ * always generated from the schema. A value suggested by the caller would override those keywords.
  */
 const STRUCTURE = ['enum', 'const', 'properties', 'items', 'prefixItems', 'anyOf', 'oneOf', 'allOf', '$ref'];
 

@@ -82,8 +82,8 @@ export function replay(text: string, options: ReplayOptions = {}): ReplayedInsta
     };
   } catch (cause) {
     if (!(cause instanceof NotRepeatable)) throw cause;
-    // The error advises `--models`, but that option is only used with `--all`. For a single instance the model files are plain
-    // arguments, so reword the advice.
+    // The error message advises passing the models with `--models`, but that option exists only together with `--all`. When a
+    // single instance is replayed, the model files are plain arguments, so the advice is reworded.
     throw new RefusedStep(cause.message.replace('with --models', 'as well'), { cause });
   }
 }

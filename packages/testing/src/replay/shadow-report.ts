@@ -2,7 +2,10 @@
 
 export interface ShadowReport {
   readonly total: ShadowCounts;
-  /** The results for each process, with the processes that have differences first. A called instance counts with its root. */
+  /**
+   * The results for each process, with the processes that have differences first. A called instance is counted under the process
+   * of its root instance.
+   */
   readonly processes: readonly ShadowProcess[];
   /** The kinds of data that the records lack, each with a remedy. */
   readonly findings: readonly { readonly kind: string; readonly reason: string; readonly remedy: string }[];

@@ -8,7 +8,10 @@ export interface MissedElements {
   readonly notReached: readonly NotReached[];
 }
 
-/** Returns the first missed element on each branch. The elements after it are not listed. */
+/**
+ * Returns the elements that a simulation has not reached. Only the first such element of each branch is listed, and not those
+ * that follow it.
+ */
 export function missedElements(
   process: ExecutableProcess,
   isReached: (id: string) => boolean,

@@ -6,7 +6,10 @@ import type { ScenarioClusterVariable } from '../scenario/scenario-engine.js';
 import { Domain } from './values/domain.js';
 import { ExpressionReader } from './values/expression-reader.js';
 
-/** The scopes below `camunda.vars`, each with the tenant whose variables it shows. */
+/**
+ * The scopes of cluster variables in FEEL, such as `camunda.vars.env`. Each is paired with the tenant in which a variable for it
+ * is created, or with undefined for a global variable.
+ */
 const SCOPES = [
   ['env', undefined],
   ['cluster', undefined],

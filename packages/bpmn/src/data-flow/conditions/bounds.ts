@@ -51,8 +51,9 @@ function searchBounds(condition: Condition, budget: Budget): Bounds {
 }
 
 /**
- * Returns the range of values that these samples stand for. A sample number between two constants of the condition stands for all
- * numbers between them. A sample string that is not a constant stands for all other strings, so it gives no range.
+ * Returns the range that is covered by the sample values with which a condition was tested. A number between two constants of the
+ * condition represents the whole interval: for `x > 1 and x < 9`, 5 represents 1 to 9. A string that is not a constant of the
+ * condition represents all other strings, so there is no range then.
  */
 function rangeOf(
   values: readonly (FeelValue | undefined)[],

@@ -38,8 +38,8 @@ function copiedCollectionOf(call: CallActivity): string | undefined {
 }
 
 /**
- * Whether a scope has an input mapping with the collection's name, which shadows the collection for the called instance. A
- * mapping that is computed from the collection does not count, because its result may be just as long.
+ * Whether a scope hides a multi-instance collection from a called instance, by an input mapping to a variable of the same name. A
+ * mapping that reads the collection does not count, because its result may be just as large.
  */
 function hides(scope: ProcessElement, collection: string): boolean {
   const inputMappings = 'inputMappings' in scope ? scope.inputMappings : undefined;

@@ -42,8 +42,8 @@ export function* missingEqualsSigns(flow: DataFlow): Generator<Mistake> {
 }
 
 /**
- * Whether a text makes no sense as a static string. A string is never a condition, and no user or group has a name that looks
- * like a call or a list.
+ * Whether a text without a leading `=` must have been meant as a FEEL expression. For example, a completion condition is never a
+ * static string, and no user or group has a name that looks like a function call or a list.
  */
 function cannotBeStatic(feel: string, { xml, name }: ModelText): boolean {
   if (name === 'completionCondition') return true;

@@ -98,7 +98,7 @@ function summed<Entry extends { readonly count: number }>(entries: readonly Entr
   );
 }
 
-/** Formats one change of a variable. It names the type of the new value, but not the value, which may be masked. */
+/** Formats one change of a variable. The text shows only the type of the new value, because the variable may be a masked one. */
 function formatChange(change: CorrectedVariable, edits: readonly Edit[], isDryRun: boolean): string {
   const { kind, name, path, elementId, count, lostFields, hasMoreLostFields } = change;
   const where = count === 1 ? elementId : `${counted(count, 'instance')} of ${elementId}`;

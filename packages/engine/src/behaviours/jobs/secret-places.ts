@@ -153,7 +153,7 @@ export function withSecretsAs(
 }
 
 /**
- * Builds the secret place for one string.
+ * Joins the pieces of a string, and records the offset of each secret reference in the result.
  * @param pieces alternating plain text and secret names
  */
 function placeOf(path: JsonPath, pieces: readonly string[]): SecretPlace {

@@ -47,7 +47,10 @@ export function messagesCanGiveBusinessIds({ environment, state }: Processing): 
   );
 }
 
-/** Whether the message is for this start event, and neither its correlation key nor its business id is known to be taken. */
+/**
+ * Whether a message can start an instance at this start event now. The message must match the event, and as far as this partition
+ * knows, no other instance may hold its correlation key or its business id.
+ */
 export function canStartNow(
   processing: Processing,
   { value: start }: MessageStartEventSubscription,

@@ -8,7 +8,10 @@ import {
 } from '@grevy/protocol';
 import type { EngineState } from '../../state/engine-state.js';
 
-/** Returns the group entry that results from an applied change of the identity data, or undefined if no entry changes. */
+/**
+ * Returns the group ID and name to distribute to the other partitions after a change of the identity data, or undefined if there
+ * is nothing new to distribute.
+ */
 export function changedGroup(
   state: EngineState,
   change: IdentityChange,
@@ -18,8 +21,8 @@ export function changedGroup(
   const groupId = groupIdIn(entity);
   if (groupId === undefined || !state.featureLevel.has('HARDENING')) return undefined;
   const knownName = state.groupNames.nameOf(groupId);
-  // Skip a change of a group whose name was never published, because an older version stored it. GROUP_NAMES PUBLISH distributes
-  // all such groups.
+  // Skip a change of a group that an older version created, and whose name has therefore not been sent to the other partitions.
+  // The command GROUP_NAMES PUBLISH sends all such groups later.
   if (entity.type === 'CONTAINER' && change !== 'CREATE' && knownName === undefined) return undefined;
   if (change === 'DELETE')
     return entity.type === 'CONTAINER' ? { key, groupId, name: '', isDeleted: true } : undefined;
@@ -27,7 +30,10 @@ export function changedGroup(
   return group.name === knownName ? undefined : group;
 }
 
-/** Yields the groups that an older version stored without publishing their names, in the order of the identity data. */
+/**
+ * Yields the groups whose names have not been distributed to the other partitions, because an older version created them. They
+ * come in the order of the identity data.
+ */
 export function* unpublishedGroups(state: EngineState, lastKey: Key): Generator<NamedGroup> {
   const seen = new Set<string>();
   for (const [key, { entity }] of state.identities.changedAfter(lastKey)) {

@@ -1,4 +1,7 @@
-/** IMPORT BEGIN and ABORT, and HOLD and LIFT of an export: the steps that need no preparation (spec 37 §4). */
+/**
+ * Handles the commands that begin or abort an import (BEGIN, ABORT), and those that put the server on hold for an export or end
+ * that hold (HOLD, LIFT). See spec 37 §4.
+ */
 import {
   type CommandIntentOf,
   type EventIntentOf,

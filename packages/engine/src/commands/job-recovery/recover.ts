@@ -11,8 +11,8 @@ import { findJob } from '../job/job-precondition.js';
 import { candidatesOf } from './candidates.js';
 
 /**
- * Starts a recovery. The sender needs permission for a job or instance that it names by key. Otherwise, as in a poll, jobs that
- * the sender may not update are skipped.
+ * Starts a job recovery. If the command names a job or a process instance by key, the sender needs permission to update it. If
+ * the command names neither, it is accepted, and jobs that the sender may not update are skipped.
  */
 export const startJobRecovery = guarded<'JOB_RECOVERY', readonly NeededPermission[]>({
   find(processing, { value: { jobKey, processInstanceKey } }) {
@@ -83,7 +83,10 @@ function isSelected({ state, backingOff, value }: Job, recovery: JobRecoveryValu
   );
 }
 
-/** Whether this step can change another job. A step changes at least one, and keeps half of the batch for its final record. */
+/**
+ * Whether the current record batch has room to change another job. The first job is always allowed. After that, half of the batch
+ * is kept free for the record that concludes this step of the recovery.
+ */
 function hasCapacityFor({ batch, environment }: Processing, { value }: Job): boolean {
   const { length } = batch.records;
   const bytes = estimateRecordSize({ valueType: 'JOB', value, rejectionReason: '' });

@@ -11,9 +11,9 @@ import { OMITTED } from './declared-properties.js';
 import { ATTRIBUTES } from './task-update-plan.js';
 
 /**
- * When a listener denies a migration's update of a task, records which attributes the task has kept. Their old expressions are
- * not recorded, because the migration has already dropped them. Also, an attribute may differ only because its inputs have
- * changed.
+ * Records which attributes of a user task have kept their old values because a task listener denied a migration's update. The old
+ * expressions of these attributes are omitted. The migration has already dropped them, and a value may also differ only because
+ * the expression's variables have changed.
  */
 export function noteDeniedUpdate(context: ElementContext, { value, change }: UserTask): void {
   if (change.value.action !== MIGRATION_ACTION) return;

@@ -59,7 +59,8 @@ export function migrateOrReject(
     return undefined;
   }
   for (const element of plan.elements) migrateElement(plan.migration, element);
-  // A variable may trigger a conditional event of any element, so all must have been migrated.
+  // Variables are written only after all elements have been migrated, because a variable may trigger a conditional event of any
+  // element.
   for (const element of plan.elements) migrateModelVariables(element.context, element);
   for (const element of plan.elements) applyRemedies(element);
   // In the target process, an inclusive join may have no token left to wait for, so it must fire now.
@@ -91,8 +92,8 @@ export function checkLargeMigration(
 }
 
 /**
- * Whether the migration can be applied in parts. The waiting tokens and compensation subscriptions of one scope must fit into one
- * part.
+ * Whether the migration can be spread over several record batches. That requires the waiting tokens and compensation
+ * subscriptions of each scope to fit into one batch.
  */
 function canBeSplit(processing: Processing, { migration, elements }: MigrationPlan): boolean {
   return (
@@ -105,7 +106,10 @@ function canBeSplit(processing: Processing, { migration, elements }: MigrationPl
   );
 }
 
-/** Starts a migration in parts. MIGRATED is written first, because the audit log reads a command's outcome from its own batch. */
+/**
+ * Starts a migration that is too large for one record batch and continues in later batches. MIGRATED is written at once, because
+ * the audit log looks for a command's outcome only in the command's own batch.
+ */
 function migrateInParts(processing: Processing, instance: ElementInstance, value: MigrationValue): void {
   const { key } = instance;
   const valueType = 'PROCESS_INSTANCE_MIGRATION';

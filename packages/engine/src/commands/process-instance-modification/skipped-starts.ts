@@ -10,8 +10,8 @@ import { contextOfInstance, writeActivated } from '../../elements/transitions.js
 import { isActive, type ElementInstance } from '../../state/element-instance.js';
 
 /**
- * Activates a process that waits for its start listeners. It skips the listeners and the start event, but keeps the event's
- * variables.
+ * Activates a process instance that is waiting for its start execution listeners. The listeners and the start event are skipped,
+ * but the variables that came with the start event are still set.
  */
 export function skipStartListeners(root: ElementContext<ExecutableProcess>): void {
   const { processing, key, value } = root;

@@ -19,8 +19,8 @@ import { isBatchFull } from './forced-termination.js';
 
 /**
  * Skips the listeners that have an incident, in the instance and its called instances, and returns whether there were any. If the
- * batch becomes full, a follow-up command skips the rest. That command is not available during a rolling upgrade, so the user
- * then has to cancel again.
+ * record batch becomes full, a follow-up command skips the rest. During a rolling upgrade that command is not available, so the
+ * user has to cancel the instance again.
  */
 export function skipStuckListeners(processing: Processing, instance: ElementInstance): boolean {
   const { state } = processing;
@@ -46,8 +46,8 @@ export function skipStuckListeners(processing: Processing, instance: ElementInst
 }
 
 /**
- * Skips one listener. The element finds its next listener by counting the listener jobs so far. If the skipped listener never got
- * a job, that count cannot advance, so the element's later listeners are skipped too.
+ * Skips the listener that blocks an element's termination. If that listener never got a job, all later listeners are skipped too.
+ * The next listener is found by counting the jobs created so far, so without a job the same listener would come up again.
  */
 function skipListener(context: ElementContext, hasJob: boolean): void {
   const { processing, key, value } = context;

@@ -24,7 +24,8 @@ export function querySchedules(
     () => undefined,
     state.tables.progress.report,
   );
-  // A query must not use up the random numbers of later commands.
+  // `random` returns a constant, because a query must not advance the engine's random generator and so change the results of
+  // later commands.
   const feelRuntime = { nowMs, zone: environment.zone, random: () => 0, functions: ENGINE_FUNCTIONS };
   const evaluator = { state, feelRuntime, expressionBudget, loopCaches: new LoopCaches() };
   const entries: ScheduleEntry[] = [];
@@ -79,7 +80,8 @@ function entryOf(evaluator: Evaluator, { key, value, isSuspended }: Timer): Sche
 }
 
 /**
- * Lists the next runs of a timer. If its cycle cannot be evaluated, only the pending run is listed; a parked timer has no runs.
+ * Lists the next due dates of a timer. If its cycle expression cannot be evaluated, only the current due date is listed. The list
+ * is empty for a parked timer, whose due date is set so far away that it never fires.
  */
 function nextRuns(
   { dueDate, repetitions }: Timer['value'],

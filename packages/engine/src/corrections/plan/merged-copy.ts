@@ -1,6 +1,6 @@
 /**
- * Applies a correction to a variable that a mapping has computed from the corrected one. Unaffected parts of that copy, such as a
- * generated ID or a worker's progress, are kept (spec 13 §9.7).
+ * When a variable is corrected, updates the variables that mappings have computed from it. The parts of such a variable that the
+ * correction does not affect, such as a generated ID or a worker's progress, are kept (spec 13 §9.7).
  */
 import { type JsonText, MAX_PATH_STEPS } from '@grevy/protocol';
 import { groupBy } from '@grevy/protocol/group-by';
@@ -25,9 +25,10 @@ export interface Versions {
 }
 
 /**
- * Merges the change of a source variable into its stored copy, or returns CONFLICT.
- * @param isRepeated whether the source variable already had the corrected value. The copy may then be older than
- * `versions.before`.
+ * Applies the correction of a source variable to a variable that a mapping has computed from it. Returns the new value, or
+ * CONFLICT.
+ * @param isRepeated whether the source variable already had the corrected value. The mapped variable may then stem from a value
+ * older than `versions.before`.
  */
 export function mergedCopy(
   versions: Versions,

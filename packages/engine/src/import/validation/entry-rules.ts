@@ -124,7 +124,8 @@ const RULES: Rules = {
     const node = elementOfEntity(hierarchy, 'The message subscription', entry, isInState);
     if (node === undefined) return;
     subscribe(hierarchy, node, 'MESSAGE', value.elementId);
-    // Limit the size, because releasing the import must open every subscription, and writes each up to twice into a batch.
+    // Reject a very long message name or correlation key now. When the import is released, each subscription must be opened, and
+    // may be written twice into one record batch.
     const { maxBatchBytes } = hierarchy.environment.limits;
     if (utf8Size(value.messageName + value.correlationKey) > maxBatchBytes * IMPORT_PAGE_BATCH_SHARE)
       hierarchy.findings.add(

@@ -22,8 +22,8 @@ import { stringHash } from './string-hash.js';
 const SHARD_COUNT = 256;
 
 /**
- * A string of up to this length stays in memory even without references, as long as its shard is small. A few names come and go
- * with every instance, and dropping them would recreate the shard's map and read the checkpoint each time.
+ * A string of up to this length stays in memory after its last reference is gone, if its shard holds few strings. Some names are
+ * added and released with every process instance. Dropping them would recreate the shard's map and read the checkpoint each time.
  */
 const KEPT_LENGTH = 256;
 const KEPT_SHARD_SIZE = 2;

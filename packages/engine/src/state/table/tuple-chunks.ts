@@ -20,7 +20,7 @@ export interface Chunk {
   isDirty: boolean;
   /** Whether a checkpoint has the chunk, or may have it. */
   isStored: boolean;
-  /** The number of checkpoints that had begun when it was last used. */
+  /** When the chunk was last used, measured as the number of checkpoints that had begun by then. */
   lastUse: number;
 }
 

@@ -96,7 +96,8 @@ export class RowRemoval {
     const withoutInstance = (key: string, time: string): string =>
       `${time} < ${cutoff} AND ${key} > $2 AND ${key} <= $3 AND NOT EXISTS (
          SELECT FROM ${schema}.process_instances i WHERE i.process_instance_key = t.process_instance_key)`;
-    // An instance's audit entries are kept until its newest entry expires, which may be the entry for its deletion.
+    // The audit entries of a process instance are removed only when the newest of them has expired. That may be the entry which
+    // records the instance's deletion.
     const isExpiredEntry = `${withoutInstance('audit_log_key', 'occurred_at')} AND NOT EXISTS (
       SELECT FROM ${schema}.audit_log a WHERE a.process_instance_key = t.process_instance_key AND a.occurred_at >= ${cutoff})`;
     const counts = [
@@ -143,8 +144,9 @@ export class RowRemoval {
   }
 
   /**
-   * Deletes a process definition or a decision requirements graph, and those of its instances that the read model no longer has.
-   * The remaining instances are deleted one by one by a batch operation, which the user may still cancel.
+   * Deletes a process definition or a decision requirements graph, together with those of its instances that are already gone
+   * from the read model. The other instances are kept here, because the batch operation that deletes them one by one may still be
+   * cancelled.
    */
   async #removeDefinition(key: string): Promise<void> {
     const { connection, schema, feed } = this;

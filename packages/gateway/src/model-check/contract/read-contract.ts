@@ -75,7 +75,8 @@ export async function parseContract(file: string, text: string): Promise<ReadCon
     const acceptances = readAcceptances(source);
     const problems = distinct(source.problems);
     if (problems.length > 0) return { problems };
-    // A project may accept findings without declaring its variables.
+    // A contract file may consist of only an `accept` section, which lists accepted findings. It then declares no variables, so
+    // no contract is returned.
     const keys = source.keysAt([]);
     const onlyAccepts = keys.includes('accept') && !keys.some((key) => SECTIONS.has(key));
     return { ...(!onlyAccepts && { contract }), problems, warnings: distinct(source.warnings), acceptances };

@@ -155,8 +155,8 @@ function selects({ binding }: Reference, owner: LinkedModel, released: LinkedMod
 }
 
 /**
- * Returns the deployed model that an element links to. A process from the release has no links yet, so its target is looked up by
- * name.
+ * Returns the deployed model that an element links to. If the element's process is about to be deployed, its links are not
+ * resolved yet, so the target is looked up by name.
  */
 function deployedTarget(
   name: string,

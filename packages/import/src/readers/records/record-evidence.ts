@@ -42,8 +42,8 @@ const DEFAULT_TYPES: readonly ValueType[] = [
 const DEPLOYED_TYPES: readonly ValueType[] = ['PROCESS', 'DECISION_REQUIREMENTS', 'FORM', 'RESOURCE'];
 
 /**
- * Pairs of a value type and a "witness" type, whose records show that the first type would be exported too. If the source has the
- * witness type and no record suggests an entity of the first type, the source is assumed to have no such entity.
+ * Pairs of a value type and its "witness" type. If a source has exported records of the witness type, it is assumed to export the
+ * first type too. For example, if there are JOB records but no sign of an incident, the source had no incidents.
  */
 const WITNESSES: readonly (readonly [ValueType, ValueType])[] = [
   ...DEPLOYED_TYPES.map((type) => [type, 'DEPLOYMENT'] as const),
@@ -120,8 +120,8 @@ export class PartitionWitness {
   }
 
   /**
-   * Returns whether a record shows the partition's beginning. The first deployment counts, because only identity data and job
-   * polls can precede it, and they are often not exported.
+   * Whether a record shows that the export covers the partition from its beginning. The first deployment is accepted as such a
+   * record. Only identity data and job polls can precede it, and those are often not exported anyway.
    */
   #showsBeginning({ position, sourceRecordPosition, key, valueType, recordType }: AnyRecord): boolean {
     if (position === 1 || (recordType === 'EVENT' && key === makeKey(this.partitionId, 1))) return true;
@@ -170,8 +170,8 @@ export class PartitionWitness {
   }
 
   /**
-   * Checks that all variables of a creation have records, because from Camunda 8.9 on an exporter can filter variables by name
-   * and type.
+   * Checks that each variable of a PROCESS_INSTANCE_CREATION record also has a VARIABLE record. Some may be missing, because from
+   * Camunda 8.9 on an exporter can filter variables by name and type.
    */
   #creation({ value: { processInstanceKey, variables } }: RecordOf<'PROCESS_INSTANCE_CREATION'>): void {
     this.#own.lastCreatedKey = processInstanceKey;
@@ -199,7 +199,8 @@ export class PartitionWitness {
 }
 
 /**
- * Returns a key that was issued for this event, or NO_KEY. All records of entities with that key or a higher one are yet to come.
+ * Returns a key that the source engine generated when it wrote this event, or NO_KEY if none is known. Keys ascend, so an entity
+ * with this key or a higher one has no records before this point of the log.
  */
 function issuedKeyOf({ key, valueType, intent, value }: AnyRecord): Key {
   if (intent === 'SEQUENCE_FLOW_TAKEN' || intent === 'PUBLISHED') return key;
@@ -253,8 +254,8 @@ function firstKeyAfterGap({ instances, global }: FoldedState, partitionId: numbe
 
 function shownTypes({ global }: FoldedState): ReadonlySet<ValueType> {
   const { valueTypes: seen, calledFor, brokerVersion } = global;
-  // Types outside `DEFAULT_TYPES` count only if the newest broker version has exported some, because an upgrade to Camunda 8.8
-  // silently stops their export.
+  // An upgrade to Camunda 8.8 silently stops the export of the value types outside `DEFAULT_TYPES`. So these types count as
+  // exported only if the source's newest broker version has exported at least one of them.
   const isUnreduced = global.unreducedVersions.has(brokerVersion);
   const shown = new Set([...seen].filter((type) => isUnreduced || DEFAULT_TYPES.includes(type)));
   for (const [type, witness] of WITNESSES) if (shown.has(witness) && !calledFor.has(type)) shown.add(type);

@@ -131,8 +131,8 @@ export class SourceApi {
   }
 
   /**
-   * Sends a request, and retries it on 429 because SaaS limits the request rate. Before the first success, 429 means wrong
-   * passwords and is not retried.
+   * Sends a request, and retries it on HTTP 429, because Camunda SaaS limits the request rate. If no request has succeeded yet, a
+   * 429 is taken to mean too many wrong passwords, and is not retried.
    */
   async #send<Result>(name: string, send: () => Promise<Result>): Promise<Result> {
     for (let attempt = 1; ; attempt++) {

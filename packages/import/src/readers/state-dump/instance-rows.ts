@@ -38,7 +38,10 @@ export class DumpedInstances {
   readonly messages = new Map<Key, EntryOf<'BUFFERED_MESSAGE'>>();
   readonly receipts: { readonly messageKey: Key; readonly bpmnProcessId: string }[] = [];
   readonly locks: { readonly bpmnProcessId: string; readonly correlationKey: string }[] = [];
-  /** The instances that hold a lock, with its correlation key if zdb has printed that. */
+  /**
+   * The instances that hold a message correlation key lock. The value is the correlation key, or undefined if the dump of the
+   * tool `zdb` does not show it.
+   */
   readonly lockHolders = new Map<Key, string | undefined>();
 
   constructor(readonly resources: DeployedResources) {}

@@ -23,8 +23,8 @@ const LATEST_MODIFICATION = `SELECT actor FROM auditLog WHERE instance = ? AND o
 
 export class ForeignTerminations {
   /**
-   * The entries of the requests that are applied in parts, by process instance. They are kept because the records of the parts do
-   * not name the sender (ADR 271).
+   * The audit entries of large requests that the engine applies in several batches, by process instance. They are kept because
+   * the records of the later batches do not say who sent the request (ADR 271).
    */
   readonly #repairs = new Map<number, AuditRow>();
 
@@ -37,8 +37,8 @@ export class ForeignTerminations {
   }
 
   /**
-   * Returns a subject for each other process instance in which the modification has terminated an element. The entry's key is
-   * derived from the position at which that element ended.
+   * Returns the data of an audit entry for each other process instance in which this modification has terminated an element. The
+   * key of each audit entry is derived from the log position at which that element ended.
    */
   subjectsOf(event: RecordOf<'PROCESS_INSTANCE_MODIFICATION'>): Iterable<Subject> {
     const { tables } = this;
@@ -66,7 +66,8 @@ export class ForeignTerminations {
     const entry =
       this.#entryOfCommand(event) ??
       this.#repairs.get(event.key) ??
-      // If the projection has restarted between two parts of the request, the entry is only in the file.
+      // A large modification is applied in several batches. If the projection has restarted between two of them, `#repairs` is
+      // empty, so the audit entry is read from the database.
       this.tables.statements.prepared<Pick<AuditRow, 'actor'>>(LATEST_MODIFICATION).get(event.key);
     return entry?.actor ?? null;
   }

@@ -134,7 +134,8 @@ class PastRows {
       )
       .get(value.processDefinitionKey);
     if (definition?.process !== tables.processes.idOf(value.bpmnProcessId, value.tenantId)) return;
-    // The instance's end gets this record's position, so that a later restore from a backup can tell whether it lies in a gap.
+    // Use the position of this import record as the position of the instance's end. A later restore from a backup needs it to
+    // tell whether the end falls into a gap in the history.
     const event = { ...this.#endOf(entry), position: this.#record.position };
     const row = instanceOf(tables, event);
     changeInstance(tables, row, { ...endOf(event), startedMs });

@@ -1,4 +1,4 @@
-/** The hashes by which filters name the message or the cause of incidents. */
+/** Computes the hashes that identify an incident's error message or cause in search filters. */
 
 const HASH_FACTOR = 31;
 

@@ -1,4 +1,7 @@
-/** Incidents are removed with their process instance. A cause has an error text, so it is removed with its last incident. */
+/**
+ * The retention rules for incidents, which are removed with their process instance. A row of `causes` is shared by several
+ * incidents and contains error text, so it is removed as soon as the last of them is.
+ */
 import { INCIDENT_COUNTS_RETENTION_MS } from '../../limits.js';
 import {
   IN_INSTANCES,
@@ -14,7 +17,8 @@ export const INCIDENT_RETENTION: TableRules<IncidentTables> = {
   incidentResolutions: {
     partition: partitionOf('incident'),
     ofInstance: `incident IN (SELECT key FROM incidents WHERE instance ${IN_INSTANCES})`,
-    // Trimming and older releases remove incidents but leave their resolutions behind.
+    // A resolution expires once its incident is gone. It is left behind when the history of a running instance is trimmed, or
+    // when an older release removes the incident.
     expired: 'NOT EXISTS (SELECT 1 FROM incidents WHERE key = incident)',
     isCheckedInParts: true,
   },

@@ -1,4 +1,4 @@
-/** Projects JOB_POLICY events, and the use of rates from JOB_PERMIT events. */
+/** Projects JOB_POLICY events, and the JOB_PERMIT events that show how much of a policy's rate limit is used. */
 import { jobPolicyResult } from '@grevy/api';
 import { type JobPermitValue, type JobPolicyValue, NO_KEY } from '@grevy/protocol';
 import type { Projector } from '../../projection/projector.js';

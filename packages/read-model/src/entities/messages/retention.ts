@@ -39,9 +39,9 @@ export const MESSAGE_RETENTION: TableRules<MessageTables> = {
 };
 
 /**
- * Removes an erased instance from the receivers of messages that are still buffered. A message's row is normally deleted with its
- * last receiver. A buffered message may still be needed by another case, so its row must stay, because the row keeps the
- * message's documents from being deleted.
+ * Removes an erased instance from the receivers of messages that are still buffered, so that the rows of these messages survive.
+ * A row is normally deleted with its last receiver, and only the row keeps the message's documents from being deleted. Another
+ * case may still receive the buffered message and need its documents.
  */
 export function detachBufferedMessages({ statements }: Tables, instance: number, erasedMs = 0): void {
   const isDetached = `expiryMs > ?2 AND NOT EXISTS (SELECT 1 FROM ${OTHER_RECEIVERS})`;

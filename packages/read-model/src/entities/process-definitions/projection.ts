@@ -48,7 +48,8 @@ export function applyProcess(tables: Tables, { value, intent }: ProjectedEvent<'
          VALUES (?, ?, ?, ?, ?, ?, ?, 0)`,
       )
       .run(key, process, value.version, model.name, model.versionTag, value.resourceName, model.startFormId);
-    // The row of an element may exist already, because another partition has projected an instance of that element.
+    // A model element may already have a row, because another partition may have projected an instance of it before this
+    // deployment event. That row is then updated.
     const insert = database.prepare(
       `INSERT INTO elements (definition, elementId, name, type, source, target) VALUES (?, ?, ?, ?, ?, ?)
        ON CONFLICT DO UPDATE SET name = excluded.name, type = excluded.type, source = excluded.source, target = excluded.target`,

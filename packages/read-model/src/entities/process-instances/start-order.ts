@@ -55,8 +55,8 @@ export class StartOrder {
         this.#backMs = Math.max(this.#backMs, this.#latestMs - startedMs);
         this.#highestKey = key;
       } else {
-        // This instance has neighbours on both sides in key order. The bound grows by the time by which it is out of order with
-        // them.
+        // This instance arrives out of key order. `#backMs` bounds how much earlier an instance can have started than one with a
+        // lower key. Raise it by the time by which this instance is out of order with its two neighbours by key.
         const before = this.#before.get(key, this.#range[0])?.startedMs ?? startedMs;
         const behind = this.#behind.get(key, this.#range[1])?.startedMs ?? startedMs;
         this.#backMs += Math.max(0, before - startedMs) + Math.max(0, startedMs - behind);

@@ -1,4 +1,6 @@
-/** Restores the forms and RPA scripts that were deployed in a gap. */
+/**
+ * Restores the forms and RPA scripts that were deployed during a gap in the history, whose records the read model never received.
+ */
 import { HISTORY, type Restoring } from '../../restoring/restoring.js';
 import { applyForm, applyResource } from './projection.js';
 import type { ResourceTables } from './row.js';

@@ -35,7 +35,7 @@ interface Bringer {
 
 export class Authors {
   readonly #commands = new Map<number, AnyRecord>();
-  /** The position of the first kept command, or `Infinity` if there is none. */
+  /** The log position of the oldest command in `#commands`, or `Infinity` if there is none. */
   #firstPosition = Infinity;
   #bringer: Bringer | undefined;
 
@@ -48,13 +48,16 @@ export class Authors {
     private readonly position: number,
   ) {}
 
-  /** Must be called for every record, before `of` is called with that record. */
+  /**
+   * Remembers the commands that set variables, so that `of` can find a variable's author. Call it for every record, before
+   * passing that record to `of`.
+   */
   apply(record: AnyRecord): void {
     const { position, sourceRecordPosition } = record;
     if (sourceRecordPosition > this.#firstPosition) this.#forgetBefore(sourceRecordPosition);
     if (record.valueType === 'USER_TASK' && record.intent === 'COMPLETED') this.#noteCompletion(record);
-    // Forget a correction's command after its event. Any later variables of the batch are written by conditional events, not by
-    // its sender.
+    // Forget the command of a variable correction once its VARIABLE_DOCUMENT event has been seen. Variables that change later in
+    // the same batch were written by conditional events, and must not be attributed to the command's sender.
     if (
       record.valueType === 'VARIABLE_DOCUMENT' &&
       record.intent !== 'UPDATING' &&
@@ -110,7 +113,10 @@ export class Authors {
   }
 }
 
-/** Whether the command makes the engine write values that differ from those in the command. */
+/**
+ * Whether the command is a correction of variables, or a similar update in which the engine computes the written values instead
+ * of taking them from the command.
+ */
 function isCorrection(command: AnyRecord | undefined): boolean {
   return (
     command?.valueType === 'VARIABLE_DOCUMENT' &&
@@ -124,7 +130,8 @@ function documentsOf({ valueType, value }: AnyRecord): readonly JsonDocument[] {
       variableInstructions.map(({ variables }) => variables),
     );
   }
-  // Check the type, because the `variables` of a JOB_BATCH are a list of names and not a document.
+  // Check that `variables` is a string, which means a JSON document. In a JOB_BATCH record, the field is a list of variable
+  // names.
   const isDocument = 'variables' in value && typeof value.variables === 'string';
   return isDocument && value.variables !== EMPTY_DOCUMENT ? [value.variables] : [];
 }

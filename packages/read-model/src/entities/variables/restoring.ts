@@ -32,7 +32,10 @@ async function restoreVariables(restoration: Restoration): Promise<void> {
   });
 }
 
-/** Removes the variables for which the older file has a later value. This happens if their instance has ended in a gap. */
+/**
+ * Deletes the variables of which the older read model file, from which history is being restored, has a more recent value. This
+ * can happen if their instance ended during a gap in the history.
+ */
 function removeOutdatedVariables(database: Database): void {
   database.exec(`
     CREATE TEMP TABLE outdatedVariables AS

@@ -74,8 +74,8 @@ interface Receiver {
 }
 
 /**
- * Pairs arrivals with their receivers. Boundary events, start events and the events after a gateway are activated after the
- * arrival, and consume arrivals in order.
+ * Matches each arrival of a message or signal with the element instance that received it. A boundary event, a start event or an
+ * event after a gateway is activated only after the arrival, so these are matched with the arrivals in order.
  */
 function paired(arrivals: readonly Arrival[], receivers: readonly Receiver[]): ReadonlyMap<number, Arrival> {
   const elementIds = new Map(receivers.map(({ key, elementId }) => [key, elementId]));

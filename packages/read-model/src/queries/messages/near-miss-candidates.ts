@@ -21,7 +21,11 @@ export interface CandidatesQuery {
   readonly nowMs: number;
 }
 
-/** The candidates for near misses. `ofMessages` and `ofSubscriptions` have one list for each address in the query. */
+/**
+ * The candidates for near misses: messages and subscriptions that almost match, but differ in name or correlation key.
+ * `ofMessages` has a list of subscriptions for each queried message, and `ofSubscriptions` a list of messages for each queried
+ * subscription.
+ */
 export interface Candidates {
   readonly ofMessages: readonly (readonly Subscription[])[];
   readonly ofSubscriptions: readonly (readonly ListedMessage[])[];
@@ -29,7 +33,8 @@ export interface Candidates {
 }
 
 /**
- * This query is a step of `message-overview`, which masks its own result. A caller with masks who runs it directly gets nothing.
+ * Finds messages and subscriptions that almost match each other. This query is an internal step of `message-overview`, which
+ * masks the final result. If a caller for whom values are masked runs it directly, the result is empty.
  */
 export const NEAR_MISS_CANDIDATES: QueryDefinition<CandidatesQuery, Candidates> = {
   permission: 'of-each-kind',

@@ -9,8 +9,8 @@ export interface VersionSelection {
   /** Whether the other versions of the process in the same tenant count too. */
   readonly allVersions: boolean;
   /**
-   * The process of the definition. It is needed on a partition that was added after the definition's deletion, and so does not
-   * know its key.
+   * The process ID and tenant of the definition. A partition that was added after the definition had been deleted does not know
+   * the definition's key, and finds the process by these instead.
    */
   readonly process?: { readonly processDefinitionId: string; readonly tenantId: string };
 }
@@ -101,7 +101,10 @@ export function numbersIn(list: string | null | undefined): readonly number[] {
   return typeof list === 'string' ? (JSON.parse(`[${list}]`) as readonly number[]) : [];
 }
 
-/** The condition for the counts of completed instances, whose measure is the bucket of their duration. */
+/**
+ * The SQL condition that selects the rows which count completed instances by duration. In these rows, the column `measure` holds
+ * the number of a duration bucket.
+ */
 export const HAS_DURATION = 'measure >= 0';
 
 /**

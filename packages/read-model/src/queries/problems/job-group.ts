@@ -15,7 +15,7 @@ export const JOB_COLUMNS = `${PROCESS_COLUMNS}, n.name AS jobType, e.elementId, 
 export const JOB_JOINS = `CROSS JOIN names n ON n.id = j.type CROSS JOIN elements e ON e.id = j.element
   CROSS JOIN definitions d ON d.key = e.definition CROSS JOIN processes p ON p.id = d.process`;
 
-/** The two indexes of the jobs that have left their queues, each with the column that has the time of leaving. */
+/** The indexes of completed jobs and of aborted jobs, each with the column that says when the job ended. */
 export const DEPARTURES = [
   { jobs: `jobs INDEXED BY completedJobs WHERE ${IS_COMPLETED_JOB}`, leftMs: 'endedMs' },
   { jobs: `jobs INDEXED BY abortedJobs WHERE ${IS_ABORTED_JOB}`, leftMs: 'updatedMs' },

@@ -85,8 +85,8 @@ function replaceDefinitions(pages: Pages, newFile: Buffer): void {
 }
 
 /**
- * Rebuilds interior pages from the pointer map, which incremental vacuum keeps with the parent of every page. A page is left
- * unchanged unless all its children are sound pages of a table with rowids.
+ * Rebuilds damaged interior b-tree pages from SQLite's pointer map, which records the parent of every page. A page is rebuilt
+ * only if all its children are intact pages of a rowid table.
  */
 function rebuildInteriorPages(pages: Pages): void {
   for (const [parent, children] of childrenByParent(pages)) {

@@ -1,7 +1,7 @@
 /**
  * Finds jobs that keep failing or timing out, but still have retries. Only consecutive failures count, because they indicate an
- * outage. The problem is listed until the failed jobs have been retried, even if newer jobs succeed. A job timeout that is too
- * short leaves no open jobs behind, so it is detected from the jobs that were completed late.
+ * outage. The problem stays listed until the failed jobs have been retried, even if newer jobs succeed. Jobs whose timeout is too
+ * short still complete in the end, so that problem is detected from jobs that were completed after a timeout.
  */
 import { FEATURE_LEVELS } from '@grevy/protocol';
 import { groupBy } from '@grevy/protocol/group-by';
@@ -62,8 +62,8 @@ function sampleOf(groups: readonly RetriedJobs[]): readonly RetriedJob[] {
 function keepsFailing(sample: readonly RetriedJob[]): boolean {
   if (sample.some(({ failures }) => failures >= MIN_FAILURES)) return true;
   const inStreaks = sample.filter(({ isInStreak }) => isInStreak);
-  // Restarting a worker makes all its jobs time out once, which is no outage. One failure per job is therefore discounted, unless
-  // the job is still in its backoff.
+  // Restarting a worker makes each of its jobs time out once, which is not an outage. So one failure per job is not counted,
+  // unless the job is waiting in a retry backoff.
   const counted = sumOf(inStreaks, ({ failures, isBackingOff }) => (isBackingOff ? failures : failures - 1));
   return counted >= MIN_FAILURES && inStreaks.length >= sample.length * MIN_FAILURE_RATE;
 }

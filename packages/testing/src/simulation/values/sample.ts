@@ -3,7 +3,7 @@ import type { JsonObject, JsonValue } from '@grevy/client';
 import { seededRandom } from '@grevy/runtime';
 import { pick, type Domain, type Random, type ValueType } from './domain.js';
 
-/** How many sets of variables are compared. */
+/** The number of candidate sets of sample variables that are generated. The set with the best score is used. */
 const CANDIDATES = 60;
 const MAX_DEPTH = 8;
 

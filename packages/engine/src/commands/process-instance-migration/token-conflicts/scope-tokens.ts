@@ -9,7 +9,7 @@ import { isOpenScope } from '../migration.js';
 import type { TokenGraph } from './token-graph.js';
 import type { TokenNode } from './token-node.js';
 
-/** One scope instance in one of the two processes. */
+/** The tokens of one scope instance, in either the source or the target process of a migration. */
 export interface Marking {
   readonly graph: TokenGraph;
   readonly scope: ExecutableElement;

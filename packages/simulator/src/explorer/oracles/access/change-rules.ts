@@ -56,7 +56,8 @@ const recoversJobs = firstOf(updatesJob, onInstance(UPDATE), ({ rights, fields }
 const createsAnywhere = needs('PROCESS_DEFINITION', CREATE);
 
 /**
- * The rules of the changes that may succeed without writing a command. Every other change writes a command that names its caller.
+ * The access rules for the modifying API operations that may succeed without writing a command to the log. Every other modifying
+ * operation writes a command that records its caller.
  */
 export const WITHOUT_COMMAND: Rules = {
   ...each(everybody, 'POST /grevy/sign-in', 'POST /grevy/sign-out'),
@@ -337,8 +338,9 @@ function modifies(context: RequestContext): Verdict {
 }
 
 /**
- * Extends a rule to requests with `includeCalledInstances`.
- * @param otherwise the verdict if such a request comes from a caller who may not suspend every process
+ * Extends an access rule to requests with `includeCalledInstances`, which also affect instances of other processes.
+ * @param otherwise the verdict for such a request if the rule allows it, but the caller lacks the permission to suspend all
+ * processes
  */
 function withCalled(rule: Rule, otherwise: Verdict): Rule {
   return (context) => {
@@ -358,8 +360,9 @@ function deletesResource(context: RequestContext): Verdict {
       if (context.fields['deleteHistory'] !== true || !mayDelete) return mayDelete;
       const mayDeleteProcesses = rights.mayCreateBatch('DELETE_PROCESS_DEFINITION');
       if (kind !== 'decision requirements') return mayDeleteProcesses;
-      // The required permission depends on whether the decision requirements graph has any history, which this rule does not
-      // know. The verdict is therefore open if the caller has only one of the two permissions.
+      // Deleting the history of a decision requirements graph needs the permission to delete either process definitions or
+      // decision definitions, depending on whether it has any history. This rule does not know that, so it accepts either outcome
+      // if the caller has only one of the two.
       return mayDeleteProcesses === rights.mayCreateBatch('DELETE_DECISION_DEFINITION')
         ? mayDeleteProcesses
         : undefined;

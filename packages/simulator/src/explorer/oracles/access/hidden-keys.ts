@@ -28,7 +28,8 @@ export async function checkLooksUnknown(
   const pairs = hiddenKeys.map((key) => [key, String(BigInt(key) + DISTANCE)] as const);
   const other = await product.call(caller, withKeysReplaced(request, new Map(pairs)));
   const expected = withKeysReplaced(other.body, new Map(pairs.map(([key, unknown]) => [unknown, key])));
-  // Responses that list rejected attempts cannot be compared, because the two keys were used in different earlier attempts.
+  // Skip responses that list earlier rejected requests. The hidden key and the nonexistent key were used in different requests,
+  // so these lists would differ even if nothing is revealed.
   if ([response, other].flatMap(rejectedAttemptsIn).length > 0) return;
   if (other.status === response.status && comparable(expected) === comparable(response.body)) return;
   throw new Violation(

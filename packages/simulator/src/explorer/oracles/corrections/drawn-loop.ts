@@ -31,7 +31,7 @@ export interface DrawnLoop {
   readonly rerankedRows: readonly Row[] | undefined;
   readonly corrected: readonly Row[];
   readonly wordings: readonly Wording[];
-  /** Whether the change is made by setting variables on the running instances and then retrying, instead of by a correction. */
+  /** Whether the scenario fixes the failed loop by setting variables and retrying, instead of by sending a correction request. */
   readonly setsVariables: boolean;
   readonly refreshesCopies: boolean;
   readonly isSentTwice: boolean;
@@ -152,7 +152,7 @@ function drawChange(
   return { corrected, wordings: [...whole, ...byPath.map((edits) => ({ edits }))] };
 }
 
-/** Generates a row. Some rows get equal amounts, as in real lists. */
+/** Generates one item of the list over which the multi-instance loop runs. Some items get equal amounts, as in real lists. */
 function rowOf(dice: Dice, index: number, rank: number): Row {
   return {
     id: 'ABCDEF'.charAt(index),

@@ -26,8 +26,9 @@ export function hadChoice(outcome: Outcome): boolean {
       return value.jobs.length >= value.maxJobsToActivate || isLimited(outcome, value.type);
     if (valueType === 'RESOURCE_DELETION') return rejectionType === 'INVALID_STATE';
     if (valueType === 'PROCESS_INSTANCE_MODIFICATION') return missesElementOfOtherPartition(outcome, record);
-    // The outcome depends on the partitioning here, because only the partition of a waiting instance rejects a signal for lack of
-    // this permission (spec 32 §4.1). Signal start events do not matter, because all partitions know them.
+    // A signal that is rejected for lack of this permission depends on the partitioning, because only the partition on which an
+    // instance waits for the signal rejects it (spec 32 §4.1). Signal start events cause no such difference, because every
+    // partition has them.
     if (valueType === 'SIGNAL')
       return rejectionType === 'FORBIDDEN' && rejectionReason.includes("'UPDATE_PROCESS_INSTANCE'");
     if (valueType !== 'MESSAGE_SUBSCRIPTION' || intent !== 'CORRELATING') return false;
@@ -98,8 +99,8 @@ function startsAtEventSubProcess(
 }
 
 /**
- * Whether a buffered message on the same partition has interrupted a token between two wait states. From another partition, the
- * message would have arrived later.
+ * Whether a buffered message was correlated so quickly that it interrupted a token between two wait states. That happens only if
+ * the message is on the instance's own partition. From another partition it would have arrived after the token had moved on.
  */
 function stopsMovingToken({ records }: Outcome, correlating: AnyRecord): boolean {
   const batch = records.filter(

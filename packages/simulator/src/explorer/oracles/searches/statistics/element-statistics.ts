@@ -90,8 +90,8 @@ export const flowsOfDefinition: Check = async (operation, inspection) => {
 };
 
 /**
- * Counts how often each flow was taken. Deleted flows are subtracted, because a migration moves a token that waits at a join to
- * the target's flow.
+ * Counts how often each sequence flow was taken. A deletion event of a flow lowers its count. A migration writes one when it
+ * moves a token that waits at a join to a flow of the target process.
  */
 export function takenFlows(
   history: History,
