@@ -62,8 +62,9 @@ export function citeBackoffPolicy(governing: readonly JobPolicy[] | undefined): 
 }
 
 /**
- * Cites the pause, limit or rate for which an activatable job waits. Undefined if the job waits for a worker.
- * @param governing the policies of the job
+ * Describes the job policy whose pause, limit or rate keeps an activatable job waiting. Returns undefined if no policy holds the
+ * job back.
+ * @param governing the policies that apply to the job
  */
 export function citeHoldingPolicy(
   governing: readonly JobPolicy[] | undefined,

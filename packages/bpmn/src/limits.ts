@@ -17,7 +17,7 @@ export const BPMN_LIMITS = {
   maxCronYears: 100,
   /** Longest cron expression. */
   maxCronLength: 1_000,
-  /** Longest static text that is taken for a number. */
+  /** The maximum length of a static (non-FEEL) text that is parsed as a number. */
   maxStaticNumberLength: 1_000,
   /** The maximum number of elements on a path that is followed in the search for loops without a wait state. */
   maxPathLength: 5_000,
@@ -64,7 +64,7 @@ export const DATA_FLOW_LIMITS = {
   maxShapeDepth: 20,
   /** The longest name for which similar names are searched. */
   maxComparedNameLength: 64,
-  /** The most names that one bucket of the index holds, in the search for a similarly spelled name. */
+  /** The maximum number of names under one key of the index that finds similarly spelled names. */
   maxNamesPerKey: 8,
   /**
    * The most combinations of values that one search tries, to prove that a flow is never taken or that two conditions overlap.

@@ -55,8 +55,8 @@ class Meter {
 }
 
 /**
- * Returns the next threshold for a progress report. Thresholds are fixed multiples, so that many short evaluations that share a
- * budget also reach them.
+ * Returns the number of remaining steps at which progress is reported next. It is a multiple of a fixed interval and not relative
+ * to the current evaluation, so that many short evaluations that share a budget also trigger reports.
  */
 function nextReportOf({ steps }: Budget): number {
   return Math.max(Math.ceil(steps / STEPS_PER_PROGRESS_REPORT) - 1, 0) * STEPS_PER_PROGRESS_REPORT;
@@ -167,8 +167,8 @@ export function release(mark: number): void {
 }
 
 /**
- * Keeps all values built so far from being released, and charges `bytes` more. A host function calls this when it keeps
- * references to values.
+ * Keeps the memory of all values built so far counted against the limit, even after `release`, and counts `bytes` more. A host
+ * function calls this when it keeps references to values.
  */
 export function retainValues(bytes: number): void {
   hold(bytes);

@@ -18,7 +18,8 @@ export function isComputedValue(value: FeelValue, instance: FieldInstance): bool
   const computed = instance.evaluate(expression);
   if (areEqual(value, computed, feel.budget)) return true;
   if (!isExpression(expression) || !UNREPEATABLE.test(expression)) return false;
-  // The browser had another clock and other random numbers. Two more samples show whether the result depends on them.
+  // The browser evaluated the expression with a different time and different random numbers, so its result may differ. Evaluate
+  // it twice more, with low and high values for both, to see how much the result can vary.
   const low = instance.evaluate(expression, { nowMs: feel.nowMs - CLOCK_SHIFT_MS, random: () => 0.001 });
   const high = instance.evaluate(expression, { nowMs: feel.nowMs + CLOCK_SHIFT_MS, random: () => 0.999 });
   const samples = new Set([low, computed, high].map((sample) => contentKey(sample, feel.budget)));

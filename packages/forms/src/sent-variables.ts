@@ -15,8 +15,9 @@ export interface SentVariables {
   /** The variables to send, as a JSON object with a placeholder for each masked value. */
   readonly variables: string;
   /**
-   * The value for `Submission.keptValues`, which maps the JSON Pointer of each placeholder to that of its masked value. It also
-   * lists the masked fields that have validation rules, because only the server can validate their values.
+   * The value for `Submission.keptValues`. For each placeholder in the sent variables, it maps the placeholder's JSON Pointer to
+   * the pointer of the stored value that it stands for. It also lists the masked fields that have validation rules, because only
+   * the server can validate their values.
    */
   readonly keptValues: Readonly<Record<string, string>>;
 }

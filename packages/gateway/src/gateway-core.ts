@@ -128,7 +128,7 @@ export function openGateway(options: GatewayCoreOptions): GatewayCore {
   const commands = new CommandSender(bus, partitions, tenants, settings.requestTimeoutMs, runtime, observer);
   const audit = new AuditReporter({ commands, partitions, runtime, logger, observer });
   const identity = new IdentityFollower({
-    // Use the unobserved bus, so that the metrics do not count the identity polls as commands of clients.
+    // Use the bus without the metrics observer, so that the polls for identity data are not counted as commands of clients.
     bus: options.bus,
     initialData: settings.identityData?.initialData,
     passwords,

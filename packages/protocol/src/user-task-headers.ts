@@ -44,7 +44,8 @@ export function listenerHeadersOf(
   const given = [...reserved, ...actors]
     .filter(([, text]) => text !== '')
     .map(([name, text]): DocumentEntry => [name, jsonString(text)]);
-  // Listeners trust the actor headers, so model headers with the same names are dropped, even if there is no actor.
+  // Task listeners trust the headers that say who has acted. A model must not be able to forge them, so its own headers with
+  // these names are dropped, even if there is no actor.
   const ofModel = documentEntries(task.customHeaders).filter(([name]) => !ACTOR_NAMES.includes(name));
   return documentFromEntries([...ofModel, ...given]);
 }

@@ -27,8 +27,8 @@ export function secretInEnvironment(
 }
 
 /**
- * Returns whether an error from listing a directory can be ignored. On Linux, where names are case-sensitive anyway, a secret
- * store may allow reading its files but not listing them.
+ * Whether a failure to list a directory of secrets can be ignored. The listing only serves to check the letter case of a name,
+ * which is unnecessary on Linux. There, a secret store may allow reading its files but not listing them.
  */
 export function mayStayUnlisted(error: unknown): boolean {
   return process.platform === 'linux' && error instanceof Error && 'code' in error && error.code === 'EACCES';

@@ -146,7 +146,7 @@ export function problemsOfSettings(
   return lackingInputsOf(type).flatMap((lacking) => problemsOfSources(lacking, settings, noun));
 }
 
-/** Returns the messages about the settings that use one unsupported input. */
+/** Returns the error messages for those settings of an element that use the given unsupported connector input. */
 export function problemsOfSources(
   lacking: LackingInput,
   settings: readonly (readonly [name: string, text: string])[],

@@ -12,8 +12,8 @@ export const nextStepRequest = object(
   {
     elementIds: optional(listOf(text, MAX_NAMES_OF_STEP_WAIT), []),
     /**
-     * If true, only the elements in `elementIds` or the instance's end finish the wait. A named user task does so only while it
-     * can be completed.
+     * If true, the wait ends only when the instance reaches an element in `elementIds`, or ends. A user task in that list counts
+     * only while it can be completed.
      */
     onlyNamed: optional(flag),
     /**

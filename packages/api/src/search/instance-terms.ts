@@ -24,7 +24,10 @@ export const INSTANCE_STATE_NAMES = Object.keys(STATES);
 /** The variable that `business:` searches. */
 export const BUSINESS_KEY = 'businessKey';
 
-/** The term for words in the name of a case. `instanceSearchOf` takes it out of the filter, which has no such field. */
+/**
+ * The search term `case:`, which matches words in the display name of a case. `instanceSearchOf` removes it from the REST filter,
+ * which has no such field.
+ */
 export const CASE = 'case';
 
 /** The search term that matches parts of values. `instanceSearchOf` removes it from the filter, which has no such field. */

@@ -131,8 +131,8 @@ export function union(alternatives: readonly Shape[]): Shape {
 }
 
 /**
- * Returns the union of object shapes. A partial object describes only the fields that are written into an existing value, so a
- * field that it lacks does not become optional.
+ * Returns the union of object types. A field that one of them lacks normally becomes optional. That does not apply if the type is
+ * `partial`, because such a type lists only the fields that are written into an existing value.
  */
 export function unionOfObjects(objects: readonly ObjectShape[]): ObjectShape {
   if (objects.length === 1 && objects[0] !== undefined) return objects[0];

@@ -11,8 +11,8 @@ export interface CheckOutlet {
   /** Sends a command to another partition without a sequence number, so the command may be lost. */
   send(command: CommandRequest): void;
   /**
-   * Returns a barrier that is passed once all commands sent so far have been processed and answered. A check repeats a command
-   * only after that, because a command that is merely late would otherwise take effect twice.
+   * Returns a barrier that is passed once all commands sent so far have been processed and answered. A scheduled check waits for
+   * it before it resends a command. Otherwise a command that was only late, and not lost, would take effect twice.
    */
   barrier(): DeliveryBarrier;
 }

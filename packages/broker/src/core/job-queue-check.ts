@@ -19,7 +19,9 @@ interface Schedule {
 
 export class JobQueueCheck {
   readonly #schedules = new Map<string, Schedule>();
-  /** The queues with a due date or a pause. */
+  /**
+   * The job queues that must be checked at a certain time, because they have a due date or are pausing after a failed command.
+   */
   readonly #timed = new Map<string, Schedule>();
   readonly #changed: Set<string>;
 
@@ -49,8 +51,8 @@ export class JobQueueCheck {
   }
 
   /**
-   * Marks all queues for a check. This is needed after changes that the queues do not notice: a ban, a hold or a change of the
-   * clock.
+   * Marks all job queues to be checked. Call it after a change that does not show in any queue: an instance is banned, the
+   * partition's hold for an import or export changes, or the clock is set.
    */
   checkAll(): void {
     for (const id of this.#schedules.keys()) this.#changed.add(id);

@@ -1,7 +1,7 @@
 /**
- * Paces the deletion of expired idempotency keys. Each deletion takes memory until the next checkpoint, and millions of keys are
- * due at once after a long outage. A delay is harmless, because expired keys are ignored anyway. Only the rate at which the table
- * shrinks is limited, so the deletions keep up however fast new keys are added.
+ * Paces the deletion of expired idempotency keys. Millions of them can be due after a long outage, and each deletion takes memory
+ * until the next checkpoint. A delay is harmless, because expired keys are ignored anyway. The limit applies to how fast the
+ * table shrinks and not to the number of deletions, so they keep up however fast new keys are added.
  */
 import { KEY_RELEASE_PAUSE_MS, KEYS_RELEASED_BETWEEN_PAUSES } from '../limits.js';
 import type { Moment } from './moment.js';

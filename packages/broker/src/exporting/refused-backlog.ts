@@ -18,7 +18,10 @@ const LINE_FEED = 0x0a;
 
 export interface RefusedClaim {
   readonly claimId: number;
-  /** Whether the claimed file is left over from an earlier retry. Newer records then wait for the next claim. */
+  /**
+   * Whether the claim covers only the records that an earlier, unfinished retry has left. Records that were refused since then
+   * need another claim.
+   */
   readonly isRest: boolean;
 }
 

@@ -68,7 +68,9 @@ function padded(cell: string, width: number): string {
   return cut + ' '.repeat(Math.max(0, width - stringWidth(cut)));
 }
 
-/** The segmenter is created on first use, because its tables take megabytes, which a server would pay for too. */
+/**
+ * The segmenter is created on first use, because it takes megabytes of memory, and a server loads this module without needing it.
+ */
 let characters: Intl.Segmenter | undefined;
 
 /** The text, or its beginning with an ellipsis. Characters of several code points stay whole. */

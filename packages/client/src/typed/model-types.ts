@@ -53,7 +53,10 @@ type DeclaredError<Errors> = { [Code in keyof Errors]: ErrorOf<Code, Sent<Errors
 interface JobRow<Model> {
   input: Received<Field<Model, 'input'>>;
   output: Sent<Field<Model, 'output'>>;
-  /** The variables of a failure or an error, which are not the job's result. */
+  /**
+   * The type of the variables that a worker sends when it fails the job or throws an error. They need not match the job's output
+   * type.
+   */
   otherVariables: AnyVariables;
   variableName: VariableName<Field<Model, 'input'>>;
   headers: Readonly<Field<Model, 'headers'>>;

@@ -63,8 +63,8 @@ export async function verifyReplica(replica: ListedReplica, options: VerifyOptio
   let isComplete = true;
   const verifyBlocks = async (owner: string, isStream: boolean): Promise<number> => {
     const blocks = files.filter((file) => ownerOf(file) === owner && file.endsWith('.blk'));
-    // A replicated stream may have torn blocks after a crash: the server syncs it only for a snapshot, and replays the rest from
-    // the Raft log.
+    // After a crash, partly written blocks of a replicated stream are not damage. The NATS server syncs such a stream only when
+    // it takes a snapshot, and restores the later messages from the Raft log.
     const isReplayed = isStream && replica.groups.length > 0 && !isRecovered;
     let last = 0;
     for (const file of blocks.sort((a, b) => blockIndexOf(a) - blockIndexOf(b))) {

@@ -69,7 +69,8 @@ export class LogCompaction {
    */
   async upTo(position: number): Promise<boolean> {
     const { snapshots, log } = this.#options;
-    // This method serves erasure, so it must also delete old snapshots that an earlier leader may have left behind.
+    // This method is called to erase data, which old snapshots may still contain. Setting the flag also deletes the snapshots
+    // that an earlier leader may have left behind.
     this.#hasSuperseded = true;
     await this.#next(((await snapshots.newest())?.cursor.position ?? 0) < position);
     return (await log.find('start')).position >= position && !this.#hasSuperseded;

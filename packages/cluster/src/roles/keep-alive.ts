@@ -1,9 +1,8 @@
 /**
  * Keeps a broker in its cluster while one long command blocks its thread (ADR 35).
- *
  * Invariants:
- * 1. Only the engine's progress causes a heartbeat, so a thread that hangs still falls silent.
- * 2. The thread reads no heartbeats meanwhile, so that time does not count as the silence of other brokers.
+ * 1. Heartbeats are sent only when the engine reports progress, so a thread that hangs is still detected as failed.
+ * 2. The blocked thread cannot receive heartbeats, so that time is not counted when deciding whether other brokers have failed.
  */
 import type { Runtime, Timer } from '@grevy/protocol';
 import { HEARTBEAT_MS, MAX_KEEP_ALIVE_MS } from '../limits.js';

@@ -23,7 +23,7 @@ export interface SecretPlace {
   readonly position: 'static' | 'whole' | 'start' | 'end' | 'inside' | 'below';
 }
 
-/** Returns the places of secrets in the value of a variable. */
+/** Returns where secret placeholders occur in the value of the variable with this name. */
 export type Scope = (name: string) => readonly SecretPlace[];
 
 /** The mapping targets, nested as the engine nests them. Each name maps to a source, or to the targets below it. */
@@ -116,7 +116,10 @@ function inParts(part: unknown, scope: Scope): readonly SecretPlace[] {
   return isLeaf ? inNode(part as Node, scope) : Object.values(part).flatMap((each) => inParts(each, scope));
 }
 
-/** Merges the places of two branches. Only one branch is taken, so a place that both have counts once. */
+/**
+ * Merges the positions of secret placeholders in the two branches of a conditional. Only one branch is evaluated, so a position
+ * that occurs in both is listed once.
+ */
 export function inEither(
   first: readonly SecretPlace[],
   second: readonly SecretPlace[],
@@ -140,7 +143,7 @@ export function inField(name: string, places: readonly SecretPlace[]): readonly 
   });
 }
 
-/** Converts the places of secrets in a list to their places in one arbitrary item. */
+/** Given where secret placeholders are in a list, returns where they may be in any single item of that list. */
 export function inItems(places: readonly SecretPlace[]): readonly SecretPlace[] {
   return places.flatMap((place) => {
     const [first, ...path] = place.path;

@@ -16,7 +16,10 @@ export const initialEntriesRemembered: Applier<'IDENTITY_SETUP'> = (state, _key,
   state.initialEntries.remember(rememberedIds);
 };
 
-/** Stores a role assignment. Each event has exactly one scope, because the entry is stored under the event's key. */
+/**
+ * Stores the assignment of a predefined role. An event has exactly one scope, because each scope is a separate identity entry,
+ * and only one entry can be stored under the event's key.
+ */
 export const readyRoleAssigned: Applier<'READY_ROLE'> = (state, key, { scopes: [scope], ...value }) => {
   if (scope !== undefined) state.identities.put(key, entityOfAssignment({ ...value, scope }));
 };

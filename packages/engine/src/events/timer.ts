@@ -23,8 +23,8 @@ export const scheduleChanged: Applier<'SCHEDULE'> = (state, _key, value) => {
 };
 
 /**
- * Whether a timer's instance is suspended or its schedule is paused. No schedule is paused below feature level 8, so older logs
- * replay unchanged.
+ * Whether the timer's process instance is suspended or, for a start timer, its schedule is paused. This does not change how older
+ * logs replay, because schedules cannot be paused below feature level 8.
  */
 function isSuspended(state: EngineState, timer: TimerValue): boolean {
   if (timer.elementInstanceKey !== NO_KEY) return state.suspensions.has(timer.processInstanceKey);

@@ -174,7 +174,8 @@ function instancePage(
     const start = key === cursorKey ? cursorOffset : 0;
     const unfitting = entries.findIndex((entry, index) => index >= start && !budget.take(entry));
     const isComplete = unfitting < 0;
-    // A hierarchy is cut only if it does not fit into a page of its own.
+    // If the call hierarchy does not fit into the rest of this page, it starts the next page. It is split only if it exceeds a
+    // whole page.
     if (!isComplete && hierarchies.length > 0) return { hierarchies, cursorKey: root.key, hasMore: true };
     hierarchies.push({
       rootKey: root.key,

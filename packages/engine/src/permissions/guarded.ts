@@ -41,7 +41,10 @@ interface Guard<V extends ValueType, Subject> extends Pick<CommandHandler<V>, 'o
     command: CheckedCommand<V>,
     granted: GrantedPermissions,
   ): readonly NeededPermission[];
-  /** For a command on the allowlist of requesters and clerks: checks the values of its fields against the subject. */
+  /**
+   * An extra check for a sender who has only the task list role `requester` or `clerk`. It tests whether the command's field
+   * values are allowed for the entity that the command acts on.
+   */
   checkForTaskList?(
     processing: Processing,
     subject: Subject,
@@ -64,8 +67,9 @@ export function guarded<V extends ValueType, Subject>(guard: Guard<V, Subject>):
     if (missing !== undefined) return forbidden(missing);
     if (granted.taskList === undefined) return subject;
     const unlimited = unlimitedPermissions(granted);
-    // A sender with ordinary permissions for the command is not restricted to the task list's allowlist. The sender must have at
-    // least one such permission, because a command without an effect, such as a signal without a receiver, needs none.
+    // The task list's allowlist does not apply to a sender whose other permissions suffice for the command. Some commands need no
+    // permission at all, such as a signal without a receiver. So the sender must also have at least one other permission, or
+    // every task list user would pass.
     if (Object.keys(unlimited.grants).length > 0 && missingIn(unlimited) === undefined) return subject;
     return (
       unlistedRejection(processing.command) ??

@@ -23,7 +23,7 @@ export function usernameUnverified(claim: string): GrpcError {
   );
 }
 
-/** The REST API gives this error the status 429. */
+/** The error for a client address that has sent too many wrong passwords. The REST API responds to it with status 429. */
 export class TooManyAttemptsError extends GrpcError {
   constructor(readonly retryAfterS: number) {
     super(

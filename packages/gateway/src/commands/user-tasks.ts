@@ -46,7 +46,10 @@ export interface AssignUserTaskToGroup {
 
 export interface CompleteUserTask extends UserTaskRequest {
   readonly variables: string;
-  /** A JSON object with the masked values that the submitted form has left unchanged (ADR 139). */
+  /**
+   * A JSON object that identifies the masked values which the submitted form has left unchanged, so that their stored values are
+   * kept (ADR 139).
+   */
   readonly keptValues?: string | undefined;
 }
 

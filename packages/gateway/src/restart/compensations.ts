@@ -16,8 +16,8 @@ import { append } from '@grevy/protocol/group-by';
 import type { Cancellation } from './step.js';
 
 /**
- * An element instance from the history, with its model element and its scope. `element` is undefined if the instance's last
- * version lacks it.
+ * An element instance from the history, with its model element and its scope. `element` is undefined if the process version on
+ * which the instance last ran has no such element.
  */
 interface Node extends Pick<SourceStep, 'key' | 'elementId' | 'completedAt'> {
   readonly element: ExecutableProcess | FlowNode | undefined;

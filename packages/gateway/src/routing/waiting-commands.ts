@@ -37,7 +37,11 @@ export class WaitingCommands {
   readonly #forCapacity = new BoundedMap<string, BackpressureQueue>(MAX_BACKPRESSURE_QUEUES);
   readonly #unsubscribe: () => void;
 
-  /** @param maxBackpressureWaitMs the gateway's request timeout, which caps the wait for capacity */
+  /**
+   * Creates the queues of waiting commands.
+   * @param maxBackpressureWaitMs the longest time that a command waits for a busy partition, which is the gateway's request
+   * timeout
+   */
   constructor(
     bus: Bus,
     private readonly maxBackpressureWaitMs: number,

@@ -24,8 +24,8 @@ export class ReportMask {
   readonly #secrets: readonly MaskedSecret[];
 
   /**
-   * The gateway cannot see how a worker uses a secret, so it treats each as a credential unless its name or value marks it as a
-   * plain setting.
+   * Creates a mask that hides the given secrets in what a worker reports. The gateway cannot know how a worker uses a secret, so
+   * it treats each as a credential unless its name or value shows that it is an ordinary setting.
    */
   constructor(values: Iterable<NamedValue>) {
     this.#secrets = [...values]

@@ -21,8 +21,8 @@ export interface AuditLine {
 }
 
 /**
- * Builds one line for each group of audit log entries.
- * @param entries the newest entry of each group that has no command
+ * Builds one display line for each group of audit log entries.
+ * @param entries for each group that is not in the command log, its newest audit log entry
  * @param processNames the names of the processes, keyed by process ID
  */
 export function auditLinesOf(

@@ -100,8 +100,8 @@ export function targetOf(text: string): string {
   const line = text.trim();
   const process = valueOfTerm(line, 'process');
   const tenantId = valueOfTerm(line, 'tenant');
-  // A search that names the default tenant goes to the instance list. The URL of a process page omits that tenant, so the page
-  // could show the process of another tenant.
+  // A search with `tenant:` set to the default tenant opens the instance list, not the process page. The URL of the process page
+  // cannot express the default tenant, so that page might show another tenant's process with the same ID.
   if (process === undefined || /[,*?]/.test(process) || tenantId === DEFAULT_TENANT) return toInstances(line);
   return toProcess(process, withoutTerms(line, 'process', 'tenant'), undefined, tenantId);
 }

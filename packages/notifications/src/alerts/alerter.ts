@@ -65,7 +65,10 @@ export class Alerter {
     return this.#loop.stop();
   }
 
-  /** Returns the delay before the next step. */
+  /**
+   * Checks the alert conditions if a check is due, and tries to send one message. Returns the delay in ms until it should run
+   * again.
+   */
   async #step(): Promise<number> {
     const { runtime } = this.options;
     // While the channel is down and the outbox is full, nothing is checked. Later checks find the conditions that still hold.

@@ -138,8 +138,8 @@ export class Notifier {
     const metadata = controller.readMetadata();
     if (metadata !== undefined) return new Backlog(decodeState(metadata), this.#queue, controller);
     const { nowMs, position } = this.#reading;
-    // Events from before the broker's start count as old. The current time would be the wrong cut-off, because a partition
-    // already processes commands before its exporters are open.
+    // On first use, events from before the broker's start are treated as history. The current time would be too late a cut-off,
+    // because the partition may have processed new commands before this exporter opened.
     const beforeMs = nowMs - (runtime.now() - brokerStartedAt);
     const state = { history: { position, beforeMs }, watermark: { dueMs: beforeMs }, outbox: [] };
     const backlog = new Backlog(state, this.#queue, controller);

@@ -102,8 +102,8 @@ export const identitySetup = object((field) => ({
   /** In REMEMBERED, the IDs of the initial entries that must not be created again. */
   rememberedIds: field.identifiers(STORED_ONLY_SINCE_HARDENING),
   /**
-   * Whether APPLY grants the ready role `starter`. The flag raises the required feature level, because a leader of 1.1 would
-   * store that role without its permissions.
+   * Whether the APPLY command grants the predefined role `starter`. Setting this flag makes the command require a higher feature
+   * level, because a leader of version 1.1 would store the role without its permissions.
    */
   grantsStarter: field.boolean(false, STORED_ONLY_SINCE_1_2),
   /**
@@ -119,8 +119,8 @@ export const identitySetupIntents = {
   INITIALIZE: command(0),
   INITIALIZED: event(1),
   /**
-   * This command has all initial entries, so that the partition can remember them (ADR 145). Existing users are sent without a
-   * password hash.
+   * Applies the initial identity data from the settings. It carries all entries, not only the missing ones, so that the partition
+   * can remember them and does not recreate one that is deleted later (ADR 145). Existing users are sent without a password hash.
    */
   APPLY: command(2, STORED_ONLY_SINCE_HARDENING),
   REMEMBERED: event(3, STORED_ONLY_SINCE_HARDENING),

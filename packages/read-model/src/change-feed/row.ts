@@ -62,7 +62,7 @@ export interface FeedDeletion {
 
 export interface FeedDeletionRow {
   readonly partition: number;
-  /** The position that the deletion's transaction has reached. */
+  /** The log position of the last record in the transaction that made the deletion. */
   readonly position: number;
   readonly resourceType: string;
   readonly resourceKey: number;

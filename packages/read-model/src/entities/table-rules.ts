@@ -18,8 +18,8 @@ const SHARED_RETENTION: TableRules<SharedTables> = {
     unused: {
       id: 'id',
       condition: 'true',
-      // `variables` must be scanned before `formerValues`. An update moves the reference to an actor from `variables` to
-      // `formerValues`, so a scan in the other order could miss it.
+      // The tables that are scanned to find out whether an actor is still in use. `variables` must come before `formerValues`: an
+      // update moves the reference from the first to the second, so a scan in the other order could miss it.
       references: ['commands', 'auditLog', 'variables', 'formerValues'].map((table) => [table, 'actor']),
     },
   },

@@ -41,7 +41,10 @@ export class WriteSchedule {
   #publishedPosition: number;
   #announcement: ScheduledTask | undefined;
   #latestWrite: ScheduledTask | undefined;
-  /** Readers may trigger only one write per pause, so that they cannot multiply the number of transactions. */
+  /**
+   * Whether a waiting reader may trigger a write now. It is false for `WRITE_PAUSE_MS` after each such write, so that readers
+   * cannot cause too many transactions.
+   */
   #mayWriteForReader = true;
   #pausesSinceRecord = 0;
   #isFailing = false;
@@ -88,8 +91,8 @@ export class WriteSchedule {
   }
 
   /**
-   * Schedules the next notification to readers that there are unwritten changes. Under load it is postponed, because after each
-   * notification a reader's query can force a write transaction.
+   * Schedules telling the readers that there are unwritten changes. Under load this is postponed, because a reader that has been
+   * told can force a write transaction with its next query.
    */
   #planAnnouncement(pause: number): void {
     this.#announcement = this.#after(ANNOUNCEMENT_PAUSE_MS, () => {

@@ -43,10 +43,12 @@ function jobActivity(
     (column) => ofElement(ofDefinition('definition', ofProcess(column))),
     access,
   );
-  // Without `coalesce`, SQLite would simplify a condition that is always false, and then reject the partial indexes.
+  // If the condition is always false, SQLite would optimize the whole WHERE clause away and then fail, because it cannot use the
+  // partial index that INDEXED BY names. `coalesce` prevents that optimization.
   const isVisible = `coalesce(${visible.sql}, false)`;
   const fromMs = Math.min(...minutes) * 60_000;
-  // The tables are not materialized, so each statement reads them through their indexes.
+  // `completed` and `open` are declared NOT MATERIALIZED, so that each statement reads the jobs through the indexes instead of
+  // copying them first.
   const select = (sql: string, ...parameters: readonly SqlValue[]) =>
     database
       .prepare<JobActivityRow>(

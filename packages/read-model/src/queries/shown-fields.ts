@@ -1,4 +1,7 @@
-/** The paths of fields in an instance's variables, as the caller may see them. The name of a field can be a masked value too. */
+/**
+ * Formats the paths of fields in an instance's variables for a caller. The paths need masking, because the name of a field may
+ * itself contain a masked value.
+ */
 import { HIDDEN_TEXT } from '../masking/masked-names.js';
 import { READ_INSTANCES } from '../search/permissions.js';
 import { askOwnerOfInstance, type QueryDefinition } from './query-definition.js';
@@ -9,7 +12,10 @@ export interface ShownFieldsQuery {
   readonly paths: readonly (readonly string[])[];
 }
 
-/** Returns each path with its names joined by dots. The caller must have checked the permission. */
+/**
+ * A query that formats paths within a variable, such as `customer.name`, and hides the parts below a masked name. The caller must
+ * have checked the permission.
+ */
 export const SHOWN_FIELDS: QueryDefinition<ShownFieldsQuery, readonly string[]> = {
   permission: READ_INSTANCES,
   run: (_database, { paths }) => paths.map((path) => path.join('.')),

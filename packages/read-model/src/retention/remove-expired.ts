@@ -31,8 +31,8 @@ export interface Retention {
   /** How long a deleted resource can still be read. Default: null. */
   readonly deletedResourcesMs?: number | null;
   /**
-   * Whether documents are deleted together with their history. If not, a running instance keeps even its old document references,
-   * so that a later erasure still finds the documents.
+   * Whether documents are deleted together with the history that refers to them. If not, a running instance keeps all its
+   * document references when its old history is removed, so that erasing the instance later still finds the documents.
    */
   readonly deletesDocuments?: boolean;
 }

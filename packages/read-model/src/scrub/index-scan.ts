@@ -50,8 +50,8 @@ export class IndexScan {
       after,
       SCRUBBED_ENTRIES_PER_STEP,
     );
-    // A damaged entry can lead the scan back to earlier entries, so the scan ends if it makes no progress. The damage is still
-    // detected, because the checksums then lack the remaining entries.
+    // In a damaged index, the scan can be led back to earlier entries and loop for ever. So it ends if it has made no progress.
+    // The damage is still detected, because the entries that were not read are missing from the checksums.
     return { count, joined, last: last?.join() === after.join() ? undefined : last };
   }
 

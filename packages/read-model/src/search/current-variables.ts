@@ -83,7 +83,8 @@ export function isListedOwner(database: Database, { sql, parameters }: Condition
 }
 
 /**
- * Returns a condition that checks one row of `processInstances` for a matching current variable, by the rule of `currentOwners`.
+ * Returns an SQL condition that tests whether a row of `processInstances` has a matching variable. Only variables that the
+ * instance has now, or had at its end, are considered.
  */
 export function hasCurrentVariable({ sql, parameters, isBroad = false }: Condition): Condition {
   if (sql === NEVER.sql) return NEVER;

@@ -11,7 +11,7 @@ export const MAX_LISTED = 50;
 /**
  * Returns the SQL condition that a column refers to a row that meets `condition`. If only a few rows meet it, their keys are
  * written into the SQL. The column must always refer to an existing row.
- * @param table the name of the referring table, if its rows may be checked one by one
+ * @param table the table that has the column. Passing it allows the condition to be evaluated for each row of that table instead.
  */
 export function within(
   database: Database,
@@ -31,7 +31,8 @@ export function within(
   if (first === undefined) return NEVER;
   if (keys.length === 1) return { sql: `${source.column} = ${first.key}`, parameters: [] };
   if (keys.length > MAX_LISTED) {
-    // SQLite would build the list of all matching keys for each search, which takes too long for very many instances.
+    // For `IN (subquery)`, SQLite first builds the list of all matching keys. That takes too long if many process instances
+    // match, so `EXISTS` is used for them.
     return source.table === 'processInstances' && !areFew(database, source.table, inner)
       ? {
           sql: `EXISTS (${sql} AND ${source.table}.${source.key} = ${source.column})`,

@@ -34,8 +34,8 @@ export function join(conditions: readonly Condition[], word: 'AND' | 'OR'): Cond
 }
 
 /**
- * Returns the part of a condition on `variables` that the index alone can check. Every variable that meets the condition meets
- * this part.
+ * Returns the part of a condition on `variables` that can be checked from the index, without reading the row. It matches every
+ * variable that the whole condition matches, and possibly more.
  */
 export function indexedPart(condition: Condition): Condition {
   return condition.readsValue === true ? (condition.indexed ?? ALWAYS) : condition;

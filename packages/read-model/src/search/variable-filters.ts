@@ -41,7 +41,10 @@ function isPossible({ sql }: Condition): boolean {
   return sql !== NEVER.sql;
 }
 
-/** Looks up the owners of the variables first if that is cheaper. Otherwise each candidate is checked. */
+/**
+ * Returns the SQL condition for a filter by variable. If it is cheaper, the matching variables are looked up in an index first.
+ * Otherwise the condition tests the variables of each candidate row.
+ */
 export function variableCondition(
   database: Database,
   entity: Searchable,

@@ -36,8 +36,8 @@ export async function selectMessages(
   const rows = await inPages(addresses, (page) =>
     readModel.ask('case-messages', { addresses: page }, FULL_ACCESS),
   );
-  // Add the received messages that have no row in the read model. A message that is still buffered loses its row when an earlier
-  // instance that received it is removed.
+  // Also include the messages that the erased instances have received, but that have no row in the read model. The row of a
+  // message that is still buffered may have been removed together with an earlier instance that received it too.
   const received = addresses.flatMap(({ message: key, tenantId, correlationKey }): CaseMessage[] =>
     key !== null && key > 0 ? [{ key, tenantId, correlationKey, expiryMs: Infinity, receivers: '[]' }] : [],
   );
@@ -52,8 +52,8 @@ export async function selectMessages(
   const waiting = new Set(buffered.filter(({ receivers }) => receivers === null && !includesWaiting));
   for (const tenantId of new Set(buffered.map((message) => message.tenantId))) {
     const ofTenant = buffered.filter((message) => message.tenantId === tenantId && !waiting.has(message));
-    // If a skipped case is still running, all buffered messages of its tenant are kept, because its future correlation keys are
-    // unknown.
+    // If the erasure has skipped a case because it is still running, all buffered messages of that case's tenant are kept. The
+    // case may yet wait for any of them, since its future correlation keys are unknown.
     const needed = cases.tenantsOfRunningCases.has(tenantId)
       ? ofTenant
       : await inPages(ofTenant, (page) => addressedToRunning(readModel, tenantId, page));
@@ -74,8 +74,8 @@ export async function selectMessages(
 }
 
 /**
- * Returns the messages whose correlation key occurs as a value in a running instance. They are rare, so they are found by
- * bisection.
+ * Returns the messages whose correlation key occurs as a value in a running instance. Such messages are rare, so one search tests
+ * all keys at once, and the list is halved recursively only if that search finds something.
  */
 async function addressedToRunning(
   readModel: ReadModel,

@@ -10,7 +10,7 @@ import { connect, type Database } from './sqlite.js';
  */
 export function copyInto(database: Database, target: string): void {
   database.prepare('VACUUM INTO ?').run(target);
-  // Without a write-ahead log, the copy stays one file.
+  // Open the copy without a write-ahead log, so that it remains a single file.
   const copy = connect(target, false);
   try {
     checkWholeFile(copy);

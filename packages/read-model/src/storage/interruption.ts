@@ -9,8 +9,9 @@ export type InterruptionCheck = (statementLength: number) => void;
 let current: { readonly check: InterruptionCheck; reason?: unknown } | undefined;
 
 /**
- * SQL for the call of a function that returns 1 or throws. Node.js 22.13 drops the exception and goes on with null, so null is
- * turned into an integer overflow, which ends the statement with every driver.
+ * Returns SQL that calls a function which returns 1 or throws, and that aborts the statement if it throws. Node.js 22.13 ignores
+ * the exception and continues with null. So the SQL turns null into an integer overflow, which aborts the statement with every
+ * driver.
  */
 export function abortingCall(name: string): string {
   return `abs(coalesce(${name}(), 1 << 63))`;

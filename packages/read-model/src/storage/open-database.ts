@@ -122,7 +122,8 @@ function opened(
 function migrate(database: Database, steps: readonly string[]): void {
   inTransaction(database, () => {
     for (const step of steps.slice(versionOf(database))) database.exec(step);
-    // A new file gets the additions in this transaction, because each would otherwise wait for its own sync.
+    // For a new file, apply `SCHEMA_ADDITIONS` inside this transaction. Outside it, each of their statements would be committed
+    // and synced to disk separately.
     if (versionOf(database) === 0 && steps === SCHEMA_STEPS) database.exec(SCHEMA_ADDITIONS);
     database.exec(`PRAGMA user_version = ${Math.max(steps.length, versionOf(database))}`);
   });

@@ -12,7 +12,7 @@ export interface SharedTables {
 
 export interface SweepMarkRow {
   readonly tableName: string;
-  /** The id or the key of the marked row in its table. */
+  /** The id or key of a row in `tableName` that the running cleanup has marked as unused. */
   readonly marked: number;
 }
 

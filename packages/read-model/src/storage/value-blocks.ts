@@ -1,7 +1,7 @@
 /**
- * Splits the two indexes of variable values into blocks, by ordering them by name, block and value (ADR 49). In a large index,
- * each random value would change a different page, which slows down bulk loads. They therefore fill one small block after
- * another, and a search visits every block. Most files have only block 0.
+ * Splits the two indexes of variable values into blocks, by ordering them by name, block and value (ADR 49). In one large index,
+ * each inserted random value changes a different page, which slows down bulk loads. With blocks, inserts fill one small block
+ * after another, and a search visits every block. Most database files have only block 0.
  */
 import { INDEXED_VALUE_LENGTH, MAX_REINDEXED_VARIABLES } from '../limits.js';
 import type { Condition } from '../search/field.js';

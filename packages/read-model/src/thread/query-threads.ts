@@ -1,6 +1,7 @@
 /**
- * The threads that answer the queries of some files (ADR 273). A query that keeps others waiting starts again on the next thread, where
- * it has more time. A scan of the whole history goes to a thread of its own, so no other query waits for its end.
+ * The threads that run queries on the read model's database files (ADR 273). If a slow query keeps others waiting, it is aborted
+ * and restarted on another thread that allows more time. Scans of the whole history have a thread of their own, so that no other
+ * query waits for them.
  */
 import { ownerOf } from '@grevy/protocol';
 import { bytesOfHeap, estimatedBytes, FairBudget } from '@grevy/runtime/memory';
@@ -87,7 +88,7 @@ export class QueryThreads {
       .catch(restartOn(this.#scanning));
   }
 
-  /** Repeats a query whose thread was ended because another file was closed. */
+  /** Runs a query, and repeats it if it fails because another database file was closed, which ends all query threads. */
   async #whileOpen<Result>(queries: FileQueries, query: () => Promise<Result>): Promise<Result> {
     while (this.#files.has(queries)) {
       const endedBefore = this.#ended;

@@ -41,7 +41,8 @@ export async function checkVariables(
       : unauthorizedReadReason(READ_INSTANCES);
     return groupedByVariable([...checked, unchecked(keys.length - checked.length, reason)]);
   } catch (error) {
-    // The read model may be busy, or the caller may not read the models. The engine's verdict is still of use then.
+    // The check can fail if the read model is busy or the caller may not read the models. Report the instances as unchecked
+    // instead of throwing, because the engine's own result for the migration is still useful.
     return groupedByVariable([unchecked(keys.length, messageOf(error))]);
   }
 }

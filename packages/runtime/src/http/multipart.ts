@@ -94,7 +94,10 @@ export async function* readForm(
   if (parts.some(({ isAnnounced }) => !isAnnounced)) throw new MalformedFormError('a part has no headers');
 }
 
-/** Yields the new parts and their buffered bytes. Only the last part stays in the list, because it may continue. */
+/**
+ * Yields the form parts that have newly begun, and the bytes buffered for each part. It then removes all parts but the last from
+ * `parts`, because only the last can receive more bytes.
+ */
 function* takePieces(parts: OpenPart[]): Generator<FormPiece> {
   for (const part of parts) {
     if (part.headers === undefined) {

@@ -40,8 +40,8 @@ export function expiredBackups(
 }
 
 /**
- * Returns the older backups to keep because the newest backup has gaps in its history. Usually that is the last backup without
- * gaps. Backups of older releases do not record their gaps, so all such backups since that one are kept too.
+ * Returns the older backups that must be kept if the newest backup has gaps in its history. That is the last backup known to have
+ * no gaps. Any later backups by older releases are returned too, because they do not record gaps and so may be complete.
  * @param complete the completed backups, the newest first
  */
 function lastWithCompleteHistory(complete: readonly StoredBackup[]): readonly StoredBackup[] {

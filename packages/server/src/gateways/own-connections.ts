@@ -6,7 +6,7 @@ export class OwnConnections implements ConnectionTaker {
   #serve: (connection: Socket) => void = (connection) => connection.destroy();
   #connections = 0;
 
-  /** The value of the gateway's `accepted` option. The gateway calls it with the function that serves a connection. */
+  /** Pass this as the gateway's `accepted` option. The gateway then calls it to register its handler for connections. */
   readonly accepted = (serve: (connection: Socket) => void): void => {
     this.#serve = serve;
   };

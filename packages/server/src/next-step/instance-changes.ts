@@ -9,7 +9,10 @@ import { MAX_INSTANCE_CHECK_PAUSE_MS, MIN_INSTANCE_CHECK_PAUSE_MS } from '../lim
 type Wake = () => void;
 
 export class InstanceChanges {
-  /** The waits of each instance key, each with the fingerprint that it has last read. */
+  /**
+   * The callbacks that wait for a change, by process instance key. Each is stored with the fingerprint of the instance's state
+   * that it saw last.
+   */
   readonly #waits = new Map<string, Map<Wake, string | undefined>>();
   #stopListening: (() => void) | undefined;
   #timer: Timer | undefined;

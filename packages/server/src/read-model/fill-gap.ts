@@ -1,7 +1,7 @@
 /**
- * Fills the gap in a read model whose file was lost, or which was switched off while the log continued. The remaining log is
- * projected, and the instances running at the newest checkpoint come from the engine's state. Then the readable history of a
- * damaged file is added.
+ * Fills the gap in a read model whose file was lost, or which was switched off while the log continued. It projects the records
+ * that the log still has, and takes the instances that were running at the newest checkpoint from the engine's state. If there is
+ * a damaged file, it then adds the history that can be read from that file.
  */
 import { join } from 'node:path';
 import type { BrokerLogger, PartitionDirectories } from '@grevy/broker';

@@ -2,7 +2,7 @@
 import type { ActorOption } from '../actor.js';
 import type { AdHocDecision, Step } from './step.js';
 
-/** The maximum number of characters of variables in a trace. */
+/** The maximum length of the text that shows a step's variables in a trace. */
 const MAX_VARIABLES = 160;
 
 export function stepText(step: Step): string {

@@ -30,7 +30,8 @@ export function startEventVariables(
       event.type === 'MESSAGE' ? event.message.name : event.type === 'SIGNAL' ? event.name : undefined;
     if (name?.kind !== 'feel') continue;
     reader.read(name.text, 'string');
-    // The event's id is used as the value, because two start events of a process need different names.
+    // Use the event's id as the value of the variable that supplies its message or signal name. Two start events of a process
+    // must not have the same name.
     reader.place(name.text)?.add(id);
   }
   const vars = variables.field(CAMUNDA_VARIABLE).field('vars');

@@ -48,8 +48,9 @@ function hides(scope: ProcessElement, collection: string): boolean {
 }
 
 /**
- * Returns the name of a loop's variable that may hold a long list. That is normally the input collection. If the input is
- * computed and so is in no variable, it is the output collection, which gets as long. A literal list counts as short.
+ * Returns the name of the variable that may hold a long list in a multi-instance loop. That is normally the input collection's
+ * variable. If the input is computed and not stored in a variable, it is the output collection, which grows to the same length.
+ * For a literal list, it returns undefined.
  */
 function longCollectionOf({ inputCollection, output }: LoopCharacteristics): string | undefined {
   const tree = readExpression(inputCollection.text);

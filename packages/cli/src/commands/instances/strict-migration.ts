@@ -40,8 +40,8 @@ export async function migrateAsChecked(
   let dryRun = first;
   for (let rechecks = 0; ; rechecks++) {
     const fingerprint = dryRun.fingerprints.get(key);
-    // The server is too old to return a fingerprint. The dry run has passed nevertheless, which means that the user has accepted
-    // this, so the instance is migrated without a fingerprint.
+    // The server is too old to return the fingerprint with which it would detect a change since the dry run. The dry run passes
+    // in that case only if the user has accepted this, so migrate without a fingerprint.
     if (fingerprint === undefined && dryRun.instancesWithUncheckedTokens > 0)
       return migrateInstance(key, plan, rest);
     try {

@@ -80,7 +80,8 @@ export function formatKept(
 ): readonly string[] {
   const isRefreshable = kept.some((each) => each.isRefreshable);
   const hasCopies = isRefreshable || kept.some(({ kind }) => kind === 'COPY');
-  // If an entry was removed from a loop's input collection, its copy cannot be refreshed, so the user needs different advice.
+  // Each iteration of a multi-instance loop has a copy of its item. If the item was removed from the input collection, that copy
+  // cannot be refreshed, so advise skipping its failed job instead.
   const keepsRemovedRow = !isRefreshable && kept.some(({ rows }) => rows?.problem === 'REMOVED');
   const refreshAdvice = isDryRun && isRefreshable ? REFRESH_ADVICE : LATE_REFRESH_ADVICE;
   return [

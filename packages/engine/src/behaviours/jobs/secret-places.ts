@@ -34,7 +34,10 @@ import { resultText } from '../variables/result-text.js';
 const MARKER_WORDS = 3;
 const SEARCHED_CHARACTERS_PER_STEP = 32;
 
-/** Creates a lookup of previously evaluated inputs, in which `textOf` supplies the text for each secret. */
+/**
+ * Creates a lookup of the input variables that were mapped earlier. In their values, each secret reference is replaced by
+ * `textOf(name)`.
+ */
 export type StoredInputs = (textOf: (name: string) => string) => Lookup;
 
 /** Evaluates the input mappings of one element instance twice: once for their values, and once to locate their secrets. */
@@ -95,7 +98,8 @@ export class MappingWithSecrets {
     const marked = evaluation.ok
       ? resultText(this.#context, evaluation.value, 'IO_MAPPING_ERROR')
       : undefined;
-    // This throws if the budget is spent, so that an aborted evaluation is not mistaken for a result without secrets.
+    // `spend(0)` throws if the evaluation budget is used up. Without it, an aborted evaluation would look like a result without
+    // secrets.
     spend(0);
     if (marked === undefined || isFailure(marked)) return [];
     const places: SecretPlace[] = [];

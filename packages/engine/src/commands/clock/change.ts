@@ -81,7 +81,7 @@ interface ClockRecords {
   readonly value: ClockValue;
 }
 
-/** Returns the command and the event that give a clock this setting, regardless of its previous setting. */
+/** Returns the CLOCK command and event that change a clock to the given setting, whatever its setting was before. */
 function recordsOf({ isPinned, valueMs }: Omit<ClockSetting, 'key'>): ClockRecords {
   if (isPinned) return { command: 'PIN', event: 'PINNED', value: { time: valueMs, offset: 0 } };
   const value = { time: 0, offset: valueMs };

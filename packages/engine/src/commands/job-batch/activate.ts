@@ -15,7 +15,7 @@ import { JobBatchSize, largestFormBytes } from './job-batch-size.js';
 type JobBatch = ValueOf<'JOB_BATCH'>;
 
 export const activateJobs: CommandHandler<'JOB_BATCH'> = {
-  // `collectJobs` leaves out the jobs of processes that the sender may not update.
+  // This handler checks permissions itself: `collectJobs` leaves out the jobs of processes that the sender may not update.
   comparesPermissions: true,
   process(processing, { value, timestamp }) {
     const violation = requestViolation(value);

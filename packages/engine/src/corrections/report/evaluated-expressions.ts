@@ -1,4 +1,7 @@
-/** The expressions of an element besides its input mappings, by the time at which it evaluates them (spec 13 §9.7). */
+/**
+ * Lists the FEEL expressions of an element other than its input mappings, grouped by when the element evaluates them (spec 13
+ * §9.7).
+ */
 import type { CatchEvent, Expression, JobDefinition, UserTaskDefinition } from '@grevy/bpmn';
 import type { ExecutableElement } from '../../elements/element.js';
 

@@ -189,8 +189,8 @@ const RULES: Rules = {
 
   EVENT_TRIGGER(hierarchy, { key, scopeKey, targetElementId }) {
     const { state, environment } = hierarchy;
-    // Unlike other entries, a trigger may share its key with another entity, so `claimKey` is not used. The trigger that carries
-    // a called process's result has the key of that ended process instance.
+    // `claimKey` is not used, because it requires a unique key, and an event trigger may share its key with another entity. For
+    // example, the trigger that carries a called process's result has the key of that process instance.
     const violation = keyViolation(state, key, environment.partitionId);
     if (violation !== undefined) return hierarchy.findings.add('invalid-key', 'The event', key, violation);
     if (state.processStartTriggers.table.has(key) || !hierarchy.claimName('EVENT_TRIGGER', key, ''))

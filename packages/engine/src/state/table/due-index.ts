@@ -38,9 +38,9 @@ export class DueIndex<V extends Entity> implements TableIndex<V> {
   }
 
   /**
-   * Yields the keys whose first order number is at most `bound`, in due order. The table may change during the iteration: entries
-   * added ahead of the cursor are visited, and removed entries are not.
-   * @param after the position to continue after, in an index whose order is one number
+   * Yields the keys of the entries that are due at or before `bound`, earliest first. The table may change during the iteration:
+   * entries added ahead of the cursor are visited, and removed entries are not.
+   * @param after the due time and key to continue after. It can be used only if the index is ordered by due time alone.
    */
   *dueKeys(bound: number, after?: readonly [order: number, key: number]): Generator<number, void, undefined> {
     const members = this.#members;

@@ -55,8 +55,8 @@ export class RowRemoval {
   }
 
   /**
-   * After a restore or a loss of records, moves the rows that no longer exist on the server into `undone_rows`. These are the
-   * rows after the key and position at which the change feed starts or the log has skipped.
+   * Moves the exported rows that the server has lost, through a restore or a loss of records, into `undone_rows`. These are the
+   * rows with a key above `highestKey`, and the audit entries after `fromPosition`.
    */
   async undoAfter({
     highestKey,

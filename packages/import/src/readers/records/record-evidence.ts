@@ -82,8 +82,8 @@ export class PartitionWitness {
   sequence(sign: SequenceSign, valueType: string): void {
     this.#isFirstOfItsType = sign === 'first';
     if (sign === 'late') this.#own.hasLateStart = true;
-    // If the earliest records of a type are missing (`late`), that counts as a gap only for variables. For other types, the
-    // models show whether an instance needed those records.
+    // `late` means that the earliest records of a value type are missing. This counts as a gap only for variables. For other
+    // types, the process models later show whether an instance needed the missing records.
     if (sign === 'gap' || (sign === 'late' && valueType === 'VARIABLE')) this.gap();
   }
 
@@ -146,8 +146,8 @@ export class PartitionWitness {
     if (setsVariables(element)) global.calledFor.add('VARIABLE');
     if (intent === 'ELEMENT_ACTIVATED') {
       if (!completesAtOnce(element)) this.#expect(awaitedTypesOf(element));
-      // No work records are expected for two kinds of element. The source may run a native user task as a job, and an ad-hoc
-      // sub-process gets no job if a start instruction points inside it.
+      // Expect the records of an element's work, such as a job, except in two cases. The source may have run a native user task
+      // as a job instead. An ad-hoc sub-process gets no job if a start instruction points inside it.
       if (!('task' in element) && element.elementType !== 'AD_HOC_SUB_PROCESS')
         this.#expect(workTypesOf(element));
       if (element.elementType === 'BOUNDARY_EVENT' && element.eventType === 'TIMER' && !element.interrupting)
@@ -260,8 +260,8 @@ function shownTypes({ global }: FoldedState): ReadonlySet<ValueType> {
   const shown = new Set([...seen].filter((type) => isUnreduced || DEFAULT_TYPES.includes(type)));
   for (const [type, witness] of WITNESSES) if (shown.has(witness) && !calledFor.has(type)) shown.add(type);
   if (global.filtersVariables) shown.delete('VARIABLE');
-  // Messages count as shown only together with their subscriptions, which tell which processes have already received a buffered
-  // message.
+  // Treat messages as not exported if their subscriptions are not exported. Without those, it is unknown which processes have
+  // already received a buffered message.
   if (calledFor.has('PROCESS_MESSAGE_SUBSCRIPTION') && !shown.has('MESSAGE_SUBSCRIPTION'))
     shown.delete('MESSAGE');
   return shown;

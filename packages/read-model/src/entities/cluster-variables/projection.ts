@@ -1,6 +1,6 @@
 /**
- * Projects CLUSTER_VARIABLE events. Every partition repeats them at its own pace, so only those of the originating partition
- * count.
+ * Projects CLUSTER_VARIABLE events. Each change is repeated on every partition, and a lagging partition could overwrite a newer
+ * value. So only the events of the partition that made the change are applied.
  */
 import { EMPTY_DOCUMENT, partitionOfKey } from '@grevy/protocol';
 import type { ProjectedEvent } from '../../projection/projected-event.js';

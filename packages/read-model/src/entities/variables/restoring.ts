@@ -1,4 +1,7 @@
-/** Restores the current values of variables, and takes their origins and former values from an older file. */
+/**
+ * Restores the current values of variables from the engine's state. Their authors and former values are copied from an older read
+ * model file.
+ */
 import { currentId } from '../../restoring/older-file/merge-statements.js';
 import type { Restoration } from '../../restoring/restoration.js';
 import { HISTORY, type Restoring } from '../../restoring/restoring.js';
@@ -14,7 +17,8 @@ export const VARIABLE_RESTORING: Restoring<VariableTables> = {
     largeFormerValues: HISTORY,
     removedCallers: HISTORY,
     trimmedInstances: HISTORY,
-    // The parts of a value must belong to the row of `variables` that is kept, so these two tables are merged before `variables`.
+    // These two tables hold parts of variable values. Their older rows are copied only for variables that the current file lacks,
+    // so they must be merged before `variables` itself is.
     largeValues: { kind: 'history', only: 'o.key NOT IN (SELECT key FROM main.variables)' },
     listItems: { kind: 'history', only: 'o.variable NOT IN (SELECT key FROM main.variables)' },
     variables: { kind: 'history', references: { name: 'names' } },
@@ -47,8 +51,8 @@ function removeOutdatedVariables(database: Database): void {
 }
 
 /**
- * Completes the variables that were restored from the engine's state with data from the older file. If the value is the same
- * there, its time and author are taken over. If it differs, it becomes a former value.
+ * Adds data from an older read model file to the variables that were restored from the engine's state. If the older file has the
+ * same value, the value's time and author are copied. If it has an earlier value, that is stored as a former value.
  */
 function completeVariables(database: Database): void {
   const actor = currentId('actors', 'actor');

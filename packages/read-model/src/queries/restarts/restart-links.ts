@@ -14,7 +14,7 @@ export interface RestartLinksQuery {
   readonly hasEnded: boolean;
 }
 
-/** The result of one shard. */
+/** The links between restarted instances and their sources that one shard of the read model has found. */
 export interface FoundRestarts {
   readonly links: readonly {
     readonly sourceKey: string;

@@ -44,7 +44,8 @@ function retriedFindings(retried: readonly RetriedJobs[], nowMs: number): readon
     const { elementId } = jobs.largest;
     return {
       ...findingOfJobs(jobs),
-      // If no job is backing off, search by element instead, because the search by job type finds no activated jobs.
+      // If no job is in a retry backoff, the problem links to a search by element. The usual search by job type could be empty,
+      // because it does not find activated jobs.
       ...(backingOff === 0 &&
         elementId !== undefined && { search: searchOf({ state: 'active', at: elementId }) }),
       ...(causeHash === null

@@ -27,7 +27,10 @@ export interface DrawnLoop {
   /** `finished` jobs complete before the correction, and `failed` jobs then fail. */
   readonly finished: number;
   readonly failed: number;
-  /** The list with different ranks that is set before the failure, if the list changes while the loop runs. */
+  /**
+   * The loop's input list with changed sort ranks, which replaces the original before a job fails. It is undefined if the list
+   * does not change while the loop runs.
+   */
   readonly rerankedRows: readonly Row[] | undefined;
   readonly corrected: readonly Row[];
   readonly wordings: readonly Wording[];
