@@ -5,7 +5,7 @@ export type PreviewKind = 'form' | 'bpmn' | 'dmn';
 /** The state of the preview, which each server-sent event of `GET /preview/events` carries. */
 export interface PreviewState {
   readonly files: readonly PreviewFile[];
-  /** The model file that was saved last. Saving its sample file counts as saving the model file. */
+  /** The model file that was saved last. Saving the file with a model's sample variables counts as saving the model. */
   readonly saved: { readonly path: string; readonly stamp: string } | undefined;
   /** The reasons why some of the given paths have no files. */
   readonly problems: readonly string[];

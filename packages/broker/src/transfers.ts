@@ -1,4 +1,7 @@
-/** Tracks the running transfers of whole stores for the status of the cluster, and logs their progress at intervals. */
+/**
+ * Tracks the running transfers of a partition's data, such as the upload of a snapshot. They are shown in the cluster's status,
+ * and their progress is logged at intervals.
+ */
 import { formatProgress, type Runtime, type Timer, type TransferProgress } from '@grevy/protocol';
 import type { BrokerLogger } from './broker-logger.js';
 import { TRANSFER_LOG_PERIOD_MS } from './limits.js';

@@ -26,7 +26,7 @@ for (const [network, prefix] of [
   PRIVATE.addSubnet(network, prefix, 'ipv6');
 }
 
-/** A host, or `host:port`. */
+/** Matches a loopback host, with or without a port. */
 const LOOPBACK = /^(?:localhost|127(?:\.\d+){3}|\[?::1\]?)(?::\d+)?$/;
 
 /**

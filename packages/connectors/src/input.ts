@@ -12,8 +12,8 @@ import { isJsonList, isJsonObject } from './json.js';
  * @param path the input's name for messages, such as `authentication.token`
  */
 export type Input<T> = ((value: JsonValue, path: string) => T) & {
-  // Every function has a `name`. It is declared only to help inference: with a plain function type, TypeScript types `execute`
-  // before it has inferred the inputs.
+  // Every function has a `name`, so this adds no requirement. It only keeps `Input` from being a plain function type. With such a
+  // type, TypeScript would infer the parameters of a connector's `execute` before the types of its inputs.
   readonly name: string;
 };
 

@@ -28,7 +28,10 @@ export interface Budget {
   readonly hint?: string | undefined;
   /** Called after each evaluation with the steps that it has taken, except those whose work a cache has saved. */
   readonly onSpent?: ((steps: number) => void) | undefined;
-  /** Called about every ten milliseconds of work, during which the thread runs no timers. */
+  /**
+   * Called about every ten milliseconds during an evaluation. The evaluation blocks the thread, so a timer could not be used for
+   * this.
+   */
   readonly onProgress?: (() => void) | undefined;
 }
 

@@ -5,11 +5,15 @@ import type { FormBudget } from './form-budget.js';
 /** A value of a form. It is undefined if the variable or property does not exist. */
 export type Value = FeelValue | undefined;
 
-/** A masked value. It equals only itself and no expression can read it, so the check cannot confirm a guess. */
+/**
+ * Stands for a value that is hidden from the user. It equals only itself and no expression can read it, so a user cannot find out
+ * the value by submitting guesses to the form's validation.
+ */
 export class Masked extends FeelError {
   /**
+   * Creates the stand-in for a masked value.
    * @param pointer the JSON Pointer to the value in the variables
-   * @param secret the value itself, which only the server has
+   * @param secret the real value, which is given only on the server
    */
   constructor(
     readonly pointer: string,
@@ -25,7 +29,7 @@ export class Masked extends FeelError {
  */
 export class MaskedPart extends Masked {}
 
-/** The result of an expression that needs a masked value. */
+/** Stands for the result of an expression that cannot be evaluated because it reads a masked value. */
 export const UNKNOWN = new Masked('');
 
 /** Returns a key that is the same for equal values, regardless of the order of their properties. */

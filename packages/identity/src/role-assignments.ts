@@ -1,6 +1,7 @@
 /**
- * Encodes how partition 1 stores that an owner has a ready role (ADR 205). The entry is an authorization with a special resource
- * type, because an older gateway ignores such an entry, but could not read a new kind of entity.
+ * Encodes the assignment of a predefined ("ready") role to an owner, as partition 1 stores it (ADR 205). It is stored as an
+ * authorization with a special resource type. An older gateway ignores such an authorization, whereas it would fail to read a new
+ * kind of entity.
  */
 import {
   type AuthorizationValue,

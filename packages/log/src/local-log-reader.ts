@@ -114,7 +114,10 @@ export class LocalLogReader {
     }
   }
 
-  /** Moves to the next segment. If that segment does not continue the chain, the log is corrupt at this offset. */
+  /**
+   * Moves to the next segment. If its first batch does not directly follow the last batch that was read, this throws a
+   * `CorruptLogError` with the given problem and offset.
+   */
   async #enterNextSegment(problem: string, offset: number): Promise<void> {
     const current = this.#segment;
     const { segmentNumber } = current.header;

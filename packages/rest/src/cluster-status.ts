@@ -80,8 +80,8 @@ function partitionOf(
     };
   });
   const exporters = (ofLeader?.exporters ?? []).map(({ unresolvedRecords = 0, ...exporter }) => {
-    // Take the larger of two counts of refused records: the files on all brokers include those of former leaders, and the
-    // leader's own count includes records whose disk was lost.
+    // There are two counts of refused records, and each can miss some, so the larger one is used. The leader's count may miss
+    // records in the files of former leaders. The sum over all files misses records on a disk that was lost.
     const inFiles = reports
       .flatMap(({ refusedRecords }) => refusedRecords)
       .filter((each) => isThis(each) && each.exporterId === exporter.exporterId)

@@ -66,8 +66,8 @@ export class SimilarLines {
   constructor(private readonly runtime: Runtime) {}
 
   /**
-   * Writes a line unless its kind is over the limit.
-   * @param text the text from which the line's kind is derived
+   * Writes a line, unless too many similar lines have been written in this period.
+   * @param text the text that decides which lines count as similar
    */
   offer(text: string, write: WriteLine): void {
     const kind = this.#kindOf(text);

@@ -48,7 +48,7 @@ export class WriteTransaction {
     for (const table of this.#summaries.keys()) if (isIndexTable(table)) this.#summaries.delete(table);
   }
 
-  /** Writes the header; the checkpoint is complete. */
+  /** Completes the checkpoint by writing its header. */
   finish(position: number, metadata: Uint8Array): void {
     const header = { formatVersion: FORMAT_VERSION, position, metadata, tables: this.#summaries };
     loadFreeList(this.#environment);

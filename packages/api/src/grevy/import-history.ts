@@ -1,4 +1,7 @@
-/** The import of history, which follows the release of an import (spec 37 §8). Only administrators may call it. */
+/**
+ * The API that imports the history of another installation, after its running instances have been imported and released (spec 37
+ * §8). Only administrators may call it.
+ */
 import { HISTORY_ENTRIES } from '@grevy/protocol';
 import { MAX_IMPORT_ITEMS } from '../limits.js';
 import { listOf, object } from '../schema/composites.js';
@@ -8,8 +11,8 @@ import { nullable } from '../schema/schema.js';
 import { entryOf } from './import.js';
 
 /**
- * The path below `/v2`. GET returns `historyRetention`. POST takes `importedHistory` and returns 204, or 400 for a key that the
- * server may generate itself.
+ * The path of the history import below `/v2`. GET returns `historyRetention`. POST takes `importedHistory` and returns 204, or
+ * 400 if an entry has a key that this server could also generate for an entity of its own.
  */
 export const HISTORY_IMPORT_PATH = '/grevy/import/history';
 

@@ -1,4 +1,4 @@
-/** Assigns a shared root scope to processes that call each other. */
+/** Gives processes that are connected by call activities one shared root variable scope for the data-flow analysis. */
 import type { ExecutableProcess } from '../model/elements.js';
 import { referencesOf } from '../model/references.js';
 import type { ModelData } from './model-data.js';

@@ -53,8 +53,8 @@ export interface Field {
   readonly shape: Shape;
   readonly isOptional?: boolean;
   /**
-   * Whether a contract declares the field as optional. In contrast, a field that is only inferred to be optional may still be
-   * present at every read.
+   * Whether a contract declares the field as optional, so that it really can be missing. If the analysis has only inferred
+   * `isOptional`, the field may in fact always be present when it is read.
    */
   readonly isDeclaredOptional?: boolean;
 }
@@ -181,8 +181,8 @@ export function patched(patch: Shape, old: () => Shape): Shape {
 }
 
 /**
- * Merges the variables of unrelated places. A variable that is missing in one place becomes optional, and a variable that is
- * unknown in one place stays unknown.
+ * Merges several independent sets of variable types into one. A variable that is missing from any set becomes optional. A
+ * variable whose type is unknown in any set gets the unknown type.
  */
 export function mergeFields(lists: readonly Fields[]): Fields {
   const merged = new Map<string, Field>();
@@ -232,7 +232,7 @@ export function optionsOf({ strings, constants }: Shape): readonly (string | num
   return [...strings, ...(constants ?? [])];
 }
 
-/** The items of a value that is used as a list. */
+/** Returns the type of the items of a value that is used as a list. It includes `unknown` if the value may not be a list. */
 export function itemOf(shape: Shape): Shape {
   const { item = UNKNOWN } = shape;
   return kindOf(shape) === 'list' && !isUnknown(item) ? item : orElse(item, 'unknown');

@@ -22,8 +22,8 @@ export function errorEventsSkippedBy(handler: EventSubProcess): readonly Skipped
   const scopes: FlowScope[] = [handler.flowScope];
   for (const scope of scopes) if ('flowScope' in scope) scopes.push(scope.flowScope);
   return scopes.flatMap((scope, depth) => {
-    // Two kinds of event sub-process are left out, because no user expects them to catch the error: those of the interrupted
-    // scope itself, and those that enclose the throwing element.
+    // Leave out two kinds of event sub-process, which no user expects to catch the error: the siblings of the interrupting
+    // `handler`, and those that enclose the throwing element.
     const handlers = depth > 0 && 'eventSubProcesses' in scope ? scope.eventSubProcesses : [];
     const starts = handlers.filter((each) => each !== scopes[depth - 1]).map(({ startEvent }) => startEvent);
     return [...starts, ...('boundaryEvents' in scope ? scope.boundaryEvents : [])]

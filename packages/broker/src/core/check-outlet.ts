@@ -1,4 +1,4 @@
-/** Where the scheduled checks put the commands that they find to be due. */
+/** The interface through which a partition's scheduled checks write or send the commands that have become due. */
 import type { DueCommand } from '@grevy/engine';
 import type { CommandRequest } from '@grevy/protocol';
 import type { DeliveryBarrier } from './command-exchange.js';

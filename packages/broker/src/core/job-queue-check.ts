@@ -1,6 +1,6 @@
 /**
- * Writes JOB_QUEUE DISPATCH for the job queues that have work (spec 38 §3). A queue is checked only after a change or at its due
- * date, and has at most one command on the log.
+ * Writes a JOB_QUEUE DISPATCH command for each job queue that has work (spec 38 §3). A queue is checked only after it has changed
+ * or at its due date. At most one unprocessed command per queue is on the log.
  */
 import { jobQueueDueDate, queueIdOf, type Engine } from '@grevy/engine';
 import { NO_KEY, VALUE_TYPES, type AnyRecord } from '@grevy/protocol';
@@ -76,8 +76,8 @@ export class JobQueueCheck {
       records.some(affectsAllQueues) ||
       (command.intent === 'TIME_OUT' && first?.recordType !== 'EVENT')
     ) {
-      // The queues are also checked after a timeout without an event: in a banned instance, the command is dropped but still
-      // frees the job's slot.
+      // A TIME_OUT command that has written no event also requires the check. In a banned instance the command is dropped, but
+      // the job still stops counting against its policy's `maxActive` limit.
       this.checkAll();
     }
   }

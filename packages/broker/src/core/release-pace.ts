@@ -8,13 +8,13 @@ import type { Moment } from './moment.js';
 import { Period } from './period.js';
 
 export class ReleasePace {
-  /** The size of the table at which the next pause begins. */
+  /** The next pause in deleting expired keys begins when the table has shrunk to this size. */
   #sizeAtPause = 0;
   #pause: Period | undefined;
 
   constructor(private readonly table: { readonly size: number }) {}
 
-  /** Returns the milliseconds that are left of the current pause, or undefined if the release is not pausing. */
+  /** Returns the milliseconds that are left of the current pause in deleting expired keys, or undefined if there is no pause. */
   restMs(at: Moment): number | undefined {
     return this.#pause?.restMs(at);
   }
@@ -31,7 +31,7 @@ export class ReleasePace {
     return true;
   }
 
-  /** Ends the pause if its time is up, and returns whether it did so. */
+  /** Ends the pause in deleting expired keys if its time is up, and returns whether it did so. */
   resumes(at: Moment): boolean {
     if (this.restMs(at) !== 0) return false;
     this.#pause = undefined;

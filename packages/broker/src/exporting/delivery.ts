@@ -3,7 +3,10 @@ import type { ExportedPosition, ExportedRecord } from '@grevy/exporter-api';
 import type { AnyRecord } from '@grevy/protocol';
 
 export interface Delivery {
-  /** Whether `open` may return a different position, in which case the log need not contain the stored position. */
+  /**
+   * Whether `open` may move the exporter to a position other than the stored one. If so, it is no error if the log no longer
+   * contains the stored position.
+   */
   readonly mayMove: boolean;
   /**
    * Opens the exporter.

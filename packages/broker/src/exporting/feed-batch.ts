@@ -5,7 +5,10 @@ import { ExportedRecord } from '@grevy/exporter-api';
 import { decodeRecords } from '@grevy/log';
 import { StoredRecords, type AnyRecord, type JsonDemand, type RecordFormat } from '@grevy/protocol';
 
-/** `logged` stands for the decoded records as they are. */
+/**
+ * The form in which an exporter receives records: an export format, or `logged` for the records as they were decoded from the
+ * log.
+ */
 export type RecordForm = RecordFormat | 'logged';
 
 export class FeedBatch {

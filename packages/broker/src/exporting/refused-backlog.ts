@@ -28,7 +28,7 @@ export interface RefusedClaim {
 export interface RefusedLines {
   /** The lines that were read; empty at the end of the file. */
   readonly lines: readonly string[];
-  /** Where the next line begins. */
+  /** The byte offset in the file at which the next line begins. */
   readonly offset: number;
 }
 
@@ -59,7 +59,7 @@ export class RefusedBacklog {
     });
   }
 
-  /** Reads a limited number of lines from the claimed file, starting at a byte offset. */
+  /** Reads a limited number of lines from the file of records that a retry has claimed, starting at a byte offset. */
   read(claimId: number, from: number): Promise<RefusedLines> {
     return this.#inTurn(async () => {
       this.#requireLatest(claimId);
@@ -74,7 +74,10 @@ export class RefusedBacklog {
     });
   }
 
-  /** Ends a claim, and removes the lines before `offset`. */
+  /**
+   * Ends a retry's claim on the file of refused records, and removes the lines before the byte `offset`, which the retry has
+   * handled.
+   */
   release(claimId: number, offset: number): Promise<void> {
     return this.#inTurn(async () => {
       this.#requireLatest(claimId);

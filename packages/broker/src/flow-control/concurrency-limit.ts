@@ -2,7 +2,7 @@
 
 /** One command, or a window of them, that has been processed. */
 export interface LatencySample {
-  /** From acceptance to the confirmation of the log. */
+  /** The time from accepting the command until the log has confirmed it as written. */
   readonly latencyMs: number;
   /** The highest number of commands in flight during the sample. */
   readonly inFlight: number;

@@ -1,4 +1,7 @@
-/** The side effects of a leader's turns: responses, pushed jobs, and commands to other partitions. */
+/**
+ * Carries out the side effects of a leader's processing once its records are committed: responses, pushed jobs, and commands to
+ * other partitions.
+ */
 import { nextJobFor, type PostCommitTask } from '@grevy/engine';
 import type { Runtime } from '@grevy/protocol';
 import type { PartitionCore } from '../core/partition-core.js';
@@ -22,7 +25,8 @@ export class TurnEffects {
       this.requests.commandsProcessed(result.processed);
       for (const task of result.postCommitTasks) this.#carryOut(task);
       for (const exception of result.exceptions) listener.engineFailed(exception);
-      // A turn that has only skipped commands writes nothing, but the metrics have to count them.
+      // Report a round of processing if it has written records or skipped commands. Skipped commands write no record, but the
+      // metrics count them.
       if (result.recordCount === 0 && result.skippedCommands.length === 0) continue;
       listener.committed(result, { commitMs, postCommitMs: runtime.monotonicMs() - startedAt });
     }
@@ -46,7 +50,7 @@ export class TurnEffects {
       case 'jobs-available':
         this.#announce(task.jobType, task.tenantId);
         break;
-      // The core handles this task.
+      // Nothing needs to be done, because `PartitionCore` handles changed due dates itself.
       case 'due-date':
         break;
       // Nothing needs to be done, because this task exists only for the metrics, which count it elsewhere.

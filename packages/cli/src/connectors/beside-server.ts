@@ -1,8 +1,4 @@
-/**
- * Validates the connector options before the server starts, and returns the function that starts the connectors once it listens.
- * @param environment supplies the secrets and proxies
- * @param clientEnvironment supplies the credentials for the server
- */
+/** Runs the connectors in the server's own process, for the option `--connectors`. */
 import { GrevyClient } from '@grevy/client';
 import type { Endpoint, Log, RunningConnectors } from '@grevy/connectors';
 import { isApiProtected, NO_AUTHENTICATION } from '@grevy/gateway';

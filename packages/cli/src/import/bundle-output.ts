@@ -1,4 +1,4 @@
-/** Writes a bundle for `grevy import read` and `grevy export`, with its progress and its result. */
+/** Writes a bundle of exported data for `grevy import read` and `grevy export`, and prints the progress and the result. */
 import { type BundleDescription, type DocumentSource, type SourceReading, writeBundle } from '@grevy/import';
 import { counted } from '../terminal/counted.js';
 import { type OutputOptions, printResult } from '../terminal/output.js';
@@ -7,7 +7,10 @@ import { formatBundle } from './format-bundle.js';
 
 const HIERARCHIES_PER_UPDATE = 100;
 
-/** @param documents provides the referenced documents; if it is omitted, they are only listed in the bundle */
+/**
+ * Writes a bundle to a directory, and shows the progress on the terminal.
+ * @param documents provides the content of referenced documents; if it is omitted, the bundle only lists them
+ */
 export async function writeBundleWithProgress(
   directory: string,
   reading: SourceReading,

@@ -1,4 +1,4 @@
-/** The value of a flag that names a port to listen on. */
+/** Parses command-line flags that give a port to listen on. */
 import { UsageFailure } from './failure.js';
 
 /**

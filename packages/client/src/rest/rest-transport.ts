@@ -56,9 +56,10 @@ export class RestTransport {
   readonly #pools = new Map<number, ConnectionPool>();
 
   /**
-   * @param keepAlive lets all requests share connections. Otherwise a non-repeatable request gets its own connection, so that its
-   * error's `isUnsent`, which controls retries, is exact.
-   * @param usesProxy follows `HTTP_PROXY`, `HTTPS_PROXY` and `NO_PROXY`
+   * Creates a transport for the REST API.
+   * @param keepAlive whether all requests share connections. If false, a request that must not be sent twice gets a new
+   * connection, so that after an error it is certain whether the request was sent and whether it may be retried.
+   * @param usesProxy whether to follow `HTTP_PROXY`, `HTTPS_PROXY` and `NO_PROXY`
    * @throws TypeError if the settings have no valid address of the REST API
    */
   constructor(
@@ -70,7 +71,8 @@ export class RestTransport {
   }
 
   /**
-   * Sends a request with the configured credentials. If they are rejected and can be renewed, it is sent once more.
+   * Sends a request with the configured credentials. If the server rejects the credentials and they can be renewed, the request
+   * is sent once more.
    * @throws GatewayError if there is no response
    */
   async send(request: RestRequest): Promise<RestResponse> {

@@ -74,7 +74,10 @@ export class BrokerRequests {
     return this.#options.nodeId;
   }
 
-  /** The brokers of every partition in use; undefined until a broker has announced the number of partitions. */
+  /**
+   * For each partition in use, the brokers that have a replica of it. It is undefined until a broker has announced the number of
+   * partitions.
+   */
   get partitions(): readonly PartitionHolders[] | undefined {
     const { topology } = this.#options.view;
     if (topology === undefined) return undefined;
@@ -217,8 +220,9 @@ export class BrokerRequests {
   }
 
   /**
-   * Detects a lost request or response, as after a short outage during which the broker stays in the topology. Messages keep
-   * their order, so if the request is no longer pending at the broker, no response is in flight.
+   * Detects a lost request or response, as after a short outage during which the broker stays in the topology. It periodically
+   * asks the broker whether it is still handling the request. Messages keep their order, so a response would arrive before the
+   * answer "no". That answer therefore means a loss.
    */
   #whenLost(id: string): FailureDetector {
     const { channel, runtime } = this.#options;

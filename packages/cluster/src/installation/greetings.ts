@@ -1,4 +1,7 @@
-/** Reads the greetings that the servers at the contact points send before a login. Reading a greeting forms no route. */
+/**
+ * Reads the INFO message (greeting) that the NATS servers at the contact points send before a login. This does not join them into
+ * a cluster.
+ */
 import { lookup } from 'node:dns/promises';
 import type { Runtime } from '@grevy/protocol';
 import { withTimeout } from '@grevy/runtime';

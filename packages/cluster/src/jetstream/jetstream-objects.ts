@@ -59,8 +59,8 @@ export class JetStreamObjects {
     const filter = this.#subjectOf(folder, name);
     const purge = async (request: JsonObject): Promise<void> => {
       await this.#request('PURGE', request);
-      // An erasure pass may be storing a copy of this object at the same time. The purge is sent twice, so that such a copy has
-      // been stored before the next read, which then finds it.
+      // An erasure, which rewrites stored objects, may be storing a copy of this object right now. The second purge serves as a
+      // wait: by its response that copy has been stored, so the next read finds and removes it.
       await this.#request('PURGE', request);
     };
     if (expected === undefined) await purge({ filter });

@@ -1,6 +1,6 @@
 /**
- * Reads which streams one `nats-server` has on its own disk. A stream's leader reports a follower as current as soon as the
- * follower has joined the Raft group, although most messages may still be in transit (ADR 165).
+ * Asks one `nats-server` which streams and messages it has on its own disk. Asking the stream's leader is not enough: it reports
+ * a follower as current as soon as that has joined the Raft group, while most messages may still be in transit (ADR 165).
  */
 import type { SystemAccount } from '../nats/system-account.js';
 import { objectOf, objectsOf } from './jetstream-api.js';

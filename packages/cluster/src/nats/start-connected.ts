@@ -29,7 +29,10 @@ export interface ConnectedServer {
 }
 
 export interface StartOptions {
-  /** See `NatsServer.start`; true by default. */
+  /**
+   * Whether the server starts with JetStream streams. If false, it runs without them until it is admitted to the cluster. The
+   * default is true.
+   */
   readonly isAdmitted?: boolean;
   readonly guard?: StartGuard;
   /** Called with the reason if the server does not work, and with the progress of a secret rotation. */

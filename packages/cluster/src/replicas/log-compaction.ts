@@ -48,7 +48,7 @@ export class LogCompaction {
   /** Whether the store may still have snapshots that a newer one has superseded. */
   #hasSuperseded = false;
 
-  /** Starts the periodic checks. */
+  /** Starts checking periodically whether the log should be compacted. */
   constructor(options: LogCompactionOptions) {
     this.#options = options;
     const { periodMs, nodeId, log } = options;
@@ -130,7 +130,8 @@ export class LogCompaction {
     if (this.#stopped.signal.aborted) return;
     for (const end of await this.#slicesBefore(Math.min(position + 1, neededPosition()))) {
       if (this.#stopped.signal.aborted) return;
-      // The needed position is read again for each slice, because a backup may have begun since the previous slice.
+      // `neededPosition()` is called again before each slice of the log is deleted, because a backup that needs these records may
+      // have begun meanwhile.
       await log.compactBefore(Math.min(end, neededPosition()));
     }
   }

@@ -8,13 +8,17 @@ import type { Runtime, Timer } from '@grevy/protocol';
 import { HEARTBEAT_MS, MAX_KEEP_ALIVE_MS } from '../limits.js';
 
 export class KeepAlive {
-  /** The runtime for failure detectors. Its monotonic time and its timers stop during a long command. */
+  /**
+   * The runtime that failure detectors should use. Its monotonic time and its timers stop while a long command blocks the thread,
+   * so that other brokers are not taken for failed meanwhile.
+   */
   readonly runtime: Runtime;
   #blockedMs = 0;
   /** The computation that is blocking the thread; undefined once the event loop has run again. */
   #computation: { readonly startedMs: number; lastSignMs: number } | undefined;
 
   /**
+   * Creates the keep-alive for a broker's thread.
    * @param sendSignsOfLife sends the heartbeats. It must work synchronously, because the event loop is blocked when it is called.
    */
   constructor(
@@ -30,7 +34,7 @@ export class KeepAlive {
     };
   }
 
-  /** See `PartitionContext.onProgress`. */
+  /** Called by the engine during a long command. Sends the heartbeats if they are due, for at most `MAX_KEEP_ALIVE_MS`. */
   readonly onProgress = (): void => {
     const nowMs = this.platform.monotonicMs();
     if (this.#computation === undefined) {

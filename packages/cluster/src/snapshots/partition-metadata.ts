@@ -41,8 +41,8 @@ export class JetStreamPartitionMetadata implements PartitionMetadata {
     const subject = `${this.subject}.${name}`;
     const { data } = await this.connection.request(subject, bytes, { timeout: REQUEST_TIMEOUT_MS });
     const seq = Number(readAnswer(data)['seq']);
-    // The purge uses `seq` and not `keep`. NATS skips a purge with `keep` when it replays its Raft log, and the other replicas
-    // would then look damaged (ADR 267).
+    // Delete the older values with `seq`, and not with `keep: 1`. NATS skips a purge with `keep` when it replays its Raft log.
+    // The replicas would then differ, which would be taken for damage (ADR 267).
     if (seq > 1)
       await requestJetStream(this.connection, `STREAM.PURGE.${this.stream}`, { filter: subject, seq });
   }

@@ -16,7 +16,7 @@ import { type McpServer, readMcpServer } from './mcp-tools.js';
 
 export interface Memory {
   readonly id: string;
-  /** The number of jobs that have saved the memory. The monitor uses it to find the newest copy. */
+  /** The number of jobs that have saved the agent's memory. The monitor uses it to find the newest version of the memory. */
   readonly revision: number;
   /** Identifies the job that saved the memory. It is undefined in a new conversation. */
   readonly savedBy: ReturnType<typeof readAuthor> | undefined;

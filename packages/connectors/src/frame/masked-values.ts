@@ -1,4 +1,7 @@
-/** Keeps the placeholder of a masked variable out of expressions, whose result would be wrong without the real value. */
+/**
+ * Makes an expression fail if it reads a masked variable. The connector has only a placeholder for the value, so the result would
+ * otherwise be wrong.
+ */
 import { randomUUID } from 'node:crypto';
 import type { JsonValue } from '@grevy/client';
 import { FeelContext, type FeelValue, fromJson, isList } from '@grevy/feel';

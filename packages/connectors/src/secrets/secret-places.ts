@@ -9,16 +9,17 @@ import type { InputMapping } from '../gateway/deployed-model.js';
 import { MAX_SECRET_PLACES } from '../limits.js';
 import { PLACEHOLDER } from './used-secrets.js';
 
-/** Stands for each index of a list. */
+/** A path step that stands for every index of a list. */
 export const ANY_ITEM = -1;
 
 export interface SecretPlace {
   readonly path: readonly (string | number)[];
-  /** Text of the model with at least one placeholder. */
+  /** A text from the model that contains at least one secret placeholder, such as `Bearer {{secrets.A}}`. */
   readonly text: string;
   /**
-   * The text's position in the string at the path. `static` is a source without `=`, which contains no variables. `below` means
-   * any string at or below the path, because a function has rearranged the value.
+   * Where `text` is within the string at `path`. `static` means that the string comes from a mapping source without `=`, and so
+   * contains no variables. `below` means that the text may be in any string at or below `path`, because a function has rearranged
+   * the value.
    */
   readonly position: 'static' | 'whole' | 'start' | 'end' | 'inside' | 'below';
 }
@@ -170,7 +171,7 @@ function joined(place: SecretPlace, isFirst: boolean, isLast: boolean): SecretPl
 
 /**
  * Returns where secret placeholders may be in the result of a FEEL function call. The function may move a placeholder or change
- * the text around it, so each placeholder is searched for anywhere in the result.
+ * the text around it, so each placeholder is allowed anywhere in the result.
  */
 function anywhere(places: readonly SecretPlace[]): readonly SecretPlace[] {
   return places.flatMap(({ text }) =>

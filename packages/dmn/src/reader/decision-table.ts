@@ -8,7 +8,10 @@ import { attribute, child, children, trimmedText } from './element-access.js';
 import { readHitPolicy } from './hit-policy.js';
 import type { Reading } from './reading.js';
 
-/** An input without a label is named in the audit by its expression, cut to this many UTF-16 units. */
+/**
+ * In the record of a decision evaluation, an input without a label is named by its expression. That name is cut to this many
+ * UTF-16 code units.
+ */
 const AUDIT_NAME_LENGTH = 30;
 
 /** Reads a `decisionTable`. */

@@ -106,8 +106,9 @@ export class ChainLoops {
   }
 
   /**
-   * Charges a batch that has been applied to the state.
-   * @param messagesRenew whether correlated messages renew the budget, because all of them have come from outside the chain
+   * Charges the steps of a record batch to the loop budgets, after the batch has been applied to the state.
+   * @param messagesRenew whether a correlated message resets its instance's budget. That is so if all messages have come from
+   * outside this chain of commands.
    */
   charge(records: readonly AnyRecord[], state: EngineState, messagesRenew: boolean): void {
     const roots = this.#roots.inBatch(records, state);

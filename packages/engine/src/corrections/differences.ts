@@ -5,7 +5,7 @@ import type { PathStep } from '@grevy/protocol/variable-path';
 import { successorsOf } from './loops/row-identity.js';
 
 export interface Difference {
-  /** The path of the difference. Its list positions refer to the changed value. */
+  /** The path of the difference. List indexes in it are those of the value after the change. */
   readonly path: readonly PathStep[];
   readonly before: JsonTree | undefined;
   readonly after: JsonTree | undefined;

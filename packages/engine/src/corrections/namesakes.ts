@@ -46,8 +46,8 @@ function namesakeAt(scope: ElementContext, name: string, step: FailedStep): Name
   const result = isStep ? step.result.get(name) : undefined;
   const value = scope.processing.state.localVariable(scope.key, name)?.value ?? result;
   const copy = inputCopiesOf(scope).findLast((each) => each.name === name);
-  // If the retry activates the element again, its input mappings are evaluated anew. A local variable that is mapped from an
-  // outer variable of the same name is then ignored, so that the edit goes to the outer variable.
+  // If the retry activates the element again, its input mappings will overwrite its local variables. So a local variable that is
+  // mapped from an outer variable of the same name is treated as missing, which makes the edit go to the outer variable.
   const exists =
     isStep && step.repeatsActivation && copy !== undefined ? !readsOuter(scope, name) : value !== undefined;
   return exists ? { scope, value, copy, isResult: result !== undefined } : undefined;
@@ -62,8 +62,8 @@ export function isLinked(outer: Namesake, inner: Namesake, { path, value }: Edit
   const { scope, copy } = inner;
   if (inner.isResult === true) return isSharedResult(outer, inner, name);
   if (passesUnchanged(scope, path)) return true;
-  // Whether a mapping such as `get or else(amount, 0)` passes its variable on unchanged depends on the value. So evaluate the
-  // mapping with the new value, and compare.
+  // A mapping such as `get or else(amount, 0)` passes some values on unchanged, but not all. To find out for the corrected value,
+  // evaluate the mapping with it and compare the result with that value.
   const readsOnlyItsName = inputCopiesOf(scope).every(
     (each) => each.name !== name || (!each.isLoopItem && String(each.sources) === name),
   );

@@ -199,8 +199,8 @@ function isRoot(state: EngineState, { value }: ElementInstance): boolean {
 }
 
 /**
- * Returns a page of messages, followed by start locks. The cursor holds the last key read, and its offset is 1 once the locks
- * have begun.
+ * Returns a page of buffered messages, followed by the correlation key locks of message start events. `cursorKey` is the last key
+ * that was read. `cursorOffset` is 0 while messages are read, and 1 while locks are read.
  */
 function messagePage(
   state: EngineState,

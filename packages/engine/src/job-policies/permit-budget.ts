@@ -10,8 +10,8 @@ export class PermitBudget {
   constructor(private readonly policies: JobPolicies) {}
 
   /**
-   * Whether the job policies allow a job to be activated. A job that was created before its type was restricted must first join
-   * that type's queue.
+   * Whether the job policies allow a job to be activated now. A job that was created before a policy restricted its type is not
+   * yet in that type's queue, and cannot be activated until it has been added there.
    */
   admits({ value, policyState }: Job): boolean {
     if (!policyState.isQueued) return this.policies.queueOf(value)?.isRestricted !== true;

@@ -54,8 +54,8 @@ export class LoopCaches {
 }
 
 /**
- * Whether a variable is unchanged. A large variable is compared by identity, to avoid scanning its text for every item, so it
- * counts as changed once it is replaced or paged in.
+ * Whether a variable is unchanged. A large variable is compared by object identity, to avoid comparing its text for every loop
+ * item. It therefore also counts as changed if it was rewritten with the same value, or reloaded from the checkpoint.
  */
 function isUnchanged(before: JsonVariable | undefined, now: JsonVariable | undefined): boolean {
   if (before === now) return true;

@@ -17,7 +17,7 @@ export const batchOperation = object((field) => ({
   /** The stored chunks have the indexes from `firstChunk` (inclusive) to `endChunk` (exclusive). No stored chunk is empty. */
   firstChunk: field.int(0),
   endChunk: field.int(0),
-  /** Index of the next item in the first chunk. */
+  /** The index of the next item to execute, within the first stored chunk of items. */
   nextItem: field.int(0),
   openItems: field.int(0),
   /** The partitions that have completed their items. Only the coordinator fills this list. */

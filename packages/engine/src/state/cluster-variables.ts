@@ -73,8 +73,8 @@ export class ClusterVariables {
   delete(changeKey: Key, { tenantId, name }: ClusterVariable): void {
     const key = this.#byName.first(tenantScoped(tenantId, name));
     if (key !== undefined) this.table.delete(key);
-    // The stored key of the last change must not decrease. A newly added partition may receive the copy of an old value after a
-    // newer change.
+    // Never lower the stored key of the last change. This change may be an older one, because a newly added partition can receive
+    // its initial copy of a variable after a newer change.
     if (!this.hasApplied(changeKey)) this.#lastChange.put(ONLY_ROW, { key: changeKey });
   }
 }

@@ -4,7 +4,7 @@ import { object, STORED_ONLY_SINCE_1_4, type Infer } from '@grevy/protocol/schem
 
 /** An event that has been triggered on the scope, and waits for an element to consume it. */
 export const eventTrigger = object((field) => ({
-  /** Key of its PROCESS_EVENT TRIGGERING record; triggers are ordered by it. */
+  /** The key of the trigger's PROCESS_EVENT TRIGGERING record. Triggers are ordered by this key. */
   key: field.key(),
   targetElementId: field.identifier(),
   variables: field.document(EMPTY_DOCUMENT),

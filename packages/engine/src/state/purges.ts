@@ -1,4 +1,4 @@
-/** What a partition remembers of purges (ADR 154). */
+/** Stores how far a partition has got with the latest purge, which deletes all data of the cluster (ADR 154). */
 import { NO_KEY } from '@grevy/protocol';
 import { object, type Infer } from '@grevy/protocol/schema';
 import { entityCodec } from './entity-codec.js';

@@ -25,7 +25,7 @@ export type ChangingState = Exclude<UserTaskState, 'CREATED'>;
 
 /** A pending change of a user task, such as an assignment, which takes effect once its task listeners have completed. */
 const change = object((field) => ({
-  /** The task as it would be after the change and the corrections so far. */
+  /** The task as it will be after the change, including the corrections that its listeners have made so far. */
   value: field.object(VALUE_TYPES.USER_TASK.value),
   /** How many of the listeners have been given a job. */
   startedListeners: field.int(0),

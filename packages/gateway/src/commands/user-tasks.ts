@@ -59,8 +59,8 @@ const assign = userTaskCommand(({ assignee, allowOverride }: AssignUserTask) => 
 });
 
 /**
- * Assigns a user task. A clerk may assign a task only to its candidates, so for a clerk this adds the assignee's groups and
- * tenants, which the partition does not know.
+ * Assigns a user task. A caller with the role `clerk` may assign a task only to one of its candidates. The partition does not
+ * know the assignee's groups and tenants, so for such a caller they are added to the command.
  */
 export const assignUserTask: UnaryCommand<AssignUserTask> = {
   permission: assign.permission,
@@ -92,8 +92,9 @@ export const assignUserTask: UnaryCommand<AssignUserTask> = {
 };
 
 /**
- * Rejects an assignment to a person who has left. It skips the check while partition 1 is down, so that assignments still work,
- * and for people whom the caller cannot see, so that nothing leaks about other tenants.
+ * Rejects an assignment to a person whom the directory of people lists as having left. The check is skipped while partition 1 is
+ * down, so that assignments still work. It is also skipped for a person whom the caller cannot see, so that nothing leaks about
+ * other tenants.
  */
 async function rejectIfLeft(
   assignee: string,

@@ -18,7 +18,7 @@ export interface StatusTrailers {
   readonly message: string;
   /** The serialized `google.rpc.Status`; undefined for errors that are sent without it. */
   readonly detailsBin: Uint8Array | undefined;
-  /** Whether the end of the description is missing. */
+  /** Whether the error's description was truncated to fit the size limit. */
   readonly isCut?: boolean;
 }
 

@@ -25,7 +25,10 @@ export class UndeliveredJobs {
       this.#send(each, 'FAIL', { retries: each.job.retries, retryBackoff, errorMessage });
   }
 
-  /** Raises an incident for the job in the background (spec 36 §7). */
+  /**
+   * Makes the engine raise an incident for a job whose secrets could not be resolved (spec 36 §7). It does not wait for the
+   * response.
+   */
   reportSecretError(undelivered: UndeliveredJob, errorMessage: string): void {
     this.#send(undelivered, 'REPORT_SECRET_ERROR', { deadline: undelivered.job.deadline, errorMessage });
   }

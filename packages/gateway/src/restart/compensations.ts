@@ -1,7 +1,7 @@
 /**
  * Derives which completed activities of a canceled instance could still be compensated (spec 30 §1.2, §7.6). The history does not
- * store compensation subscriptions. Instead, every completed activity with a compensation handler counts, unless the history
- * shows that its compensation boundary event was passed.
+ * store compensation subscriptions. So every completed activity with a compensation handler is included, unless the history shows
+ * that its compensation boundary event has already fired.
  */
 import type { SourceStep } from '@grevy/api';
 import {
@@ -123,8 +123,9 @@ function nodesOf({ source, process }: Cancellation, steps: readonly SourceStep[]
 }
 
 /**
- * Orders nodes by the log position of their completion. Activities inherited from an earlier restart have no position. Among
- * them, higher keys come first, so that an activity comes before the sub-process that contains it.
+ * Orders element instances by the log position of their completion. Those that an earlier restart has carried over have no
+ * position, and are ordered by descending key. That puts an activity before the sub-process that contains it, as if it had
+ * completed first.
  */
 function byCompletion(one: Node, other: Node): number {
   return (one.completedAt ?? 0) - (other.completedAt ?? 0) || other.key - one.key;

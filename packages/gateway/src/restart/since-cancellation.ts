@@ -40,8 +40,8 @@ export function listMissedMessages({ since = [], process, findings }: Cancellati
     const [first] = same;
     if (first === undefined) continue;
     const { elementId: id, messageName, isBuffered } = first;
-    // Quote the message name only if it is static in this process: a computed name may contain a masked value, and called
-    // processes are not available here.
+    // Quote the message name only if the model of this process shows that it is static. A computed name may contain a masked
+    // value. For an element of a called process the name is left out too, because that model is not available here.
     const name = messageOf(process.elementsById.get(id))?.name.kind === 'static' ? ` '${messageName}'` : '';
     const came = same.length === 1 ? `A message${name} came` : `${same.length} messages${name} came`;
     const outcome = isBuffered ? 'can still be received from the buffer' : 'must be published again';

@@ -8,7 +8,10 @@ export class HeaderList {
   #byName: HeaderFields | undefined;
   #isRequest: boolean | undefined;
 
-  /** @param bytes the size of the header list as HTTP/2 counts it (section 6.5.2) */
+  /**
+   * Wraps the decoded fields of a header block.
+   * @param bytes the size of the header list as HTTP/2 counts it (RFC 9113, section 6.5.2)
+   */
   constructor(
     readonly fields: readonly HeaderField[],
     readonly bytes: number,

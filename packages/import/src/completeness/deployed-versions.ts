@@ -35,7 +35,7 @@ export class DeployedVersions {
   }
 }
 
-/** Returns the versions whose files are available. */
+/** Returns the deployed versions of processes, decisions, forms and scripts for which the source has provided the file. */
 export function versionsIn({ entries, decisions }: ResourceData): readonly ResourceVersion[] {
   const files = [...entries.values()].flatMap(({ type, value }) =>
     type === 'DECISION_REQUIREMENTS' ? [] : [value.value],

@@ -34,7 +34,7 @@ const INSTANCE_COUNTS = { rows: 3, intervalMs: 30_000 };
 
 interface KindProps {
   readonly problem: ListedProblem;
-  /** The status of the problem's job type, from which the row explains why the jobs have no worker. */
+  /** The status of the problem's job type. The row uses it to explain why no worker takes the jobs. */
   readonly status?: JobType | undefined;
   readonly countsInstances?: boolean;
 }

@@ -35,7 +35,10 @@ export interface InstanceQuery {
   readonly order: InstanceOrder;
   /** The variables that are shown as columns. */
   readonly columns: readonly string[];
-  /** For how many of the first rows the response includes wait states. It is the number of rows that may be visible. */
+  /**
+   * The number of rows, from the top, for which the response should say what the instance is waiting for. Callers pass the number
+   * of rows that may be visible.
+   */
   readonly reasonsOf: number;
   /** The most instances that a substring search in variable values examines. */
   readonly maxSearchedInstances?: number | undefined;

@@ -13,7 +13,7 @@ export type IncidentReason = Extract<WaitingReason, { kind: 'INCIDENT' }>;
 export interface Repair {
   readonly incidents: readonly [IncidentReason, ...IncidentReason[]];
   readonly edits: readonly Edit[];
-  /** The names of the failed element's local variables ("copies") to compute again. */
+  /** The names of the failed element's local variables that should be computed again from the corrected variables. */
   readonly refresh: readonly string[];
   readonly refreshCopies: boolean;
   readonly force: boolean;

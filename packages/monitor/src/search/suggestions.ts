@@ -210,8 +210,8 @@ function errorItems({ groups }: SearchIndex, text: string): readonly Suggestion[
 }
 
 /**
- * Suggests the elements of the process that the search names. Without a process there would be too many, so only those with
- * incidents are suggested.
+ * Suggests the BPMN elements of the process that the search text names. If it names no process, there would be too many elements,
+ * so only those with incidents are suggested.
  */
 async function elementItems(
   index: SearchIndex,

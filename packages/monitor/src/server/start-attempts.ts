@@ -31,8 +31,9 @@ export async function startInstance(body: object, pending: PendingKey): Promise<
     const startedKey = OTHER_REQUEST.exec(error.message)?.[1];
     const isUpgrading = error.message.startsWith(UPGRADE_NOT_FINISHED);
     if (startedKey !== undefined || isUpgrading) pending.current = undefined;
-    // After a 503, this attempt's idempotency key is kept. A browser resends a request whose connection broke, so the 503 may
-    // answer the second copy although the first was executed.
+    // Other rejections prove that this attempt started nothing, so its idempotency key is dropped. A 503 does not prove that: a
+    // browser resends a request whose connection broke, and the 503 may answer the resent request although the original was
+    // executed.
     else if (error.status !== 503) pending.current = earlierKey;
     // An earlier attempt has started the instance, and the user has changed the input since then.
     if (startedKey !== undefined) throw new Error(texts.start.startedEarlier(startedKey), { cause: error });

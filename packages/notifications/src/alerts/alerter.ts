@@ -18,7 +18,7 @@ import { FiringAlerts, type FiringState } from './firing-alerts.js';
 export interface AlerterOptions extends DeliveryLoopOptions {
   readonly channel: Channel;
   readonly settings: AlertExporterArguments;
-  /** Opens the source. The signal aborts when the alerter has stopped. */
+  /** Opens the source from which the alert conditions are read. The signal aborts when the alerter has stopped. */
   readonly openSource: (signal: AbortSignal) => AlertSource;
 }
 
@@ -26,7 +26,7 @@ type Entry = OutboxEntry<AlertEvent>;
 
 interface StoredAlerts extends FiringState {
   readonly outbox: readonly Entry[];
-  /** Additional outbox entries, which only version 1.3 writes under this name. */
+  /** Further outbox entries in state that version 1.3 has stored. Other versions do not write this field. */
   readonly outboxSince1_3?: readonly Entry[];
 }
 

@@ -30,7 +30,7 @@ export interface NotifierOptions extends DeliveryLoopOptions {
   readonly partitionId: number;
   readonly channel: Channel;
   readonly noticeOf: (event: TaskEvent, details: TaskDetails) => Notice;
-  /** Opens the source. The signal aborts when the notifier has stopped. */
+  /** Opens the source from which user tasks are read. The signal aborts when the notifier has stopped. */
   readonly openSource: (signal: AbortSignal) => TaskSource;
   readonly reportsOverdue: boolean;
   /** The broker's start time by the system clock. When notifications are first enabled, earlier events are not reported. */
@@ -57,7 +57,10 @@ export class Notifier {
   #reading: PartitionReading = { nowMs: 0, position: -1, isDiskLow: false };
   /** Whether the partition's time and position were just read, and no query has returned since. */
   #isReadingNew = false;
-  /** The monotonic times at which the next reading, query and sweep are due. */
+  /**
+   * The monotonic times at which to next read the partition's state, query for overdue tasks, and remove outdated entries from
+   * the outbox.
+   */
   #nextReadingMs = -Infinity;
   #nextQueryMs = -Infinity;
   #nextSweepMs = -Infinity;
@@ -233,8 +236,8 @@ export class Notifier {
   }
 
   /**
-   * Defers a message. After a day it is dropped if other messages get through. If none does, the channel is treated as blocked
-   * instead.
+   * Postpones a message that could not be delivered yet. If it has been postponed for more than a day while other messages got
+   * through, it is dropped. If no other message got through, it is kept and the whole channel is treated as blocked.
    */
   #defer(entry: OutboxEntry<TaskEvent>, backlog: Backlog): void {
     const { report, runtime } = this.options;

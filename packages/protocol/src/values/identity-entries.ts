@@ -59,7 +59,7 @@ export function qualifiedId(type: string, id: string): string {
   return `${type}:${id}`;
 }
 
-/** The resource type of the entries that record who has a ready role (ADR 205). */
+/** The resource type of the entries that record who has one of Grevy's predefined ("ready") roles (ADR 205). */
 export const ROLE_ASSIGNMENT_TYPE = 'READY_ROLE';
 
 /** Returns a string made of an authorization's owner and resource. No two authorizations may have the same one. */
@@ -107,8 +107,8 @@ export const identitySetup = object((field) => ({
    */
   grantsStarter: field.boolean(false, STORED_ONLY_SINCE_1_2),
   /**
-   * Whether APPLY grants the ready role `support`. The flag raises the required feature level, because a leader of 1.5 does not
-   * know that role.
+   * Whether the APPLY command grants the predefined role `support`. Setting this flag makes the command require a higher feature
+   * level, because a leader of version 1.5 does not know that role.
    */
   grantsSupport: field.boolean(false, STORED_ONLY_SINCE_1_6),
 }));

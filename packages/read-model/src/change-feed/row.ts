@@ -24,14 +24,14 @@ export type FeedPhase = 'OFF' | 'NEW' | 'COPYING' | 'FOLLOWING';
 /** The state of a partition's change feed. The row exists from the first time that the feed is switched on. */
 export interface ChangeFeedRow {
   readonly partition: number;
-  /** A `FeedPhase`. */
+  /** The feed's current phase, as one of the values of `FeedPhase`. */
   readonly phase: string;
   /** The id under which the export's target database knows this Grevy installation. */
   readonly installation: string | null;
   readonly fromPosition: number;
   /** The timestamp of the record at `fromPosition`. Like `untilMs`, it is null if the read model has missed that record. */
   readonly fromMs: number | null;
-  /** An upper bound for this partition's keys in the rows that existed at `fromPosition`. */
+  /** An upper bound for the keys of this partition's rows that existed at the log position `fromPosition`. */
   readonly highestKey: number;
   readonly untilPosition: number;
   readonly untilMs: number | null;
@@ -47,7 +47,7 @@ export interface FeedChangeRow {
   readonly maxMs: number;
   readonly highestKey: number;
   readonly keyCount: number;
-  /** `ChangedKeys` as JSON. */
+  /** The keys of the rows that the transaction has changed: a `ChangedKeys` object as JSON text. */
   readonly changedKeys: string;
 }
 
@@ -77,7 +77,9 @@ export interface FeedDeletionRow {
 export interface FeedSkipRow {
   readonly partition: number;
   readonly untilPosition: number;
-  /** The last position before the skipped range. `highestKey` is the last key before it. */
+  /**
+   * The last log position before the range that the partition has jumped over. `highestKey` is the last key before that range.
+   */
   readonly fromPosition: number;
   readonly highestKey: number;
   /** The timestamp of the log records that performed the skip of positions and keys. */

@@ -17,7 +17,7 @@ const FIELDS = ['elementId', 'processDefinitionId', 'processDefinitionKey'] as c
 export function elementLookUps(isOfOpenRows: (filter: Filter) => boolean): Readonly<Record<string, LookUp>> {
   const lookUpOf = (name: (typeof FIELDS)[number]): LookUp => {
     const field = PLACE[name];
-    // SQLite uses no index for an expression that starts with a plus.
+    // The leading plus keeps SQLite from using the index on `element`.
     const source = typeof field.source === 'string' ? field.source : { ...field.source, column: '+element' };
     return (database, comparison, filters) =>
       filters.some(isOfOpenRows) ? compare(database, { ...field, source }, name, comparison) : undefined;

@@ -53,7 +53,7 @@ export class WriteSchedule {
     this.#publishedPosition = options.projection.writtenPosition;
   }
 
-  /** Must be called when records have been applied but not yet written. */
+  /** Schedules a write. Call it whenever records have been applied to the projection but not yet written to the database. */
   projected(): void {
     this.#pausesSinceRecord = 0;
     if (this.#isFailing) return;

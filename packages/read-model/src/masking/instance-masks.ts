@@ -68,8 +68,8 @@ const MODELS = `${TREE} SELECT definition AS key FROM tree UNION SELECT definiti
 const WITH_TASKS = `${TREE} SELECT key FROM tree WHERE EXISTS (SELECT 1 FROM userTasks WHERE instance = tree.key)`;
 
 /**
- * Selects the terminated called instances with their calling models. The model is taken from the ended call activity, because a
- * migration replaces the caller's model but not the model that caught the error.
+ * Selects the terminated called instances, each with the process definition that called it. That definition is read from the call
+ * activity and not from the calling instance, which may have been migrated to another definition since it caught the error.
  */
 const TERMINATED_CALLS = `SELECT i.key, e.definition AS callingModel FROM processInstances i
   LEFT JOIN elementInstances call ON call.key = i.parentElement LEFT JOIN elements e ON e.id = call.element
@@ -153,7 +153,8 @@ export class InstanceMasks {
 
     const { constants, computedNames, textsOfPeople } = this.#hierarchy(top.root);
     const finder = finderOf(values);
-    // Values with a backslash are kept too, because a JSON escape could hide a masked value from the quick check.
+    // Keep the variable values that may contain a masked value. Values with a backslash are always kept, because `mayBeIn` could
+    // miss a masked value that is written with JSON escapes.
     const written = chain
       .flatMap((each) => each.written)
       .filter(({ value }) => finder.mayBeIn(value) || value.includes('\\'));

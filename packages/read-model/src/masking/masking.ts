@@ -31,7 +31,7 @@ export interface UnmaskedReader {
   find<Kind extends EntityKind>(kind: Kind, key: string): Promise<WholeRowOf<Kind> | undefined>;
   /**
    * Returns every value that a masked variable has had in these instances, as JSON text.
-   * @param onlyValues whether to omit the texts that contain a masked value without being a copy of it
+   * @param onlyValues whether to skip loading the texts that contain a masked value only by coincidence, and so may be shown
    */
   maskedValues(
     processInstanceKeys: readonly string[],
@@ -49,8 +49,9 @@ export class Masking {
 
   /** Hides in each item the masked values of the item's own process instance. */
   async ofEach<Item>(items: readonly Item[], instanceOf: (item: Item) => unknown): Promise<readonly Item[]> {
-    // The first pass finds the few items that contain a masked value. Only for their instances does a second pass load the texts
-    // that contain such a value without being a copy of it, and so may be shown.
+    // Masking takes two passes. The first hides every occurrence of a masked value, and notes the few instances in which one
+    // occurs. For those instances, the second pass also loads the texts that contain a masked value only by coincidence, and
+    // masks their items again so that these texts stay visible.
     const repeated = new Set<MaskedValues>();
     const masks = masksOf(await this.#valuesOf(items.map(instanceOf), true), (mask) => repeated.add(mask));
     const shown = items.map((item) => ({

@@ -1,7 +1,7 @@
 /**
- * Removes the rows of an aborted import (ADR 213). The partition was empty when the import began, so these are all of its
- * instances and messages, and all deployed resources. If partitions share a database file, a lagging one may also remove the
- * resources of the next import. That is harmless, because it writes them again when it reaches that import itself.
+ * Removes the rows of an aborted import (ADR 213): all instances and messages of the partition, which was empty before, and all
+ * deployed resources. If partitions share a database file, a lagging partition may also remove the resources of a later import.
+ * That is harmless, because it writes them again when it reaches that import.
  */
 import { TABLE_RULES } from '../entities/table-rules.js';
 import { recount } from '../restoring/recount.js';

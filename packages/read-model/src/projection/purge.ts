@@ -7,7 +7,7 @@ import type { Purge } from '../restoring/running-state.js';
 import { LATEST_PURGE_ID } from '../storage/shared-rows.js';
 import type { Database } from '../storage/sqlite.js';
 
-/** The tables that a purge keeps. They contain the progress of the file and of its export, but no history. */
+/** The tables that a purge keeps. They record how far the projection and the export have got, and contain no history. */
 const KEPT_TABLES: readonly string[] = ['partitions', 'changeFeeds', 'feedChanges', 'documentScans'];
 
 export function latestPurgeId(database: Database): number {

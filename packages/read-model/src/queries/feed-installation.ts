@@ -1,6 +1,6 @@
 /**
- * Reads the id by which the target of the change feed knows this installation. All partitions take the id from the first
- * partition.
+ * Reads the id under which the target database of the export knows this Grevy installation. All partitions use the id that the
+ * first partition has.
  */
 import { feedOf } from '../change-feed/feed-switch.js';
 import { hasNoValues, type QueryDefinition } from './query-definition.js';

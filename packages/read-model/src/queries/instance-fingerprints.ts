@@ -1,4 +1,7 @@
-/** A short text for each process instance, which changes whenever its next step may have changed. It is cheap for thousands at once. */
+/**
+ * Computes a fingerprint for each process instance: a short text that changes whenever the instance may have moved on. One query
+ * can compute thousands of them cheaply.
+ */
 import { SUSPENDED_KEYS } from '../entities/process-instances/suspension.js';
 import type { Database } from '../storage/sqlite.js';
 import { internalQuery } from './erasure/internal-query.js';

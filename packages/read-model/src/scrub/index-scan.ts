@@ -8,7 +8,7 @@ import { parameterSql, type Place, placeAt, placeSql } from './places.js';
 export interface ScannedEntries {
   readonly count: number;
   readonly joined: Uint8Array | null;
-  /** The place of the last entry that was read, or undefined at the end of the index. */
+  /** The index values of the last entry that was read, from which the scan continues. It is undefined at the end of the index. */
   readonly last: Place | undefined;
 }
 
@@ -32,8 +32,8 @@ export class IndexScan {
   }
 
   /**
-   * Reads the next entries.
-   * @param after the place of the last entry that was read, or an empty list at the beginning
+   * Reads the next entries of the index.
+   * @param after the index values of the last entry that was read, or an empty list at the beginning
    */
   read(after: Place): ScannedEntries {
     const { database, index, key } = this;
@@ -56,8 +56,8 @@ export class IndexScan {
   }
 
   /**
-   * Returns SQL for the entries after a place. SQLite cannot seek by a row value with an expression or a null, so each term gets
-   * its own range, starting with the last term.
+   * Returns SQL for the index entries that follow a given entry. SQLite cannot seek with `(a, b) > (?, ?)` if the index has
+   * expressions or nulls. So the SQL has one range per index column: first `a = ? AND b > ?`, and then `a > ?`.
    */
   query(columns: string, after: Place): string {
     const { name, condition } = this.index;

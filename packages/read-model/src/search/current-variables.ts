@@ -57,7 +57,8 @@ export const IS_CURRENT_VARIABLE = `(${IS_IN_CURRENT_SCOPE} AND (variables.scope
  * @param from the table `variables`, with an index if a certain one has to be used
  */
 export function currentOwners(variable: Condition, from = 'variables'): Condition {
-  // Without DISTINCT, each item of a large multi-instance activity would look through all variables of the instance.
+  // DISTINCT merges the equally named local variables of a multi-instance activity. Without it, the NOT EXISTS below would scan
+  // the instance's variables once for each iteration.
   const found = `SELECT DISTINCT instance, iif(scope IS NULL, NULL, name) AS localName FROM ${from}
     WHERE ${variable.sql} AND ${IS_IN_CURRENT_SCOPE}`;
   return {

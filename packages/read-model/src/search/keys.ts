@@ -32,7 +32,7 @@ export function keysOf(
 ): SortedKey[] {
   const { sql, parameters } = join([matching, start === undefined ? ALWAYS : behind(order, start)], 'AND');
   const values = Object.fromEntries(order.map(({ value }, index) => [`s${index}`, value]));
-  // SQLite uses no index for an expression that starts with a plus.
+  // A leading plus keeps SQLite from using an index for the order, so that it finds the matching rows first and then sorts them.
   const sign = isSorted ? '+' : '';
   const sorting = order
     .map(({ value, isDescending }) => `${sign}${value}${isDescending ? ' DESC' : ''}`)

@@ -57,8 +57,8 @@ function withinOptional(
 }
 
 /**
- * Whether most processes meet a condition. Most rows then meet it too, and reading in the order of the list fills a page faster
- * than an index does.
+ * Whether more than half of the processes, but not all, meet a condition. Most rows then meet it too. Scanning the rows in the
+ * requested sort order then fills a page faster than looking them up by process.
  */
 function holdsForMost(
   database: Database,

@@ -86,7 +86,7 @@ export function variableCondition(
   );
 }
 
-/** Selects the instances that have one of the variables which `variable-look-up.ts` has found. */
+/** Returns a query for the process instances that own the variables which an index lookup (`variable-look-up.ts`) has found. */
 export function ownersOfFound({ sql, parameters }: Condition): Condition {
   return currentOwners({ sql: `${IS_READ} AND ${sql}`, parameters }, VARIABLES_BY_KEY);
 }

@@ -26,7 +26,8 @@ const INCREMENTAL = 2;
 export function releaseFreePages(database: Database, keptPages = 0): boolean {
   if (!hasManyFreePages(database, keptPages)) return false;
   database.exec(`PRAGMA incremental_vacuum(${PAGES_PER_CLEANUP})`);
-  // The file shrinks at a checkpoint, which must not wait for a long search.
+  // The file only shrinks at a WAL checkpoint. Switch off the busy timeout, so that the checkpoint does not wait for a
+  // long-running search.
   database.exec('PRAGMA busy_timeout = 0');
   try {
     database.exec('PRAGMA wal_checkpoint(TRUNCATE)');

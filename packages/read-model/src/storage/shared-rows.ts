@@ -60,11 +60,11 @@ export interface PartitionRow {
   readonly isRestoring: number;
   /** The bound on how far start times deviate from the order of keys; see `entities/process-instances/start-order.ts`. */
   readonly startsBackMs: number;
-  /** The change id of the last purge that the partition has reached. */
+  /** The id of the last cluster purge that this partition's projection has applied. */
   readonly purgeId: number;
   /**
-   * The position up to which deadlocks are known. It equals `position`, unless a release without deadlock detection has written
-   * since.
+   * The log position up to which deadlock detection has run. It equals `position`, unless an older release without deadlock
+   * detection has written to the file since.
    */
   readonly deadlocksPosition: number;
 }

@@ -34,7 +34,10 @@ const BLOCKS = `WITH RECURSIVE blocks (id) AS (
     SELECT (SELECT min(valueBlock) FROM ${IN_LATER_BLOCKS} AND valueBlock > id) FROM blocks WHERE id IS NOT NULL)
   SELECT id FROM blocks WHERE id IS NOT NULL`;
 
-/** Whether the file's indexes have blocks. A file that an older release has filled keeps its indexes without blocks. */
+/**
+ * Whether the indexes of variable values have the column `valueBlock`. A large file from an older release keeps its indexes
+ * without it.
+ */
 export function hasBlocks(database: Pick<Database, 'prepare'>): boolean {
   return database.prepare("SELECT 1 FROM pragma_index_info('variablesByBlock', 'main')").get() !== undefined;
 }
@@ -49,19 +52,20 @@ export function addBlocks(database: Database): void {
     const beyondLimit = database.prepare('SELECT 1 FROM variables LIMIT 1 OFFSET ?');
     if (beyondLimit.get(MAX_REINDEXED_VARIABLES) !== undefined) return;
     inTransaction(database, () => {
-      // Another partition may have added the blocks in the meantime.
+      // Check again inside the transaction, because another partition may have rebuilt the indexes in the meantime.
       if (!hasBlocks(database)) database.exec(INDEXES);
     });
   } catch (error) {
-    // A storage failure is ignored, because the old indexes work too. On a full disk, retention needs the open file to free
-    // space, and the scrub reports any damage.
+    // A storage failure must not keep the file from opening, since the old indexes work too. If the disk is full, retention needs
+    // the open file to free space. If the file is damaged, the periodic integrity check reports that.
     if (!isStorageFailure(error)) throw error;
   }
 }
 
 /**
- * Every row of `variables` meets this condition. A query needs it to look up a value in `variablesByValue` or `numericVariables`,
- * and otherwise reads all entries of the variable's name.
+ * Returns an SQL condition on `valueBlock` that every row of `variables` meets. The indexes `variablesByValue` and
+ * `numericVariables` have that column before the value. Without the condition, SQLite could not seek by value, and would read all
+ * entries with the variable's name.
  */
 export function inAnyBlock(database: Database): Condition {
   if (!hasBlocks(database)) return ALWAYS;

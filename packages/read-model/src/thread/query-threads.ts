@@ -102,8 +102,8 @@ export class QueryThreads {
   }
 
   /**
-   * Closes a file by ending the threads, which releases their files with every SQLite driver. Replicas close too rarely for a
-   * cheaper way to be worthwhile.
+   * Closes a database file by ending all query threads, which releases the file with any SQLite driver. That is expensive, but
+   * files are closed too rarely for it to matter.
    */
   async #close(queries: FileQueries): Promise<void> {
     this.#files.delete(queries);

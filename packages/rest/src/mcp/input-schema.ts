@@ -68,7 +68,8 @@ function merged(body: Structure, components: Components): Structure {
 function shortened(given: Structure, components: Components): Structure {
   const { properties, items, oneOf, ...keywords } = resolved(given, components);
   const shorten = (shape: Structure): Structure => shortened(shape, components);
-  // Comparisons are reduced to plain objects, because the description of each search lists the operators once for all fields.
+  // The schema of a filter's comparison (`$eq`, `$in` and so on) is shortened to `{ type: 'object' }`. The description of each
+  // search tool already lists these operators once for all fields.
   if (oneOf !== undefined) {
     return {
       anyOf: oneOf.map((each) =>

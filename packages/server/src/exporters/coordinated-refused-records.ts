@@ -95,7 +95,8 @@ export class CoordinatedRefusedRecords implements RefusedRecordsControl {
       });
     }
     const after = await this.#listFiles(exporterId);
-    // The totals are not comparable if a broker has stopped responding, because its records would look resolved.
+    // The numbers of records before and after cannot be compared if a broker has stopped responding in between. Its records would
+    // be missing from the second listing, and so look resolved.
     const isComparable = after.problems.length <= before.problems.length;
     return {
       resolved: isComparable ? Math.max(recordsIn(before.files) - recordsIn(after.files), 0) : 0,
@@ -105,8 +106,8 @@ export class CoordinatedRefusedRecords implements RefusedRecordsControl {
   }
 
   /**
-   * Claims a file's records and retries them.
-   * @returns whether the claim was the remainder of an earlier retry, so that more records may be waiting
+   * Claims the refused records in a file, which reserves them for this retry, and exports them again.
+   * @returns true if only the leftovers of an earlier retry were claimed, so that more records may be waiting
    */
   async #retryClaimed(file: FileId): Promise<boolean> {
     const { send } = this.brokers;

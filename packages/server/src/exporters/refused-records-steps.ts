@@ -16,12 +16,12 @@ export interface FilePosition {
 /** The leader's count of the refused records that nobody has retried or discarded. */
 export type UnresolvedRecords = Omit<RefusedRecordsFile, 'path'>;
 
-/** The argument and the result of each step. They travel between brokers as JSON. */
+/** The argument and the result of each request about refused records. Both travel between brokers as JSON. */
 export interface Steps {
   list: { given: object; result: readonly RefusedRecordsFile[] };
-  /** Returns the unresolved counts of the partitions that the broker leads. */
+  /** Returns, for the partitions that the broker leads, how many refused records have been neither retried nor discarded. */
   count: { given: object; result: readonly UnresolvedRecords[] };
-  /** Makes the leader reset its count of unresolved records. */
+  /** Makes the leader reset its count of the refused records that nobody has retried or discarded. */
   forget: { given: { readonly file: FileId }; result: unknown };
   claim: { given: { readonly file: FileId }; result: RefusedClaim };
   read: { given: FilePosition; result: RefusedLines };
@@ -37,7 +37,7 @@ export type RefusedRecordsStep = {
   [Name in keyof Steps]: { readonly name: Name } & Steps[Name]['given'];
 }[keyof Steps];
 
-/** Makes a broker, which may be this one, carry out a step. */
+/** Sends a request about refused records to a broker, which may be this one, and resolves to its result. */
 export type SendStep = (brokerId: number, step: RefusedRecordsStep) => Promise<unknown>;
 
 export function sendStep<Step extends RefusedRecordsStep>(

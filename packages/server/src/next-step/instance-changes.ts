@@ -1,6 +1,7 @@
 /**
- * Wakes the waits of one partition when their instances change. Notifications may be incomplete, or get lost in a failover. A
- * periodic query for the fingerprints of all awaited instances finds those changes, so an idle wait needs no reads of its own.
+ * Wakes the requests that wait for a change of a process instance on one partition. They are normally woken by notifications from
+ * the read model, but those may be incomplete or get lost in a failover. As a fallback, one periodic query compares the
+ * fingerprints of all awaited instances, so no request has to poll by itself.
  */
 import { FULL_ACCESS, type Runtime, type Timer } from '@grevy/protocol';
 import type { Change, ReadModel } from '@grevy/read-model';
@@ -25,7 +26,10 @@ export class InstanceChanges {
     private readonly runtime: Runtime,
   ) {}
 
-  /** Adds a wait, or replaces its fingerprint. A wait without a fingerprint is woken only by a notification. */
+  /**
+   * Registers `wake` to be called when the instance changes. `fingerprint` is the instance's state as the caller last saw it.
+   * Without one, `wake` is called only on a notification from the read model, and not by the periodic check.
+   */
   subscribe(key: string, wake: Wake, fingerprint?: string): void {
     if (this.#waits.size === 0) {
       this.#stopListening = this.readModel.onChange((change) => this.#notify(change));

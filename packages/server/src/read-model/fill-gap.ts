@@ -25,7 +25,7 @@ import { catchUp, firstPositionOf, withEngineState, withLocalPast } from './know
 import { runningState } from './running-state.js';
 import { readModelDirectory, spaceCheck } from './start-read-model.js';
 
-/** The partitions of a file whose logs are on this disk, by their ids. */
+/** The directories of the partitions that share one read model file and have their logs on this disk, by partition id. */
 export type LocalPartitions = ReadonlyMap<number, PartitionDirectories>;
 
 /**

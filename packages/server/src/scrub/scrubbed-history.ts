@@ -1,4 +1,4 @@
-/** The files of a broker's read model as the scrubber reads them, one at a time. */
+/** Lets the scrubber, which periodically checks stored data for damage, read the files of a broker's read model one at a time. */
 import type { ScrubbedStore } from '@grevy/broker';
 import type { ServerReadModel } from '../read-model/server-read-model.js';
 import { identityOnDisk } from './identity-on-disk.js';
@@ -20,8 +20,9 @@ export function scrubbedHistory(
 }
 
 /**
- * Wraps a read model file for the scrubber. The ID has to change whenever a saved scrub position becomes invalid. So it includes
- * the schema revision, and the exporter's ID, which changes if an older copy overwrites the file.
+ * Wraps a read model file for the scrubber, which checks files for damage. The scrubber saves its progress under the returned ID,
+ * so the ID must change whenever that progress becomes invalid. It therefore includes the schema revision, and the exporter's ID,
+ * which changes if an older copy overwrites the file.
  */
 function partOf(started: HistoryFile): ScrubbedPart {
   return {

@@ -63,7 +63,7 @@ export class MemoryPartitions {
     return this.#log.records;
   }
 
-  /** How many records there are. */
+  /** The total number of records on all partitions. */
   get position(): number {
     return this.all.reduce((sum, { position }) => sum + position, 0);
   }

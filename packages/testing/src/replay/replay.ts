@@ -131,8 +131,8 @@ function bestAttempt(source: TestSource, givenZone: string | undefined, isTrunca
 
 function attempt(source: TestSource, timeZone: string, seed: number, mayGoFurther: boolean): Attempt {
   const writer = new TestWriter(source, timeZone, seed);
-  // Incidents are not compared in two cases: downloaded records lack the open incidents, and model files given by the user are
-  // often meant to fix the incidents.
+  // Incidents are not compared if the records were downloaded, because such records lack the open incidents. Nor are they
+  // compared if the user has given model files, because those are often meant to fix the incidents.
   const comparesIncidents = source.givenFiles === undefined && !isDownload(source.records);
   const valueTypes = comparesIncidents
     ? (['PROCESS_INSTANCE', 'INCIDENT'] as const)

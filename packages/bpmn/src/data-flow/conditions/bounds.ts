@@ -84,8 +84,8 @@ export function areDisjoint(one: Condition, other: Condition, budget: Budget): b
 }
 
 /**
- * Returns whether `outer` may be true wherever `inner` is. That is ruled out if the bounds of `inner` reach beyond the bounds of
- * `outer`.
+ * A quick test of whether `outer` could be true for all values for which `inner` is true. It returns false if `inner` allows a
+ * wider range of some variable than `outer` does.
  */
 export function mayContain(outer: Condition, inner: Condition, budget: Budget): boolean {
   for (const [path, [low, high]] of boundsOf(inner, budget)) {

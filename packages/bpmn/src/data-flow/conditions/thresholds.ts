@@ -1,6 +1,6 @@
 /**
- * Compares two conditions such as `count(items[late]) > 3`, which test a computed value that the search cannot produce from
- * sample variables.
+ * Checks whether two conditions such as `count(items[late]) > 3` can both be true. The usual search for overlapping conditions
+ * tries sample values of variables, and so cannot produce the computed value that such a condition tests.
  */
 import { isNumber, textOf, type FeelValue } from '@grevy/feel';
 import type { Node } from '@grevy/feel/syntax';

@@ -119,8 +119,8 @@ function needAt(
   const { presence, written: shape } = flow.valueAt(name, position);
   const unwritten = origins.get('unwritten');
   const isTested = guardsIn(unwritten ?? []).some(({ nonNull }) => nonNull.some(([first]) => first === name));
-  // The task list submits every field of a form. If only forms write this variable and an instance lacks it, the instance must
-  // have used another version of the form.
+  // The task list submits every field of a form, so a variable that only forms write would seem to be always present. A running
+  // instance can still lack it, if it has used another version of the form.
   const isFormField = unwritten?.includes('uncertain') === true && writes.every((write) => write.by.form);
   const isAvoided = unwritten !== undefined && presence === 'present' && writes.length > 0 && !isFormField;
   return {

@@ -103,7 +103,7 @@ export async function instances(
       note(`Values match as a whole and by case. To search parts of all values: ${lineOf(unnamed)}`);
     return;
   }
-  // The wider search is only a suggestion, so its failure is noted but does not fail the command.
+  // The substring search only provides suggestions, so if it fails, a note is printed and the command still succeeds.
   const cases = await searchCases(instanceSearchOf([lineOf(wider)])).catch((error: unknown) => {
     note(`The search ${lineOf(wider)} has failed: ${messageOf(error)}`);
   });

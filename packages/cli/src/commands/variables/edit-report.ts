@@ -1,4 +1,7 @@
-/** Sums up and formats what the requests of one command have changed or would change, and which copies keep an old value. */
+/**
+ * Sums up and formats what the requests of one command have changed or would change, and which local copies of the edited
+ * variables keep their old value.
+ */
 import type { CorrectedStep, CorrectedVariable, KeptValue } from '@grevy/api';
 import {
   formatKeptValues,
@@ -35,8 +38,8 @@ const VERBS: Readonly<Record<CorrectedVariable['kind'], readonly [done: string, 
 const REFRESH_ADVICE = 'Add --refresh-copies to give these copies the new value.';
 
 /**
- * The advice for local copies of a variable that was already edited without refreshing them. Such a copy differs from the
- * variable, so the engine cannot tell it from a copy that a worker has changed.
+ * The advice that is shown if a variable has already been edited without `--refresh-copies`. Its local copies then differ from
+ * it, so the engine would take them for values that a worker has changed, and would not refresh them.
  */
 const LATE_REFRESH_ADVICE =
   'To refresh these copies, set the old value again, and then the new one with --refresh-copies. ' +
@@ -62,7 +65,7 @@ export function reportOf(results: readonly EditResult[], edits: readonly Edit[],
     ...(hasMoreSteps ? ['The inputs of further steps are not shown.'] : []),
   ];
   return {
-    // Names and values come from the data of an instance, and may have line breaks.
+    // Escape each line, because names and values come from an instance's data and may contain line breaks.
     lines: lines.map(formatText),
     warnings: formatKept(kept, hasMoreKept, isDryRun).map(formatText),
     fields: {

@@ -1,7 +1,7 @@
 /**
- * Finds the places at which input mappings put references to secrets (spec 36 §7, ADR 225). Searching for a reference's text is
- * not enough, because a client can set a variable to the same text. The mappings are therefore evaluated a second time, with a
- * random marker for each secret. A string counts as a place if its two results differ only by such markers.
+ * Finds where in their results input mappings put references to secrets (spec 36 §7, ADR 225). Searching for a reference's text
+ * is not enough, because a client could set a variable to the same text. So the mappings are evaluated a second time, with a
+ * random marker for each secret. A string contains real references if its two results differ only by such markers.
  */
 import type { VariableMapping } from '@grevy/bpmn';
 import {

@@ -141,7 +141,8 @@ export function startByBufferedMessage(
 ): void {
   const { state, now } = processing;
   const { bpmnProcessId, correlationKey } = released;
-  // Several instances hold one key if they were migrated to the process while it had no message start event.
+  // Another instance may still hold the correlation key. That can happen if several instances were migrated to this process while
+  // it had no message start event.
   if (!canStartByMessage(processing, bpmnProcessId, correlationKey)) return;
   const freedId = state.businessIdClaims.own.get(released.processInstanceKey)?.value.businessId;
   const oldest = oldestOf(messageStartsOf(state, bpmnProcessId, value.tenantId), (start) =>
@@ -189,8 +190,9 @@ function isOlder(claim: WaitingClaim, message: KeyedMessage): boolean {
 }
 
 /**
- * Returns a filter for the buffered messages that can start an instance now. It leaves out the messages that will be delivered
- * later anyway: those in a message queue, and those that wait for a business id other than `freedId`.
+ * Returns a filter for the buffered messages that can start an instance now. It leaves out two kinds that will be delivered later
+ * anyway: messages in a message queue, and messages that wait for a business id that is still taken.
+ * @param freedId a business id that has just become free
  */
 function canStartFromBuffer(
   processing: Processing,

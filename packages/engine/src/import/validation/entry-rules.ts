@@ -32,7 +32,7 @@ export function checkEntry<T extends InstanceEntry['type']>(
 }
 
 const RULES: Rules = {
-  // element-rules.ts has checked the element instances before all other entries.
+  // There is nothing to check, because element-rules.ts has already validated the element instances.
   ELEMENT_INSTANCE: () => undefined,
 
   WAITING_TOKENS(hierarchy, { scopeKey, sequenceFlowId, count }) {

@@ -17,7 +17,7 @@ export class DueIndex<V extends Entity> implements TableIndex<V> {
     this.#order = order;
   }
 
-  /** The earliest due time, which is the first number of the lowest order. It is undefined if the index is empty. */
+  /** The earliest due time of any entry, or undefined if the index is empty. */
   get earliest(): number | undefined {
     const position = this.#members.first();
     return position === NO_TUPLE ? undefined : this.#members.at(position, 0);

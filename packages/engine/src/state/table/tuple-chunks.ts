@@ -18,7 +18,7 @@ export interface Chunk {
   size: number;
   /** Whether the chunk has changed since the last checkpoint began. */
   isDirty: boolean;
-  /** Whether a checkpoint has the chunk, or may have it. */
+  /** Whether the chunk may have been written to a checkpoint. */
   isStored: boolean;
   /** When the chunk was last used, measured as the number of checkpoints that had begun by then. */
   lastUse: number;
@@ -28,7 +28,7 @@ export class TupleChunks {
   read = NOTHING_STORED;
   epoch = 0;
   readonly #width: number;
-  /** Numbers per chunk. */
+  /** How many numbers fit into one chunk. */
   readonly #capacity: number;
   #nextId = 1;
   #hotCount = 0;

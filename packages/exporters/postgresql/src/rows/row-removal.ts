@@ -113,8 +113,8 @@ export class RowRemoval {
   }
 
   /**
-   * Deletes this partition's rows from the tables. Definitions are deleted whichever partition has exported them, because every
-   * partition has all definitions and exports those that remain again.
+   * Deletes this partition's rows from the tables. Definitions are deleted regardless of which partition exported them. That is
+   * safe, because every partition has all definitions, and those that still exist are exported again.
    */
   async #clear(tables: readonly ExportedTable[]): Promise<void> {
     for (const table of tables)

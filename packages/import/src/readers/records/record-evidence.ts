@@ -1,7 +1,8 @@
 /**
- * Collects evidence of how complete the exported records are (ADR 217). The models say which records must accompany an element's
- * event. If one is missing and its value type never occurs, the exporter omits that type. If the type does occur, records were
- * lost or the exporter's settings changed, so nothing before that point is known to be complete.
+ * Collects evidence of how complete the exported records are (ADR 217). The process models show which records must accompany an
+ * element's event, such as a JOB record for a service task. If such a record is missing and its value type never occurs, the
+ * exporter is taken to omit that type. If the type occurs elsewhere, there is a gap, and nothing before it is known to be
+ * complete.
  */
 import {
   type AnyRecord,
@@ -78,7 +79,10 @@ export class PartitionWitness {
     this.#own.gaps.set(cause, NO_KEY);
   }
 
-  /** Evaluates the exporter's sequence number of the next record. */
+  /**
+   * Records what the exporter's sequence number of the next record reveals, such as that earlier records of its value type are
+   * missing.
+   */
   sequence(sign: SequenceSign, valueType: string): void {
     this.#isFirstOfItsType = sign === 'first';
     if (sign === 'late') this.#own.hasLateStart = true;
@@ -128,8 +132,8 @@ export class PartitionWitness {
     if (recordType !== 'EVENT' || this.#own.lastBatches.has('PROCESS_INSTANCE')) return false;
     if (!DEPLOYED_TYPES.includes(valueType)) return false;
     if (this.#isFirstOfItsType || sourceRecordPosition === 1) return true;
-    // The source deletes old records by age. A partition that still has the record of the first deployment has therefore lost no
-    // more than partition 1 has.
+    // Another partition counts as complete if partition 1 is complete and this record belongs to the very first deployment. The
+    // source deletes records by age, so this partition cannot have lost more than partition 1.
     const { global, resources } = this.state;
     return (
       global.evidence.get(FIRST_PARTITION_ID)?.hasBeginning === true &&

@@ -162,8 +162,8 @@ export class RunningRows {
 interface PastMigrations {
   readonly earlierDefinitionKeys: ReadonlySet<string>;
   /**
-   * The latest time at which a migration can have happened: when the first element of the current model ended. It is Infinity if
-   * no such element has ended.
+   * The latest time at which the instance can have been migrated. This is when the first element of its current process version
+   * ended, or Infinity if none has ended.
    */
   readonly latestMs: number;
 }

@@ -34,7 +34,11 @@ interface Mismatch {
 export class SourceApi {
   #hasSucceeded = false;
 
-  /** @param onMismatch is called if a search's items and totals disagree. If it is omitted, a search that lacks items throws. */
+  /**
+   * Creates a reader for the REST API of the installation that is being imported.
+   * @param onMismatch called if a search returns a different number of items than its reported total. If it is omitted, a search
+   * with too few items throws.
+   */
   constructor(
     private readonly connection: ServerConnection,
     private readonly onMismatch?: (reason: string) => void,

@@ -16,7 +16,7 @@ import type { DeployedResources } from '../deployed-resources.js';
 import { NO_PATHS, type OwnedEntry, RunningInstances } from '../running-instances.js';
 import { type DumpRow, Fields, keyOfText } from './dump-row.js';
 
-/** The data in an element's row that is not part of its bundle entry. */
+/** The data in an element instance's row of the state dump that is not copied into the element's entry in the bundle. */
 export interface ElementCounters {
   readonly activeFlowIds: readonly string[];
   readonly taskListenerIndices: Fields | undefined;

@@ -11,7 +11,7 @@ export interface JobTypeForecast {
 
 export interface ReleaseForecast {
   readonly overdueTimers: number;
-  /** The number of overdue start timers. Each of them starts an instance on release. */
+  /** The number of overdue timer start events. Each starts an instance as soon as the import is released. */
   readonly overdueStartTimers: number;
   readonly expiredMessages: number;
   /** The number of activated jobs whose deadline has passed. They become activatable again. */

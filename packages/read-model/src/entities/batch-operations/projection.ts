@@ -93,8 +93,9 @@ export function setPartitionState(
 }
 
 /**
- * Recomputes the counts and states of operations after the items of all other partitions were removed from the file. Operations
- * that older releases have written keep their state.
+ * Recomputes the counts and states of batch operations from this partition's items, after the items of all other partitions were
+ * removed from the database file. An operation that an older release has written has no per-partition states, and keeps its
+ * state.
  */
 export function keepOnlyOwnShare(database: Database, partitionId: number): void {
   const countOf = (condition: string) =>

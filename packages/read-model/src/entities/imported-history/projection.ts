@@ -1,10 +1,9 @@
 /**
- * Projects HISTORY events into the tables of the other entities (ADR 213).
- *
+ * Projects HISTORY events, which carry imported history, into the tables of the other entities (ADR 213).
  * Invariants:
- *  1. A row that exists only gets the times that it lacks, so an entry may come any number of times, and the engine's rows win.
- *  2. Only a process instance that began in another installation gets rows. They count as from before the kept history.
- *  3. Usage metrics, the hourly counts of incidents and the server's log leave the entries out: the source has counted them.
+ * 1. An existing row only gains the times that it lacks. So an entry may be repeated, and never overwrites data from the engine.
+ * 2. Only a process instance that began in another installation gets rows. They are dated before the first log position.
+ * 3. Usage metrics, hourly incident counts and the server's log skip imported entries, which the source has already counted.
  */
 import {
   entriesOfItems,
@@ -193,8 +192,9 @@ class PastRows {
   #importedInstance(key: Key, tenantId: string): ProcessInstanceRow | undefined {
     const row = this.#tables.processInstances.find(key);
     if (row?.since !== 0) return undefined;
-    // The instance is marked for another export. The export's target may already have removed it by retention, and would then
-    // never remove the rows that are added now.
+    // Mark the instance to be exported again, because rows are about to be added to it. The export's target removes such rows
+    // only together with their instance. If its retention had already removed the instance, the new rows would stay there for
+    // ever.
     this.#tables.noted.change('processInstances', key);
     const process = this.#tables.statements
       .prepared<{ tenantId: string }>('SELECT tenantId FROM processes WHERE id = ?')

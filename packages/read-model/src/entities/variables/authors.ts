@@ -1,8 +1,7 @@
 /**
- * Finds out who has set a variable. A VARIABLE record does not say that, but it names the command whose processing wrote it. If
- * that command carries the variable with the same value, its sender has set the variable. The process has set all other variables
- * itself, except for the copies that a correction refreshes and the variables that keep a masked value.
- *
+ * Finds out who has set a variable. A VARIABLE record does not say that, but it points to the command that caused it. If that
+ * command carries the variable with the same value, or is a correction, the command's sender is the author. Otherwise the process
+ * itself has set the variable.
  * Invariant: only the commands that are not yet processed are kept. Processing follows the order of the log.
  */
 import {

@@ -88,8 +88,8 @@ function paired(arrivals: readonly Arrival[], receivers: readonly Receiver[]): R
       const queue = waiting.get(elementId);
       if (scope !== null && elementIds.get(scope) === elementId) pairs.set(scope, each);
       else if (queue?.[0]?.ms === ms) queue.push(each);
-      // Arrivals with different timestamps do not share a queue. If an earlier arrival is still unconsumed, an interruption has
-      // discarded it.
+      // A message or signal with a later timestamp replaces the element's queue. Anything still in that queue was never received,
+      // because the element was interrupted.
       else waiting.set(elementId, [each]);
     }
   };

@@ -18,7 +18,7 @@ import { factsOfRestart, restartOf } from './restarted-start.js';
 import { type Thrown, ThrownEvents } from './thrown-events.js';
 import type { VariableOwners } from './variable-owners.js';
 
-/** The data that was read before the rows of the page were selected. */
+/** The data about an instance's call tree that is read once, before a page of its events is selected. */
 export interface EventContext {
   readonly tree: CallTree;
   readonly arrivals: Arrivals;

@@ -30,7 +30,7 @@ export const IS_PAUSED = hasPolicy("policy ->> 'paused'");
 
 export const RATE_PERIOD_MS = `(SELECT coalesce(max(policy ->> '$.rate.periodMs'), 0) FROM ${POLICIES})`;
 
-/** The condition for jobs that a pause, a limit or a rate restricts. */
+/** The SQL condition for jobs that a job policy pauses, or restricts with `maxActive` or a rate limit. */
 export const IS_RESTRICTED = hasPolicy('isRestricting');
 
 export const STOPPED_INSTANCES = `(SELECT instance FROM ${SUSPENDED_KEYS} UNION ALL SELECT key FROM bannedInstances)`;

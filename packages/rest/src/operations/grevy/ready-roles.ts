@@ -1,4 +1,4 @@
-/** Lists, grants and revokes ready roles (spec 32 §5). */
+/** Lists, grants and revokes ready roles, which are Grevy's predefined sets of permissions (spec 32 §5). */
 import { heldReadyRoles, readyRoleChange, readyRoleRequest } from '@grevy/api';
 import { isConfinedToOwnTenants } from '@grevy/gateway';
 import { grantReadyRole, revokeReadyRole } from '@grevy/gateway/commands/change-ready-role';

@@ -9,13 +9,20 @@ import type { LateJobs, RetriedJob, RetriedJobs } from '@grevy/read-model';
 import type { Finding, ProblemCheck } from '../problem-check.js';
 import { findingOfJobs, maxBy, searchOf, summed, sumOf } from '../summed-groups.js';
 
-/** The minimum number of failures, either of one job or of all jobs in failure streaks together. */
+/**
+ * The minimum number of failures to report: either of one job, or summed over the jobs that belong to a run of consecutive
+ * failures.
+ */
 const MIN_FAILURES = 5;
-/** The minimum failure rate, which is estimated as the share of failed jobs that are in a streak. */
+/**
+ * The minimum failure rate to report. It is estimated as the share of the sampled jobs that belong to a run of consecutive
+ * failures.
+ */
 const MIN_FAILURE_RATE = 1 / 3;
 const MIN_DURATION_MS = 15_000;
 /**
- * The thresholds for jobs that were completed only after a timeout. The engine checks for timeouts about once in `resolutionMs`.
+ * The thresholds for reporting jobs that were completed only after they had timed out. `resolutionMs` is roughly how often the
+ * engine checks for timeouts.
  */
 const LATE = { periodMs: 3_600_000, minJobs: 10, inTimeToClear: 5, resolutionMs: 1_000 };
 
@@ -33,7 +40,8 @@ export const FAILING_JOBS: ProblemCheck = {
 };
 
 function retriedFindings(retried: readonly RetriedJobs[], nowMs: number): readonly Finding[] {
-  // Each element is judged alone, because the elements of one connector's job type call different targets.
+  // Failures are evaluated per BPMN element and not per job type. All tasks of a connector share one job type, but call different
+  // services, of which only one may be down.
   const failing = summed(retried, ({ jobType, elementId }) => [jobType, elementId])
     .filter(({ groups, oldestMs }) => nowMs - oldestMs >= MIN_DURATION_MS && keepsFailing(sampleOf(groups)))
     .flatMap(({ groups }) => groups);

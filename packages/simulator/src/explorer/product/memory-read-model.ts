@@ -24,7 +24,10 @@ export class MemoryReadModel extends RequestingReadModel implements ReadModel {
   readonly #waiting = new Set<() => void>();
   #isWritePlanned = false;
 
-  /** @param onError is called when the projection fails */
+  /**
+   * Creates an empty read model in memory.
+   * @param onError called when the projection fails
+   */
   constructor(
     private readonly runtime: Runtime,
     private readonly onError: (error: unknown) => void,

@@ -43,8 +43,8 @@ const MEMBER_ID_FIELDS = {
 
 const updatesJob = onKey('jobKey', ['job'], onProcess(UPDATE));
 /**
- * The rule for job recovery. If the request names no key or process, the check of its effects verifies that only permitted jobs
- * were changed.
+ * The access rule for job recovery. A request that names no job, instance or process needs the permission on only some process. A
+ * separate check of its effects verifies that it has changed only permitted jobs.
  */
 const recoversJobs = firstOf(updatesJob, onInstance(UPDATE), ({ rights, fields }) => {
   if ((fields['jobKey'] ?? fields['processInstanceKey']) !== undefined) return undefined;
@@ -302,8 +302,8 @@ function containerRules([plural, resourceType, idField, members]: (typeof CONTAI
 }
 
 /**
- * The rule for granting or revoking a ready role. Whether `UPDATE` is also needed depends on the owner's existing authorizations,
- * so the effects decide that.
+ * The access rule for granting or revoking a predefined role. The caller may also need `UPDATE`, depending on the owner's
+ * existing authorizations. Without that permission the verdict is left open, and the check of the request's effects decides.
  */
 function changesReadyRole(permission: string): Rule {
   return all(needs('AUTHORIZATION', permission), sufficient(needs('AUTHORIZATION', 'UPDATE')));

@@ -1,6 +1,6 @@
 /**
- * Generates a random loop that fails at one row of its input list, a correction of that list, and equivalent ways to express the
- * correction.
+ * Generates a random multi-instance loop that fails at one item of its input list, a correction of that list, and equivalent ways
+ * to express the correction.
  */
 import type { Dice } from '../../dice.js';
 import type { Item } from '../searches/item.js';
@@ -19,12 +19,15 @@ export interface Wording extends Item {
 }
 
 export interface DrawnLoop {
-  /** The processes in the model language. The first process has the ID of the case, which is also the type of all jobs. */
+  /**
+   * The processes, in the simulator's text notation for models. The first process has the ID of the generated test case, which is
+   * also the type of all jobs.
+   */
   readonly model: string;
   /** Whether the loop is in a called process, which has its own copy of the list. */
   readonly isLoopCalled: boolean;
   readonly rows: readonly Row[];
-  /** `finished` jobs complete before the correction, and `failed` jobs then fail. */
+  /** `finished` is the number of jobs that complete before the correction, and `failed` the number that fail after them. */
   readonly finished: number;
   readonly failed: number;
   /**

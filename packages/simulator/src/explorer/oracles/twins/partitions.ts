@@ -78,8 +78,8 @@ function hasRival({ product, records }: Outcome, chosen: MessageSubscriptionValu
 }
 
 /**
- * Whether the instance was started at an event sub-process. That start can overtake a buffered message whose subscription is
- * still opening.
+ * Whether a start instruction started the instance at an event sub-process. The outcome then depends on timing: the sub-process
+ * may start before a buffered message arrives, because the message's subscription is still being opened.
  */
 function startsAtEventSubProcess(
   { records }: Outcome,
