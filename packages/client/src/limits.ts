@@ -130,5 +130,8 @@ export const MAX_ERROR_MESSAGE_LENGTH = 20_000;
 /** The largest flow-control window of a call: the bytes that the gateway may send in one round trip. */
 export const MAX_RESPONSE_WINDOW_BYTES = 2 * 1024 * 1024;
 
-/** A job stream's read-ahead is limited to the number of jobs that it delivered in this recent period, in ms. */
+/**
+ * The period, in ms, over which a job stream counts the jobs that it has delivered. It lets the gateway send at most that many
+ * jobs ahead.
+ */
 export const READ_AHEAD_MS = 500;

@@ -22,8 +22,8 @@ import { hasSharedPositions } from './replicas/shared-positions.js';
 import { JetStreamPartitionMetadata, metadataSubject } from './snapshots/partition-metadata.js';
 
 /**
- * The node ID of the broker that bootstraps a cluster. Every single broker has this ID, and this broker has partition 1 in every
- * new cluster.
+ * The node ID of the broker that bootstraps a cluster. It is 0, because that is also the ID of a broker that runs without a
+ * cluster, and because broker 0 has a replica of partition 1 in every new cluster.
  */
 export const BOOTSTRAP_NODE_ID = 0;
 
@@ -43,7 +43,8 @@ export async function untilBootstrapped(
 ): Promise<void> {
   const { connection, configuration } = options;
   const { nodeId } = settings;
-  // There is nothing to wait for: a broker that is not a member can only have been admitted by an existing cluster.
+  // Return at once if the cluster evidently exists already. That is so if its configuration has changed, or if this broker is not
+  // in the initial configuration and so was admitted by a running cluster.
   if (brokerOf(configuration.current, nodeId) === undefined || hasChanged(configuration.current)) return;
   if (nodeId === BOOTSTRAP_NODE_ID)
     return untilAnswered(
@@ -100,8 +101,8 @@ export function deletePartialImport(
     const withoutNote: number[] = [];
     for (let partitionId = 1; partitionId <= partitionsCount; partitionId++) {
       const { stream, subject } = bootstrapRecordOf(clusterName, partitionId);
-      // A "not found" response is unreliable. So a partition's streams are deleted only if its stream is seen to exist, and to
-      // lack the bootstrap record.
+      // Delete the streams that an unfinished bootstrap has left, which have no bootstrap record. NATS may wrongly answer "not
+      // found" for a stream, so the missing record counts only after the stream has been seen to exist.
       if (!(await exists(stream))) continue;
       if ((await readNote(connection, stream, subject)) !== undefined) throw clusterExistsError(settings);
       withoutNote.push(partitionId);

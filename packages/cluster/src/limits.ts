@@ -26,7 +26,10 @@ export const ROTATION_ANNOUNCEMENT_MS = 10_000;
  */
 export const ROTATION_STEADY_ROUNDS = 3;
 
-/** A broker that responds to probes but stays unconnected for this many rounds is dialled again. */
+/**
+ * During a rotation of the cluster secret, a broker may answer probes but still have no connection to this process. After this
+ * many consecutive checks in that state, it is dialled again.
+ */
 export const ROTATION_ROUNDS_UNTIL_REDIAL = 3;
 
 /** The maximum number of rapid probes of a broker that has announced its switch to the new secret. */
@@ -107,7 +110,10 @@ export const SNAPSHOT_READ_PAUSE_MS = 1000;
  */
 export const STREAM_BLOCK_BYTES = 8 * 1024 * 1024;
 
-/** Messages that an erasure pass moves at once. Each takes three round trips, which are slow on a busy broker. */
+/**
+ * The maximum number of messages that are republished at the same time while deleted data is erased from a stream. Moving one
+ * takes three round trips to NATS, so moving them one by one would be slow on a busy broker.
+ */
 export const MOVED_MESSAGES_AT_ONCE = 16;
 
 /**
@@ -146,7 +152,7 @@ export const MAX_DELAYED_RECORDS = 20_000;
  */
 export const OWN_POSITIONS_PERIOD_MS = 4_000;
 
-/** A follower that has replayed the newest entry lets the next ones accumulate for this long. */
+/** How long a follower pauses after it has replayed the newest log entry, so that it can read the next entries in one batch. */
 export const REPLAY_PAUSE_MS = 100;
 
 /** Pause before the next attempt to get a snapshot that could not be read. */
@@ -168,7 +174,10 @@ export const HEARTBEATS_UNTIL_IDLE = 20;
  */
 export const MIN_ELECTION_TIMEOUT_FOR_IDLE_MS = 2500;
 
-/** How often a follower probes whether the leader's process is alive. After an alert, it probes for `PROBE_AFTER_ALERT_MS`. */
+/**
+ * How often a follower probes whether the leader's process is alive. After a sign that the leader may be gone, it keeps probing
+ * for `PROBE_AFTER_ALERT_MS`.
+ */
 export const PROBE_MS = 75;
 export const PROBE_AFTER_ALERT_MS = 2000;
 
@@ -182,7 +191,10 @@ export const PROBES_UNTIL_GONE = 3;
  */
 export const STEADY_AFTER_MS = 2000;
 
-/** How long a broker waits for the other brokers to report a broker with the same node ID. Running brokers respond sooner. */
+/**
+ * How long a starting broker waits for the other brokers to say whether its node ID is already in use. It waits the full time
+ * only if no broker responds.
+ */
 export const NAMESAKE_TIMEOUT_MS = 1000;
 
 /** After a start, a replica tries to become the leader if it has heard of no leader for this long. */
@@ -200,7 +212,10 @@ export const CANDIDATE_STEP_MS = 150;
 /** A follower counts as caught up while it has everything that the leader had this long ago. */
 export const CAUGHT_UP_WITHIN_MS = 2000;
 
-/** Leaderships return to the preferred replicas one partition at a time, each in a slot of this length. */
+/**
+ * Rebalancing transfers leadership back to the preferred replicas one partition at a time. Each partition gets a time slot of
+ * this length.
+ */
 export const REBALANCE_SLOT_MS = 3000;
 
 /**
@@ -297,15 +312,18 @@ export const OUTRANK_AFTER_MS = 5000;
 export const OUTRANKED_DELAY_MS = 15_000;
 
 /**
- * The number of consecutive disk syncs that a new leader may need to fence the former leader: eight entries, each with four
- * syncs.
+ * An estimate of how many disk syncs, one after another, a failover can take. To fence the former leader, the new one may write
+ * eight log entries, and each takes four syncs.
  */
 export const SYNCS_PER_FAILOVER = 32;
 
 /** While one replica has a slow disk, another replica claims the leadership of the partition's streams at this interval. */
 export const STREAM_CLAIM_PERIOD_MS = 10_000;
 
-/** A starting broker whose JetStream works waits this long for the stream of the configuration, which may lack its majority. */
+/**
+ * How long a starting broker waits for the stream that stores the cluster configuration, once JetStream itself responds. That
+ * stream is unavailable while most of its replicas are down.
+ */
 export const CONFIGURATION_WAIT_MS = 15_000;
 
 /**
@@ -329,7 +347,8 @@ export const HIGH_WATER_MARK_PERIOD_MS = 5000;
 export const MAX_KEEP_ALIVE_MS = 60_000;
 
 /**
- * Each time a running leader is deposed, its election timeout is multiplied by `multiplier`, up to `maxFactor`, for `durationMs`.
+ * The backoff for a replica that loses the leadership while it is still running. Each time, its election timeout is multiplied by
+ * `multiplier`, up to `maxFactor` times the normal value. The timeout returns to normal after `durationMs`.
  */
 export const ELECTION_BACKOFF = { multiplier: 4, maxFactor: 16, durationMs: 60_000 } as const;
 
@@ -368,8 +387,8 @@ export const VOTER_CHECK_PERIOD_MS = 3000;
 export const LEADERLESS_CHECKS_UNTIL_RESCUE = 4;
 
 /**
- * After this many checks for JetStream voters that are not brokers, without a finding or a change of connections, the checks run
- * this many times less often.
+ * A broker regularly checks for JetStream voters that do not belong to the cluster. After this many checks in a row have found
+ * none, and no connection has changed, the interval is multiplied by the same number.
  */
 export const CALM_VOTER_CHECKS = 10;
 
@@ -393,8 +412,8 @@ export const CLIENT_PING_INTERVAL_MS = 1000;
 export const CLIENT_UNANSWERED_PINGS = 4;
 
 /**
- * How often a client pings the `nats-server` beside its own process. The client has no other server to switch to, so a frozen
- * server is restarted instead.
+ * How often a NATS client pings the local `nats-server` of its own process. If that server stops responding, it is restarted,
+ * because the client cannot switch to another one.
  */
 export const OWN_SERVER_PING_INTERVAL_MS = 5000;
 export const OWN_SERVER_UNANSWERED_PINGS = 2;
@@ -412,9 +431,9 @@ export const RESUBSCRIBE_MS = 1000;
 export const NATS_SERVER_CORE_SHARE = 0.5;
 
 /**
- * The timer slack of `nats-server`, which is how late Linux may wake its sleeping threads. Without slack, Go's monitor thread
- * wakes so often that it takes a tenth of a lightly loaded cluster's CPU time. Slack is used only with at least `minProcessors`,
- * because it also delays that thread in freeing a processor that is blocked in a disk sync.
+ * How late Linux may wake the sleeping threads of `nats-server` (timer slack). Without slack, Go's monitor thread wakes so often
+ * that it uses a tenth of a lightly loaded cluster's CPU time. Slack also delays Go in reusing a processor that is blocked by a
+ * disk sync, so it is set only if there are at least `minProcessors`.
  */
 export const NATS_SERVER_TIMER_SLACK = { slackMs: 5, minProcessors: 2 } as const;
 
@@ -422,22 +441,29 @@ export const NATS_SERVER_TIMER_SLACK = { slackMs: 5, minProcessors: 2 } as const
 export const NATS_SERVER_HEAP_GROWTH_PERCENT = 30;
 
 /**
- * The soft memory limit of `nats-server`, unless `GOMEMLIMIT` is set. Without a limit, its cached blocks grow with the speed of a
- * transfer. The streams of each partition keep some blocks that cannot be collected.
+ * The soft memory limit of `nats-server`, unless `GOMEMLIMIT` is set. Without a limit, its cache of stream blocks grows large
+ * during a fast data transfer. The limit rises with each partition, because each partition's streams hold some memory
+ * permanently.
  */
 export const NATS_SERVER_MEMORY_MIB = { base: 320, perPartition: 24 } as const;
 
 /** The limits in the configuration of the `nats-server` beside a process, so that none of the server's defaults applies. */
 export const NATS_SERVER_LIMITS = {
   /**
-   * The storage limit exceeds any disk, so that only the broker's watermarks apply. By default, the server stops at three
-   * quarters of the free space.
+   * The storage limit of JetStream. It is larger than any disk, so that only the broker's own checks of free disk space apply. By
+   * default, NATS would stop at three quarters of the free space.
    */
   storeBytes: 2 ** 50,
-  /** The data that may wait for one connection or one stream: this many of the largest messages, and at least `minPendingBytes`. */
+  /**
+   * Limits the bytes that may be queued for one connection or one stream. The limit is `pendingMessages` times the maximum
+   * message size, but at least `minPendingBytes`.
+   */
   pendingMessages: 16,
   minPendingBytes: 256 * 1024 * 1024,
-  /** Messages that may wait for one stream, and requests for the API of JetStream. */
+  /**
+   * The maximum number of messages that may be queued for one stream. The same limit applies to queued requests to the JetStream
+   * API.
+   */
   queuedMessages: 100_000,
   /** The maximum number of client connections. Only this process connects to the server, with one connection per thread. */
   connections: 4096,
@@ -461,7 +487,7 @@ export const NATS_SERVER_LIMITS = {
    * redial such a route.
    */
   routeRetries: 86_400,
-  /** The number of connections between two servers, in addition to the connection of the system account. */
+  /** The number of ordinary connections between two NATS servers. NATS opens one more for its system account. */
   routePoolSize: 3,
 } as const;
 

@@ -33,8 +33,8 @@ export class UpgradeWindow {
   async untilChecked(admitted: Promise<void>, otherNodeIds: readonly number[]): Promise<void> {
     const admission = { isSettled: false };
     void Promise.allSettled([admitted]).then(() => (admission.isSettled = true));
-    // The listening time is the sum of the pauses and not the clock time, because a process that stalls hears no heartbeats
-    // meanwhile.
+    // Add up the pauses instead of reading the clock. If this process stalls, it receives no heartbeats, so the stalled time must
+    // not count as time spent listening.
     for (let listenedMs = 0; ; listenedMs += UPGRADE_WINDOW_POLL_MS) {
       this.refuseSkippedVersion();
       const hasHeardAll = otherNodeIds.every((nodeId) => this.#heard.has(nodeId));

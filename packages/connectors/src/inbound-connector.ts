@@ -16,7 +16,9 @@ export interface Correlation {
   readonly tenantId: string;
   readonly processInstanceKey?: string;
   readonly messageKey?: string;
-  /** The result of an instance that was awaited. */
+  /**
+   * The final variables of the process instance, if the event started an instance and the connector waited for it to complete.
+   */
   readonly variables?: JsonObject;
 }
 
@@ -64,8 +66,9 @@ export interface InboundConnector<F extends InputFields = InputFields> {
    */
   readonly inputs: F;
   /**
-   * The inputs that are sent as credentials, such as `authentication.password`. `*` matches any one name. These inputs are masked
-   * in events. Other secrets are masked in events only under a name such as `token` or `Authorization`.
+   * The paths of the inputs that are credentials, such as `authentication.password`; `*` matches any one path segment. Their
+   * values are masked wherever they occur in a received event. Other secrets are masked there only in fields with names such as
+   * `token` or `Authorization`.
    */
   readonly credentials?: readonly string[];
   /**

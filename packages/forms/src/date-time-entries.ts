@@ -17,7 +17,10 @@ const STORED = new RegExp(
     String.raw`(?:(?<utc>Z)|(?<hours>[+-]\d\d):?(?<minutes>\d\d)?)?(?:[@[](?<zone>[\w/:+-]{1,40})\]?)?)?$`,
 );
 
-/** The part of a variable that the field shows, in ISO 8601 with an offset instead of a zone ID; null if there is none. */
+/**
+ * Returns the date, the time, or both from a variable's value, depending on which the form field shows. The result is in ISO
+ * 8601, with an offset instead of a zone ID. It is null if the value lacks the needed part.
+ */
 export function shownDateTime(
   text: string,
   { properties: { subtype = 'date' } }: FormField,
@@ -64,8 +67,8 @@ export function dateTimeProblem(
   const parts = typeof value === 'string' ? new RegExp(`^${format}$`).exec(value)?.groups : undefined;
   if (parts === undefined) return "is not a date or time in the field's format";
   const { date, hour, minute } = parts;
-  // A time that is stored in UTC was entered in an unknown time zone. The checks therefore tolerate a local date that is one day
-  // later, and any offset that is a multiple of 15 minutes.
+  // If the field stores its time in UTC, the user's time zone is unknown. So the checks below are lenient: the user's local date
+  // may be one day later, and the zone's offset may be any multiple of 15 minutes.
   const isUtc = hour !== undefined && zone === 'Z';
   if (date !== undefined) {
     if (!exists(date, feel)) return 'is a date that does not exist';

@@ -40,9 +40,10 @@ export function isShownAs(
 }
 
 /**
- * Whether a placeholder may stand for this part of a stored string, although the part equals no masked value. It may be the
- * beginning of a masked value, or an earlier value of a masked variable. An earlier value must be a single word, because
- * otherwise text that the person deleted next to the placeholder would go unnoticed.
+ * Returns whether this part of a stored string may have been shown as a placeholder, although it equals none of the masked
+ * values. It could be the beginning of a masked value, or a former value of a masked variable.
+ * A former value is assumed only for a single word. Otherwise, text that the user deleted next to the placeholder could be
+ * mistaken for hidden text.
  */
 function mayBeHidden(part: string, next: string, maskedValues: readonly string[]): boolean {
   const isCut = next.startsWith('…') || part.length >= MIN_HIDDEN_BEGINNING_LENGTH;

@@ -70,8 +70,9 @@ export function hasMaskedValues(variables: JsonDocument, access: Access, setting
 }
 
 /**
- * Returns the masked variable names that the engine needs to tell whether a string with a placeholder was edited. The list is
- * empty if each placeholder is the whole value of a masked name, because such a value is clearly unchanged.
+ * Returns the names of masked variables that must be sent to the engine with these variables. The engine needs them to restore
+ * hidden text in a string that contains the "(hidden)" placeholder. The list is empty if every placeholder is the entire value of
+ * a masked variable or field.
  */
 export function masksForEngine(
   documents: readonly JsonDocument[],

@@ -60,7 +60,7 @@ export const TASK_LIST_OPERATIONS: Readonly<Record<string, readonly string[]>> =
 export interface TaskRecipient {
   /** The recipient's username, or undefined if the recipient is a group. */
   readonly username: string | undefined;
-  /** The groups of the user, or the group itself. */
+  /** If the recipient is a user, the IDs of the user's groups. If it is a group, only that group's ID. */
   readonly groupIds: readonly string[];
 }
 

@@ -391,7 +391,10 @@ function hexDigit(codeUnit: number): number | undefined {
   return lower >= 0x61 && lower <= 0x66 ? lower - 0x61 + 10 : undefined;
 }
 
-/** Returns the offset after a run of printable ASCII that needs no escaping. More such characters may follow that offset. */
+/**
+ * Skips printable ASCII characters that need no escaping, and returns the offset at which it stopped. It may stop before the end
+ * of such a run, so the caller must check the next character.
+ */
 function plainEnd(input: string, start: number, quote: number): number {
   let at = start;
   for (; at < input.length; at++) {

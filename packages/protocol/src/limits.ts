@@ -36,7 +36,8 @@ export const MAX_PACKET_BYTES = 1024 * 1024;
 export const MIN_COMMANDS_TO_GATHER = 16;
 
 /**
- * The batching delay for each command that the peer has in flight. It is about the time that a partition needs for one command.
+ * A bus delays commands in order to batch them. The delay is this time for each command that the receiver is still working on,
+ * which is about how long a partition needs per command.
  */
 export const GATHERING_MS_PER_COMMAND = 0.1;
 
@@ -107,7 +108,10 @@ export const MAX_ERROR_ITEMS = 20;
 /** When a thrown object is not an `Error`, the error message shows this many levels of its nested objects. */
 export const MAX_THROWN_OBJECT_DEPTH = 2;
 
-/** The maximum number of incidents in one correction. Their refreshed copies have to fit into one batch of records. */
+/**
+ * The maximum number of incidents in one correction. All variables that the correction recomputes for their elements must fit
+ * into one batch of records.
+ */
 export const MAX_CORRECTED_INCIDENTS = 5_000;
 
 /** The maximum number of variable edits in one request. */

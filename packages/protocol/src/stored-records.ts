@@ -17,8 +17,8 @@ import { DEFAULT_RECORD_FORMAT, type RecordFormat } from './schema/since.js';
 import type { ValueType } from './value-types.js';
 
 /**
- * Remembers for which value types exporters have requested JSON, and whether they have requested decoded records. Later batches
- * prepare the same forms while they are first read.
+ * Remembers what exporters have asked for so far: the JSON of certain value types, or decoded records. When the next batch is
+ * read, these are prepared in the same pass.
  */
 export class JsonDemand {
   readonly #valueTypes = new Set<ValueType>();
@@ -88,8 +88,8 @@ export class StoredRecords {
   }
 
   /**
-   * Whether the record format might not show this record, or a part of it. The check is cheap, because it does not decode the
-   * record.
+   * Returns whether the exporter's record format might omit the record at this index, wholly or partly. The check is cheap,
+   * because it does not decode the record.
    */
   mayBeLeftOut(index: number): boolean {
     const { doubtful } = this.#json;
@@ -114,7 +114,8 @@ export class StoredRecords {
   record(index: number): AnyRecord {
     this.#demand.addRecords();
     this.#records ??= readRecords(this.#payload);
-    // `#one` is only called to throw the error. It is slow, because V8 sees it called with many kinds of arrays.
+    // Index the array directly, and call `#one` only to throw for an invalid index. `#one` is slow, because it is called with
+    // many kinds of arrays, which keeps V8 from optimizing it.
     return this.#records[index] ?? this.#one(this.#records, index);
   }
 
@@ -176,7 +177,10 @@ interface BatchJson {
   readonly records: readonly (JsonRecord | undefined)[];
   /** The JSON of all values. */
   readonly bytes: Uint8Array;
-  /** The indexes of the records that the record format might not show, in whole or in part. It is undefined if there are none. */
+  /**
+   * The indexes of the records that the exporter's record format might omit, wholly or partly. The field is undefined if there
+   * are none.
+   */
   readonly doubtful: ReadonlySet<number> | undefined;
 }
 
@@ -230,7 +234,10 @@ const MAX_VALUE_TYPE_ID = 255;
  */
 const valueStarts = new Uint32Array(MAX_VALUE_TYPE_ID + 1);
 const valueEnds = new Uint32Array(MAX_VALUE_TYPE_ID + 1);
-/** For each value type ID, 1 if the last value has to be inspected to decide what the format omits. */
+/**
+ * For each value type ID, a flag about the last value of that type in the batch. It is 1 if the record format may omit some of
+ * that value, depending on its content.
+ */
 const valueDecides = new Uint8Array(MAX_VALUE_TYPE_ID + 1);
 
 const END = utf8Bytes('}');

@@ -154,9 +154,9 @@ import { variable, variableIntents } from './values/variable.js';
 import { variableDocument, variableDocumentIntents } from './values/variable-document.js';
 
 /**
- * A component that must handle every value type that lists it, which the compiler enforces. See `read-model/src/entities`,
- * `broker/src/metrics/event-counters.ts`, `exporters/redis/src/record-messages.ts` (`protobuf`), `testing/src/process/story.ts`
- * (the trace that a failed test prints) and `testing/src/coverage/passes.ts`.
+ * The components that handle records. Each value type lists its consumers, and the compiler checks that each of them handles it.
+ * See `read-model/src/entities`, `broker/src/metrics/event-counters.ts`, `exporters/redis/src/record-messages.ts` (`protobuf`),
+ * `testing/src/process/story.ts` (the trace that a failed test prints) and `testing/src/coverage/passes.ts`.
  */
 export type Consumer = 'read model' | 'metrics' | 'protobuf' | 'story' | 'coverage';
 

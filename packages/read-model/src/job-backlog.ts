@@ -54,7 +54,8 @@ export async function jobTypesWithBacklog(
 
 function* allowancesOf(listed: ListedJobPolicy, nowMs: number): Generator<Allowance> {
   const { paused, maxActive, rate } = listed.policy;
-  // `-Infinity` makes a pause the reported reason even if a limit is exceeded too.
+  // The restriction with the lowest `free` is reported as the reason why jobs wait. `-Infinity` makes a pause win even over a
+  // limit that is exceeded.
   if (paused) yield { ...listed, reason: 'PAUSE', free: -Infinity };
   if (maxActive !== null) yield { ...listed, reason: 'LIMIT', free: maxActive };
   if (rate === null) return;
@@ -92,7 +93,8 @@ function restrictedBacklog(
   });
   const parts = shares.map(({ governing, waiting, oldestMs, ready, holder }): readonly JobBacklog[] => {
     const oldestDate = dateOf(oldestMs);
-    // The oldest job's age is omitted if a policy blocks jobs, because it would wrongly suggest that more workers are needed.
+    // If a policy holds back some of these jobs, omit the age of the oldest job that waits for a worker. That job may be old only
+    // because of the policy, so its age would wrongly suggest that more workers are needed.
     const isQueued = governing.some((each) => holders.has(each));
     return [
       { reason: 'WORKER', ...NO_POLICY, count: ready, oldestDate: isQueued ? null : oldestDate },

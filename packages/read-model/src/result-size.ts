@@ -6,7 +6,10 @@ import { QueryError, QueryLimitError } from './query.js';
 
 export const RESULT_LIMIT_BYTES = Math.min(MAX_RESULT_BYTES, bytesOfHeap(RESULT_HEAP_SHARE));
 
-/** All read models of a thread share its heap, and therefore this budget. */
+/**
+ * The memory budget for query results that are being held. All read models in this thread share one budget, because they share
+ * one heap.
+ */
 const heldResults = new FairBudget(bytesOfHeap(HELD_RESULTS_HEAP_SHARE));
 
 /** Counts a part of a result, and returns the part. @throws {QueryError} if all parts together are too large */

@@ -92,7 +92,7 @@ export interface Operation {
   readonly headers: Readonly<Record<string, string>>;
   readonly body: BodyReader<unknown>;
   readonly response: ResponseSpec;
-  /** Whether several callers may get the same response. */
+  /** Whether identical concurrent requests of several callers may be answered with one shared response. */
   readonly isShared: boolean;
   /** Whether the audit log records rejections of this operation. */
   readonly isChange: boolean;
@@ -126,8 +126,8 @@ export function operation<P extends string, B = undefined, Q extends Fields = Re
       ? definition.handle(request, call)
       : readOrRefuse(permission, call, (reader) => definition.handle(request, reader));
   const leastRole = leastRoleFor(definition, writes);
-  // An operation that needs the permission to change something is audited even if it stores nothing, such as creating a document
-  // link. Dry runs and document searches are excluded below.
+  // Some operations store nothing but still need a write permission, such as creating a document link. They are audited like
+  // changes, except for dry runs and document searches.
   const needsChangePermission = leastRole !== 'viewer' && method !== 'GET' && !isPerResource(permission);
   const route = {
     method,

@@ -4,7 +4,10 @@ import { LONG_POLL_GRACE_MS, LONG_POLL_RETRY_MS, MAX_LONG_POLL_HOLD_MS } from '.
 import { sleep } from './sleep.js';
 
 export interface PollTimes {
-  /** How long the gateway is to hold a request that is sent now. Call it again for each retry. */
+  /**
+   * Returns how long the gateway should keep a request open that is sent now. The value shrinks as the deadline nears, so call
+   * this again for each retry.
+   */
   readonly holdMs: () => number;
   readonly responseTimeoutMs: number;
 }

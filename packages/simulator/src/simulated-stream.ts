@@ -85,8 +85,8 @@ export class SimulatedStream {
   }
 
   /**
-   * Simulates the loss of the leader. A new leader is elected after `durationMs`, and knows the last entries after the same time
-   * again.
+   * Simulates the loss of the leader. A new leader is elected after `durationMs`. For another `durationMs`, it may not yet see
+   * the last few entries of the stream.
    */
   elect(durationMs: number): void {
     this.#term += 1;

@@ -147,8 +147,8 @@ function decodeLegacy(bytes: Uint8Array, encoding: string): Decoded {
 }
 
 /**
- * Decodes UTF-16. If the declaration names another encoding, the text after it is decoded in that encoding, which produces
- * garbage.
+ * Decodes a UTF-16 file. If its XML declaration names another encoding, the rest of the file is decoded in the declared encoding,
+ * even though that normally yields unreadable text.
  */
 function decodeUtf16(bytes: Uint8Array, encoding: 'utf-16le' | 'utf-16be'): Decoded {
   const head = decodeUnits(bytes.subarray(0, 400), encoding);

@@ -85,11 +85,11 @@ const correctedStep = object({
    */
   fields: listOf(editableField),
   /**
-   * The step's copies of the original values, as made by mappings or call activities. Editing a copy does not correct the
-   * original.
+   * The copies of variables that input mappings or call activities have made for the failed step. Editing a copy does not change
+   * the variable that it was copied from.
    */
   copies: listOf(editableField),
-  /** Whether one of the three lists is cut off, or lacks values that the caller may not read. */
+  /** Whether `inputs`, `fields` or `copies` is truncated, or omits values that the caller may not read. */
   isIncomplete: flag,
 });
 

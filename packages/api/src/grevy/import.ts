@@ -117,7 +117,8 @@ export const importBeginning = object(
 );
 
 /**
- * The request that releases or aborts an import. If it has a bundle id, it is rejected while another bundle is being imported.
+ * The request that ends an import, either by letting the imported instances run or by aborting it. If `bundleId` is given, the
+ * request is rejected unless the running import is of that bundle.
  */
 export const importEnding = object({ bundleId: optional(text, '') }, 'refused');
 

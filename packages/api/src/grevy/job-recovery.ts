@@ -20,8 +20,8 @@ const RETRY_NOW_FORMS = [
 ];
 
 /**
- * The request to end the backoff of jobs. OpenAPI shows its alternative forms, and the gateway command checks that a request has
- * exactly one.
+ * The request that ends the retry backoff of jobs. It selects them by job key, by process instance key or by job type. OpenAPI
+ * shows these as alternatives, and the gateway checks that a request uses exactly one.
  */
 export const retryNowRequest: typeof retryNowFields = {
   ...retryNowFields,

@@ -75,7 +75,10 @@ const recipient = object({
   type: choice('USER', 'GROUP'),
   id: text,
   name: nullable(text),
-  /** Whether the user, or a member of the group, could open each of the tasks afterwards. Null if the server cannot tell. */
+  /**
+   * Whether this user, or a member of this group, could open all of the tasks if they were reassigned to them. It is null if the
+   * server cannot tell.
+   */
   canOpen: nullable(flag),
 });
 

@@ -123,11 +123,14 @@ export const keptValue = object({
    * - RESULT: the variable `name`, which a finished step may have computed from the old value
    */
   kind: choice(...KEPT_VALUE_KINDS),
-  /** A variable, or for SUBSCRIPTION and PROPERTY a property in words, such as "correlation key". */
+  /**
+   * The name of the variable that still has the old value. For the kinds SUBSCRIPTION and PROPERTY, it is a readable label
+   * instead, such as "correlation key".
+   */
   name: text,
   /**
-   * The element or process that keeps the value. `scopeKey` is the first of its instances that do so, and `count` is their
-   * number.
+   * The ID of the element or process that still has the old value after the correction. `count` is the number of its instances
+   * that have the old value, and `scopeKey` is the key of the first one.
    */
   elementId: text,
   scopeKey: key,
@@ -151,7 +154,7 @@ export type KeptValue = Result<typeof keptValue>;
 export const variableEditsResult = object({
   changes: listOf(correctedVariable),
   kept: listOf(keptValue),
-  /** Whether the instance is too large to list everything that keeps an old value. */
+  /** Whether `kept` is incomplete, because the instance is too large to find all elements that still have an old value. */
   hasMoreKept: flag,
   /** The variables and paths that `ifMissing` has left as they were. */
   skipped: listOf(text),

@@ -186,7 +186,10 @@ function isEverything(filter: Filter): boolean {
   return filter.kind === 'any' && filter.filters.some(isEverything);
 }
 
-/** Comparisons by the names of the entries of a map. The field of an entry is `field.name`. */
+/**
+ * Returns the schema of a filter on the entries of a map-valued field. The filter has comparisons by entry name, and each applies
+ * to the field `FIELD.NAME`.
+ */
 export function entryConditions(field: string): Schema<FilterCondition> {
   return condition(mapOf(entryComparisons, MAX_FILTER_CONDITIONS), (entries) => ({
     kind: 'all',

@@ -30,7 +30,10 @@ export interface CaseSources {
   readonly variables: readonly CaseVariable[];
   /** The name of a called instance's root. Only the instance's own display name takes precedence over it. */
   readonly rootName?: string;
-  /** Whether the values may be masked. Unless this is false, a string with a hidden part is not used as a name. */
+  /**
+   * Whether sensitive parts of the variables' values might have been masked; true by default. If so, a string that contains the
+   * mask is not used as the case's name.
+   */
   readonly isMasked?: boolean;
 }
 

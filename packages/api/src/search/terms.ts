@@ -28,9 +28,15 @@ export interface TermDefinition {
    * text of another term, such a name begins a new term only if no space follows the colon.
    */
   readonly isCommonWord?: true;
-  /** Variables often have this name, so `NAME=VALUE` compares the variable, and only `NAME:VALUE` is the term. */
+  /**
+   * Set if process variables often have the same name as this search term. `NAME=VALUE` then compares the variable, and the term
+   * must be written as `NAME:VALUE`.
+   */
   readonly isCommonVariable?: true;
-  /** Whether the term may miss some matches, and therefore cannot select the targets of a change. */
+  /**
+   * Set if a search with this term may miss some matches. Such a term can filter a list, but cannot select the instances for a
+   * batch operation.
+   */
   readonly isOnlyForLists?: true;
   /**
    * Converts the term's value into a filter.
@@ -45,8 +51,8 @@ export interface Terms {
   /** Builds the filter for `var.NAME=VALUE`. It is absent if the resource has no variables. */
   readonly variable?: (name: string, operator: Operator | undefined, value: string) => Filter;
   /**
-   * The name of the search term that applies to a number or a list of keys without a `name:` prefix. If `ofWord` is `FIND`, a
-   * number must also look like a key, because it could be a business value.
+   * The search term to use when the user types a number or a list of keys without a `name:` prefix. If plain words search for
+   * business values (`ofWord` is `FIND`), this term is used only for numbers that look like keys.
    */
   readonly ofNumber: string;
   /**
@@ -103,7 +109,8 @@ function continues(previous: string, word: string, terms: Terms): boolean {
   const isOpen = (/[:,<>=]$/.test(previous) && before.value !== '<default>') || word.startsWith(',');
   if (isOpen || !isValue) return isOpen || isInText;
   if (before.name.startsWith(VARIABLE_PREFIX) && before.operator === undefined) return true;
-  // A value may contain spaces, but must not absorb a word that looks like another term.
+  // A value may contain spaces, so the next word normally continues it. It does not if the value is a closed quotation, or if the
+  // word looks like a new search term.
   const isClosed = /^"[^]*"$/.test(before.value);
   const isStructure = /^[[{]/.test(before.value);
   return (

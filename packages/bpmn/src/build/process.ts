@@ -124,7 +124,7 @@ class ProcessBuilder {
     return node;
   }
 
-  // Creating the flow nodes
+  // The following methods create the flow nodes.
 
   #addContents(xml: XmlElement, scope: FlowScope, contents: Contents): void {
     const children = xml.children.filter((child) => FLOW_NODES.has(child.localName));
@@ -246,7 +246,7 @@ class ProcessBuilder {
     return event;
   }
 
-  // Connecting the flow nodes
+  // The following methods connect the flow nodes to each other.
 
   /** Connects the sequence flows of a scope and of all scopes nested in it. */
   #connectFlows(xml: XmlElement, scope: FlowScope): void {

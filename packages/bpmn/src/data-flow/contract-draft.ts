@@ -90,8 +90,8 @@ function emptyContract(writers: readonly Exchange[]): Contract {
 }
 
 /**
- * Groups the unwritten variables by their likely writer: the element that receives them, or the code of the error that carries
- * them.
+ * Groups the variables that the models read but never write by their likely source. The source is an element that receives
+ * variables from outside, such as a service task, or the code of a BPMN error.
  */
 function unwrittenByWriter(
   flow: ContractFlow,
@@ -123,8 +123,8 @@ function unwrittenByWriter(
     const { read, by } = placed;
     if (read.kind !== 'variable' || read.mayBeField || read.name === 'camunda') return [];
     const { name, value, isGuarded } = read;
-    // The draft assigns no writer to a variable that its reader may do without. A writer would be a guess, and would suppress the
-    // check's warning about that read.
+    // If the reading element can cope with a missing variable, the draft does not declare who writes it. Such a declaration would
+    // be a guess, and would hide the warning that `grevy check` gives for this read.
     const isOfTemplate =
       read.isConditional === true && by?.job !== undefined && isConnectorJob(by.xml, by.job.type.text);
     const isResult = placed.text?.xml.localName === 'output' && by !== undefined && receivers.has(by.element);

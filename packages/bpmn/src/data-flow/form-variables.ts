@@ -35,8 +35,8 @@ import {
 } from './shape.js';
 
 /**
- * The position of a field in its form, with the properties that it inherits from the enclosing groups, up to the nearest dynamic
- * list.
+ * Where a field is in its form, and what it inherits from the groups around it. For a field inside a dynamic list, only the
+ * groups within that list count.
  */
 interface Position {
   /** The dynamic list that the field is in. */
@@ -106,7 +106,7 @@ export class FormVariables {
     return fieldsOf(rows.get(undefined) ?? [], extent);
   }
 
-  /** Whether a variable has only text fields that are not required and have no default. */
+  /** Returns whether the form writes this variable only through text fields, none of which is required or has a default value. */
   isOptionalText(name: string): boolean {
     this.budget.spend(this.fields.length / 8);
     const bound = [...this.#positions].filter(

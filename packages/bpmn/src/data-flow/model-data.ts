@@ -12,7 +12,7 @@ import { FormVariables } from './form-variables.js';
 /** A file that a deployment accepts. */
 export type ModelSource = { readonly file: string } & (
   | { readonly kind: 'bpmn'; readonly xml: XmlDocument; readonly processes: readonly ExecutableProcess[] }
-  /** With `decisionId`, the file's other decisions count only as its requirements. */
+  /** A DMN file. If `decisionId` is set, only that decision is analysed, together with the decisions that it requires. */
   | { readonly kind: 'dmn'; readonly xml: XmlDocument; readonly decisionId?: string }
   | { readonly kind: 'form'; readonly json: string }
 );

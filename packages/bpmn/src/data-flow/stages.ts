@@ -1,4 +1,4 @@
-/** The stage at which an element evaluates each of its texts, creates each of its jobs and writes each of its variables. */
+/** Tells at which stage of its life cycle an element evaluates each expression, creates each job and writes each variable. */
 import type { JobDefinition } from '../model/job-definition.js';
 import type { Stage } from './control-flow.js';
 import {
@@ -44,7 +44,10 @@ export function correlatesOutsideOfActivity({ element }: ElementData, { name }: 
   return 'attachedTo' in element && name === 'correlationKey' && !element.correlatesInActivityScope;
 }
 
-/** The stage whose variables a job sees. An execution listener also writes to the scope of that stage. */
+/**
+ * Returns the stage of the element's life cycle at which a job runs, which determines the variables that the job sees. An
+ * execution listener also writes its variables to that stage's scope.
+ */
 export function stageOfJob({ element }: ElementData, job: JobDefinition): Extract<Stage, string> {
   if (element.elementType === 'SEQUENCE_FLOW') return 'entry';
   if (element.listeners.start.includes(job)) return 'input';
@@ -54,8 +57,8 @@ export function stageOfJob({ element }: ElementData, job: JobDefinition): Extrac
 }
 
 /**
- * Whether a job is an execution listener that has a stage of its own, because the process continues with the variables that it
- * writes.
+ * Returns whether a job is an execution listener, which the analysis treats as a separate step of its element. Later steps can
+ * read the variables that such a listener writes.
  */
 export function isOwnStage(by: ElementData, job: JobDefinition): boolean {
   return !['active', 'result'].includes(stageOfJob(by, job));

@@ -30,14 +30,17 @@ export function featureOf8_10(name: string): ModelFeature {
 }
 
 /**
- * The feature `zeebe:publishMessage`. Its validation rules apply only if it is enabled, because an older definition that ignores
- * the extension was deployed without these checks.
+ * The feature `zeebe:publishMessage`. Elements that use it are validated only if the feature is enabled. A definition from before
+ * the feature ignores the extension, and must stay valid even if it breaks those rules.
  */
 export const MESSAGE_PUBLICATION = featureOf8_9('messages that zeebe:publishMessage publishes');
 
 const NATIVE_USER_TASKS = featureOf8_9('native user tasks');
 
-/** The level at which one file is read, and the features that were found in it. */
+/**
+ * The semantics level with which a BPMN file is read, which decides which newer features are executed. It also collects the
+ * features that the file uses.
+ */
 export class Semantics {
   readonly #found = new Set<ModelFeature>();
   #hasDeclinedUserTasks = false;
@@ -52,8 +55,8 @@ export class Semantics {
   ) {}
 
   /**
-   * Whether a feature that the file uses is executed at this level. The builder must call this before it adds the feature to the
-   * model, because these calls determine the definition's level.
+   * Returns whether a feature that the file uses is executed at the file's semantics level, and records that the file uses it.
+   * Call this before adding any feature to the model, because `requiredLevel` is computed from the recorded features.
    */
   enables(feature: ModelFeature): boolean {
     this.#found.add(feature);
@@ -81,7 +84,7 @@ export class Semantics {
     return [...this.#found].filter(({ level }) => level > this.level);
   }
 
-  /** The lowest semantics level at which the file has the same meaning as at the level with which it was read. */
+  /** The lowest semantics level that supports all features that are executed in this file. */
   get requiredLevel(): number {
     return Math.max(SEMANTICS_LEVELS.ZEEBE_8_3, ...this.executedFeatures.map(({ level }) => level));
   }

@@ -7,7 +7,7 @@ import { activatableChildrenOf } from '../document/ad-hoc-sub-process.js';
 import { childOf, childrenOf, idOf, type BpmnDocument } from '../document/bpmn-document.js';
 import { append } from '../group-by.js';
 
-/** Marks a node that more than one activatable element leads to. */
+/** Marks a flow node that tokens can reach from more than one of the elements that the ad-hoc sub-process can activate. */
 const SEVERAL = Symbol('several');
 
 export function* joinsOfSeparateActivations(

@@ -90,8 +90,8 @@ export class Replay {
       sourcePosition = record.sourceRecordPosition;
       if (sourcePosition >= 0) this.#forgetProcessed(sourcePosition, attachment);
     }
-    // The set is cleared so that it does not grow on a follower. Only a leader consumes it, and a new leader checks all job
-    // queues anyway.
+    // Only a leader reads and empties the set of changed job queues, so a follower clears it here to keep it from growing.
+    // Nothing is lost, because a new leader checks all job queues.
     const { changedQueueIds } = this.engine.state.jobPolicies;
     if (changedQueueIds.size > 0) changedQueueIds.clear();
   }
@@ -110,9 +110,9 @@ export class Replay {
   }
 
   /**
-   * Removes a processed command from the queue of unprocessed commands, together with all earlier ones. Earlier element commands
-   * that the scheduler had postponed are still unprocessed, and are kept (ADR 266).
-   * @param attachment the attachment of the first record of the command's results
+   * Removes the command at `position` from the queue of unprocessed commands. Earlier commands are removed too, because commands
+   * are processed in order. The exception is commands that the scheduler had postponed, which stay unprocessed (ADR 266).
+   * @param attachment the bookkeeping data of the command's first result record, which says whether commands were postponed
    */
   #forgetProcessed(position: number, attachment: Uint8Array | undefined): void {
     const overtaken = attachment === undefined ? 0 : ATTACHMENT_CODEC.decode(attachment).overtakenPosition;

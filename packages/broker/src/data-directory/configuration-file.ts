@@ -94,8 +94,9 @@ export class ConfigurationFile implements ConfigurationStore {
   }
 
   /**
-   * Overwrites the stored configuration even if that has a higher version. It may belong to another cluster or be derived from
-   * the settings, so the versions are not comparable. Call this before any listener is registered.
+   * Overwrites the stored configuration without comparing versions. This is for a stored configuration that belongs to another
+   * cluster or was only derived from the settings, so that its version means nothing. Call this before any listener is
+   * registered.
    */
   async replace(actual: ClusterConfiguration): Promise<void> {
     await this.#replaceIf(actual, () => true);

@@ -4,8 +4,8 @@ import type { OpenRecordSource } from './record-source.js';
 
 /**
  * Returns a record source that follows an open log.
- * @param passedPosition the position up to which an exporter may skip records that compaction has removed. By default it may skip
- * all of them, because the leader compacts only records that were exported.
+ * @param passedPosition if compaction has removed records that the exporter has not read, it may skip them up to this position.
+ * The default allows any skip, which is safe on a leader, because it compacts only exported records.
  */
 export function followedRecords(log: PartitionLog, passedPosition = Infinity): OpenRecordSource {
   return async (from) => {

@@ -21,7 +21,10 @@ export interface StoredPosition {
    * the records in between.
    */
   readonly deliveredPosition?: number;
-  /** The oldest position that is needed to rebuild lists whose later changes refer to a record up to `position` (ADR 244). */
+  /**
+   * An update of a long list may be logged as a change to an earlier record (ADR 244). This is the position of the oldest record
+   * that the exporter needs to rebuild such lists when it resumes after `position`.
+   */
   readonly basePosition?: number;
   /** The oldest position that is needed to rebuild the variables of jobs after `position` (ADR 244). */
   readonly jobsBasePosition?: number;
@@ -32,7 +35,10 @@ export interface StoredPosition {
    * replicated, whereas the records' files are on one disk only.
    */
   readonly unresolvedRecords?: number;
-  /** The format in which the exporter has got its records. Releases before 1.5 neither store nor keep it. */
+  /**
+   * The format in which records have been passed to the exporter. Releases before 1.5 do not write this field, and drop it when
+   * they store a position.
+   */
   readonly recordFormat?: RecordFormat;
   /**
    * A position that the exporter claimed before the log had reached it. It is remembered because accepting it at a later start
@@ -47,7 +53,10 @@ export interface StoredPosition {
   readonly wasInvalid?: true;
 }
 
-/** Returns the position of the oldest already exported record that the exporter still needs to rebuild values. */
+/**
+ * Returns the position of the oldest record that the exporter has already exported but must read again after a restart. Later
+ * records refer to values in such records instead of repeating them.
+ */
 export function oldestBaseOf({ basePosition, jobsBasePosition }: StoredPosition): number | undefined {
   return basePosition === undefined ? jobsBasePosition : Math.min(basePosition, jobsBasePosition ?? Infinity);
 }

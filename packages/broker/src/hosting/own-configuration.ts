@@ -38,7 +38,8 @@ export async function openOwnConfiguration(
       `Partitions have been added to the data directory ${directory.path}, but its file cluster-configuration.json is missing: restore it from a backup.`,
     );
   }
-  // A count of 1 causes no warning, because it is the default of the setting.
+  // Warn if the configured partition count differs from the real one. A configured count of 1 is exempt, because it is the
+  // default and so may not have been set at all.
   if (partitionCount !== 1 && partitionCount !== partitions.length) {
     logger.warn(
       { configured: partitionCount, actual: partitions.length },

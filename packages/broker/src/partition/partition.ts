@@ -347,8 +347,8 @@ export class Partition {
       return;
     }
     this.#isAppendDeferred = false;
-    // Unless there is a backlog, no turn starts while the writer is busy. Otherwise a small batch would use up the next sync, and
-    // the commands that arrive meanwhile would have to wait for another sync.
+    // While the log is writing, wait and let commands accumulate, unless there is already a backlog. Otherwise a small batch
+    // would take the next disk sync, and the commands that arrive just after it would wait for a further sync.
     if (this.#pipeline.isWriterBusy && !this.#hasBacklog) return;
     this.#isTurnScheduled = true;
     if (!this.#hasBacklog) this.#readySinceMs = this.options.runtime.monotonicMs();
@@ -392,8 +392,8 @@ export class Partition {
     if (this.coldEntities?.failure !== undefined) return this.#fail(this.coldEntities.failure);
     this.#hasBacklog = this.core.hasCommands;
     const endMs = runtime.monotonicMs();
-    // If this turn continues an open batch, the time spent waiting for the responses to its job offers does not count as queueing
-    // time.
+    // Report how long the commands were queued. If the batch was kept open while gateways answered its job offers, that wait is
+    // not counted.
     this.core.queued(extended === undefined ? this.#readySinceMs : at.monotonicMs, endMs);
     this.#readySinceMs = endMs;
     if (result.recordCount > 0) this.#offerOrAppend(result);

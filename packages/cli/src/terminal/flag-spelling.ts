@@ -15,8 +15,8 @@ export function spellingIn(command: Command, name: string): string {
 }
 
 /**
- * A flag that takes a value only as `--flag=value`. Commander would take the next argument for its value, so a bare flag
- * gets its value written out before commander reads it.
+ * A flag whose optional value must be written as `--flag=value`. For a bare `--flag`, Commander would take the next argument as
+ * the value. It is therefore rewritten to `--flag=<bareValue>` before parsing.
  */
 export class BareOption extends Option {
   constructor(

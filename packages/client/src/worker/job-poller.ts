@@ -14,15 +14,19 @@ import type { WorkerCapacity } from './worker-capacity.js';
 const NO_WAITING = -1;
 
 /**
- * The fraction of the free capacity that a poll reserves while a stream is open. Reserving all of it would stall the stream, so
- * the gateway would yield the pushed jobs, and polling would never end.
+ * The fraction of the worker's free capacity that a poll may reserve while a job stream is open. If polls reserved all of it, the
+ * stream could accept no jobs. The gateway would return those jobs to the queue, and the worker would keep getting them by
+ * polling.
  */
 const SHARE_BESIDE_STREAM = 0.5;
 
 export class JobPoller {
   #pauseMs: number;
   #resting = new AbortController();
-  /** True if the last poll got all requested jobs and capacity is still free. The next poll then ignores the threshold. */
+  /**
+   * Whether the last poll returned all the jobs that it asked for, and the worker still has free capacity. If so, the worker
+   * polls again without waiting for its active jobs to drop to `pollThreshold`.
+   */
   #isFillingUp = false;
 
   constructor(
@@ -54,7 +58,7 @@ export class JobPoller {
     this.wake();
   }
 
-  /** Ends the current pause, without shortening the later ones. */
+  /** Ends the poller's current pause. Unlike `nudge`, this does not reset the backoff. */
   wake(): void {
     this.#resting.abort();
   }

@@ -1,6 +1,6 @@
 /**
- * Admission on an external NATS. The broker has no server to admit, so it only has to learn which cluster it has reached and
- * whether it is a member.
+ * Admits a starting broker to a cluster that runs on an external NATS. The broker has no `nats-server` of its own that would have
+ * to join. It only checks that it has reached the right cluster, and whether it is a member.
  */
 import type { ConfigurationFile } from '@grevy/broker';
 import {
@@ -35,7 +35,8 @@ export function admitToExistingNats(
     const stream = new ConfigurationStream(connection, clusterName);
     const stored = await stream.readFromAnyReplica();
     const isBound = isMember && hasChanged(known.current) && !isUnfinished(settings.restoreId);
-    // A replica may lag, so only the stream's leader can prove that this is a different installation.
+    // The configuration that was read suggests a different installation, but it came from a replica that may lag. Read it again
+    // from the stream's leader before refusing to start.
     if (isBound && stored?.restore?.id !== known.current.restore?.id)
       refuseOtherInstallation(known.current, (await stream.readFromLeader())?.configuration, clusterName);
     if (stored !== undefined && settings.bringsData === true) throw clusterExistsError(settings);
@@ -55,8 +56,9 @@ export function admitToExistingNats(
 }
 
 /**
- * Throws if the streams belong to a different installation. If no configuration is stored, a restored copy keeps waiting, while
- * any other broker continues and later detects whether its logs are lost.
+ * Throws if the streams on this NATS belong to a different installation than the broker's data. If NATS has no configuration at
+ * all, only a broker of a restored copy throws, so that it retries. Any other broker continues, and checks later whether its logs
+ * are lost.
  */
 function refuseOtherInstallation(
   known: ClusterConfiguration,

@@ -190,7 +190,8 @@ export class ClusterBus implements Bus, CommandTarget {
    * last responses.
    */
   #awaitLastAnswers(partitionId: number, former: PartitionLeader, epoch: number): void {
-    // This probe closes the channel at once if the previous leader's process has exited, which ends its requests.
+    // Probe the former leader. If its process has exited, the probe closes the channel, and the pending requests to it fail
+    // without further waiting.
     this.#peers.get(former.nodeId)?.channel.signOfLife();
     const giveUp = () => {
       for (const { client } of this.#peers.values()) client.leaderIs(partitionId, epoch);

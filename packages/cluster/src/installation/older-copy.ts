@@ -1,7 +1,7 @@
 /**
- * Keeps a copy that version 1.5.0 has restored from connecting to its original cluster (ADR 76). Such a copy keeps the original's
- * route password, so that it can be upgraded and rolled back broker by broker. Each of its brokers therefore checks its contact
- * points before it starts its `nats-server`.
+ * Keeps a copy of a cluster that was restored from a backup by version 1.5.0 from connecting to the original cluster (ADR 76).
+ * Such a copy still has the original's NATS route password, so nothing else would stop it. Each of its brokers therefore checks
+ * where its contact points lead before it starts its `nats-server`.
  */
 import { randomBytes } from 'node:crypto';
 import type { Restore } from '@grevy/scaling';
@@ -44,9 +44,9 @@ export async function refuseOriginalOfOlderCopy(
 }
 
 /**
- * Listens for a heartbeat at one contact point, through a temporary NATS server without JetStream. NATS servers tell each other
- * about their peers. To stay isolated, this server therefore gets only that contact point, and a port that the restored copy's
- * other brokers do not connect to.
+ * Returns the first heartbeat that arrives from the cluster behind one contact point. It listens through a temporary NATS server
+ * without JetStream. NATS servers pass their peers on to each other, which could join the two clusters. So this server knows only
+ * that contact point, and uses a port that no other broker connects to.
  */
 async function firstHeartbeatAt(
   contactPoint: string,

@@ -48,16 +48,19 @@ export class StreamErasure {
     private readonly movable = `${subject}.>`,
   ) {}
 
-  /** Whether the files contain no purged message: none was ever purged, or none since the last complete pass began. */
+  /**
+   * Returns whether the stream's files on disk are free of purged messages. That is the case if no message was ever purged, or
+   * none since the last completed erasure began.
+   */
   async isClean(): Promise<boolean> {
     const state = objectOf((await this.#request('INFO', {}))['state']);
     const absent = Number(state['last_seq']) - Number(state['messages']);
     if (absent === 0) return true;
     const seal = await this.#next(`${this.subject}.erasure.seal`, 1);
     if (seal === undefined || seal.sequence !== state['first_seq']) return false;
-    // The seal message contains the sequence number that it was expected to get. If it got another number, some other message was
-    // published between the filler messages before it. That message may share the seal's block, and so stay on disk after a
-    // purge.
+    // The seal is a marker message that must be the first in a new block file. Its body is the sequence number that it was meant
+    // to get. If its real number differs, another message was published in between. That message may be in the seal's block file,
+    // and so may still be on disk.
     return absent === seal.sequence - 1 && seal.bytes.toString() === String(seal.sequence);
   }
 
@@ -78,8 +81,8 @@ export class StreamErasure {
   }
 
   /**
-   * Moves the messages that are older than the seal to the end of the stream. Only a few exist twice at any time, so no space is
-   * needed for a copy of the stream. The call may be repeated after a failure.
+   * Republishes the messages that precede the marker message `seal` at the end of the stream. They are moved a few at a time, so
+   * this needs little extra disk space. It is safe to call again after a failure.
    */
   async moveBehind(seal: number, pace?: Pace): Promise<void> {
     const first = (await this.#next(this.movable, 1))?.sequence ?? seal;

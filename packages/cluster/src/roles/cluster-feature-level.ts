@@ -15,8 +15,8 @@ export class ClusterFeatureLevel {
   }
 
   /**
-   * The cluster's feature level. It is the initial level until every broker has been heard. Brokers that wait to be added do not
-   * count.
+   * The feature level that all brokers of the cluster support. It stays at the lowest level until every broker has announced its
+   * own. Brokers that are not yet members of the cluster are ignored.
    */
   get level(): number {
     return this.#level;

@@ -55,7 +55,10 @@ export class LeaderFailureDetector {
     this.#awaitsPreferredUntilMs = nowMs + FIRST_LEADER_MS;
   }
 
-  /** Notes that a broker is running. If it is the preferred leader of a new partition, it is about to lead (ADR 35). */
+  /**
+   * Notes that a broker is running. If that broker is the preferred leader of a new partition, this replica postpones its own
+   * candidacy, so that the preferred leader can go first (ADR 35).
+   */
   heardBroker(nodeId: number, nowMs: number): void {
     if (this.#leader !== undefined || nowMs >= this.#awaitsPreferredUntilMs) return;
     if (nodeId === this.settings.replicas.electable[0]) this.#heardMs = nowMs;
@@ -64,7 +67,7 @@ export class LeaderFailureDetector {
   /** Notes the leader that a heartbeat or an initial entry names. A leader of an earlier epoch is ignored. */
   leads(nodeId: number, epoch: number, nowMs: number): void {
     if (epoch < this.epoch) return;
-    // A leader that was considered gone is accepted again in the same epoch, because it was only slow.
+    // The leader is accepted even if it had been presumed dead in this epoch, because its message proves that it was only slow.
     this.#leader = { nodeId, epoch };
     this.#heardMs = nowMs;
     this.#goneSinceMs = undefined;
@@ -87,8 +90,8 @@ export class LeaderFailureDetector {
   }
 
   /**
-   * Notes that this replica has lost the leadership, and raises the election timeout. A long-running command may have delayed its
-   * heartbeats. Every successor would be deposed by the same command, until the timeout is long enough to finish it.
+   * Notes that this replica has lost the leadership, and raises its election timeout. The cause may be a slow command that
+   * delayed its heartbeats. The next leader will process the same command, and would be deposed too unless it is given more time.
    */
   deposed(nowMs: number): void {
     const { multiplier, maxFactor, durationMs } = ELECTION_BACKOFF;
@@ -118,7 +121,7 @@ export class LeaderFailureDetector {
     if (this.#isNamed === true) return 0;
     // The other replicas wait for the named successor, because two simultaneous candidates only delay each other.
     const turn = this.#isNamed === false ? rank + 1 : rank;
-    // Replicas that rank after the lost leader move up by one place.
+    // If the lost leader comes before this replica in the order of candidates, this replica moves up by one place.
     return electable.slice(0, rank).some((nodeId) => nodeId === this.leaderId) ? turn - 1 : turn;
   }
 }

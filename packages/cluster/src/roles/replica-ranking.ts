@@ -66,8 +66,8 @@ export class ReplicaRanking {
   candidacyDelayMs(leaderId: number | undefined, nowMs: number): number {
     const heard = this.#present(nowMs).filter(({ heardMs }) => nowMs - heardMs < GONE_AFTER_MS);
     const leader = heard.find(({ nodeId }) => nodeId === leaderId);
-    // As with Raft's pre-vote, a leader that another replica still follows is not considered gone. Only this replica's link to it
-    // has failed.
+    // If this replica no longer hears the leader but another replica still follows it, only the link between this replica and the
+    // leader has failed. As with Raft's pre-vote, this replica then does not try to take over.
     const isCutOff =
       leaderId !== this.replicas.nodeId &&
       leader === undefined &&
@@ -92,8 +92,8 @@ export class ReplicaRanking {
   }
 
   /**
-   * Whether this replica should claim the streams: another replica has a slow disk, and this replica is the leader or will be the
-   * next leader.
+   * Returns whether this broker should take over the NATS leadership of the partition's streams. It should if another replica has
+   * a slow disk, and this replica is the partition's leader or will be the next one.
    */
   shouldClaimStreams(leaderId: number | undefined, nowMs: number): boolean {
     const { nodeId, electable } = this.replicas;

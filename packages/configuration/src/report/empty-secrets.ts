@@ -12,7 +12,8 @@ export function emptySecretNotices(
   environment: Environment,
 ): readonly string[] {
   const notices = new Map<string, string>();
-  // A later source wins, and an empty variable overrides nothing.
+  // Later settings override earlier ones. Empty environment variables come first, because they must not override a value from any
+  // other source.
   for (const { path, raw, origin } of [...settingsOfEmptyVariables(environment), ...given]) {
     const located = SECRET.test(flatName(path)) ? locate(path) : undefined;
     if (located?.kind !== 'setting' || located.setting.effect.kind !== 'applied') continue;

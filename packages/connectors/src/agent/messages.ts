@@ -21,7 +21,7 @@ export interface UserMessage {
   readonly text: string;
   /** References to the message's documents. Their content is read again for each call, so that it is not stored in the memory. */
   readonly documents?: readonly JsonValue[] | undefined;
-  /** Whether the message comes from an event sub-process. */
+  /** Whether this message was added by an event sub-process of the agent, and is not the user's prompt. */
   readonly isEvent?: boolean | undefined;
 }
 

@@ -1,6 +1,6 @@
 /**
- * Sends an event as a single message, which gives each accepting element its own variables and reaches no other inbound element
- * (ADR 160).
+ * Sends an inbound connector's event to the engine as one BPMN message. Each element that has accepted the event gets its own
+ * variables, and no other inbound element receives the message (ADR 160).
  */
 import { GatewayError, type JsonValue } from '@grevy/client';
 import { OUTDATED_INBOUND_EVENT, upgradeNotFinishedMessage } from '@grevy/protocol';
@@ -9,7 +9,10 @@ import type { Correlation } from '../inbound-connector.js';
 import { jsonText } from '../json.js';
 import { type Acceptance, type InboundMessage, isAcceptance, type Verdict } from './event-reader.js';
 
-/** The elements that receive one message. The first one decides whether the outcome is awaited. */
+/**
+ * The inbound elements that receive one message. The first element's settings decide whether the connector waits until the
+ * message has been correlated.
+ */
 export type Receivers = readonly [Acceptance, ...Acceptance[]];
 
 interface Knowledge {

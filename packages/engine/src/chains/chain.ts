@@ -15,15 +15,21 @@ import { ChainLoops } from './chain-loops.js';
 import { Repetitions } from './repetitions.js';
 
 export class Chain {
-  /** Whether the chain has published a message, so that a message that it consumes may be its own. */
+  /**
+   * Whether this chain of follow-up commands has published a message. If so, a message that the chain consumes later may come
+   * from the chain itself, and not from a client.
+   */
   publishesMessages = false;
-  /** Whether the chain has grown so large that it must take turns with other work. */
+  /** Whether this chain of follow-up commands has done so much work that it must take turns with other commands. */
   isLarge = false;
-  /** Whether the chain loops or has costly expressions. If so, the scheduler may postpone any of its element commands. */
+  /**
+   * Whether this chain of follow-up commands runs a loop or evaluates costly expressions. If so, the scheduler may postpone its
+   * commands for BPMN elements in favour of other work.
+   */
   isDemanding = false;
   /**
-   * The chain's loop tracking. It is created only when the chain is large or has filled a batch, so that ordinary work stays
-   * cheap.
+   * Tracks the process loops in this chain of follow-up commands. It is created only when the chain is large or has filled a
+   * batch, so that ordinary commands do not pay for it.
    */
   loops: ChainLoops | undefined;
   #steps = 0;
@@ -41,7 +47,8 @@ export class Chain {
   }
 
   /**
-   * Continues the chain when one of its commands arrives from another partition. `trace` is the state that the chain had there.
+   * Continues this chain of follow-up commands when one of its commands arrives from another partition.
+   * @param trace the state that the chain had on the sending partition
    */
   arrived(trace: ChainTrace): void {
     this.#steps += STEP_COSTS.stepsPerDelivery;
@@ -49,7 +56,10 @@ export class Chain {
     this.loops?.arrived(trace);
   }
 
-  /** Adds a batch that has been applied to the state. */
+  /**
+   * Adds the cost of a processed batch to this chain of follow-up commands, and updates whether the chain counts as large or as
+   * demanding.
+   */
   charge(steps: number, records: readonly AnyRecord[], state: EngineState): void {
     const { largeChainSteps = DEFAULT_LARGE_CHAIN_STEPS, maxLoopSteps = DEFAULT_MAX_LOOP_STEPS } =
       this.limits;
@@ -67,8 +77,8 @@ export class Chain {
 }
 
 /**
- * Whether a batch looks like a loop that multiplies its tokens: many of its activations are repetitions, and it leaves many
- * follow-up commands on the log. Each of these would fill another batch, and together they would delay client requests.
+ * Returns whether a batch looks like a loop that multiplies its tokens: it activates many elements repeatedly, and leaves many
+ * follow-up commands unprocessed. Each of those commands could fill another batch, which would delay client requests.
  */
 function multipliesInLoop(records: readonly AnyRecord[], state: EngineState): boolean {
   const left = records.filter(

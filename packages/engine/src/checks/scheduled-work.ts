@@ -10,11 +10,14 @@ import { expiredMessages } from './message-expiry.js';
 import { dueTimers } from './timers.js';
 
 export interface ScheduledWork {
-  /** The first time at which the check finds the work, in epoch milliseconds. */
+  /** The time from which this work is due, in epoch milliseconds. */
   readonly dueDate: number;
   /** The instance that the work belongs to, or NO_KEY for a message, an idempotency key or a start timer. */
   readonly processInstanceKey: Key;
-  /** Whether the command would be rejected or dropped. Only an event of the process instance can change that. */
+  /**
+   * Whether the engine would reject or drop the command that performs this work. This can change only when an event is written
+   * for the work's process instance.
+   */
   readonly isBlocked: boolean;
 }
 

@@ -38,7 +38,8 @@ export function findEditedVariables(steps: readonly FailedStep[], correction: Co
       targeted.push({ scope: target.scope, previous: target.value, edit: resolved });
     }
   }
-  // Find a failed step that lies outside all edited scopes, because it would be retried without any of the new values.
+  // Reject the correction if one of its failed steps lies outside all edited scopes. Such a step would be retried without seeing
+  // any of the new values.
   const keys = new Set(edits.flatMap(({ scopeKey, comparesOnly }) => (comparesOnly ? [] : scopeKey)));
   const isEdited = ({ callers, scopes }: FailedStep) =>
     [...callers, ...scopes].some(({ key }) => keys.has(key));
@@ -136,7 +137,8 @@ class TargetFinder {
         return forbidden(onProcess('UPDATE_PROCESS_INSTANCE', chosen.value));
       const start = chosen ?? step.scopes[0] ?? step.context;
       const inner = step.scopes.includes(start) ? step.scopes.slice(step.scopes.indexOf(start) + 1) : [];
-      // The edit applies to inner scopes too, but stops at the first scope for which the request has a value of its own.
+      // The edit also applies to variables of the same name in inner scopes. It stops at the first inner scope for which the
+      // request sets that variable separately.
       const end = inner.findIndex(({ key }) => this.#ownValues.has(`${key} ${name}`));
       const namesakes = namesakesIn(start, end < 0 ? inner : inner.slice(0, end), name, step);
       const isOwnCase = namesakes[0].value === undefined || this.scopeId !== '';
@@ -163,7 +165,8 @@ function targetsAmong(
   const [name] = path;
   const [outermost, ...inner] = namesakes;
   const isWholeValue = path.length === 1 && value !== undefined;
-  // An edit of a field, or a removal, applies only to the scope that the sender has named.
+  // If the request names a scope, an edit of a single field or a removal changes the variable in that scope only, and no variable
+  // of the same name in other scopes.
   if (chosen !== undefined && !isWholeValue) {
     const result = chosen.key === step.context.key ? step.result.get(name) : undefined;
     return [{ scope: chosen, value: localValue(chosen, name) ?? result }];
@@ -220,7 +223,8 @@ function isSameAt(
   if (outer === undefined) return false;
   const [outerAt, innerAt] = [outer, inner].map((previous) => valueAt({ scope, previous }, path));
   if (innerAt !== undefined || path.length === 1) return outerAt === innerAt;
-  // For a new field, the caller's variable must also have the enclosing object.
+  // The field does not exist in the called process yet. The two variables then count as the same only if the caller's variable
+  // also lacks the field, but has the object that would contain it.
   const [name, ...steps] = path;
   return (
     outerAt === undefined && valueAt({ scope, previous: outer }, [name, ...steps.slice(0, -1)]) !== undefined

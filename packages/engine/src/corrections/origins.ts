@@ -15,7 +15,7 @@ import { localValue, treeOf } from './parsed-variables.js';
 
 export interface Origin {
   readonly scope: ElementContext;
-  /** The path of the origin, whose variable or field may be missing. */
+  /** The path of the variable or field that the traced value comes from. That variable or field need not exist. */
   readonly path: VariablePath;
   /** How many segments at the end of the path are field names from the data, as opposed to being written in the model. */
   readonly dataSteps: number;
@@ -34,8 +34,8 @@ interface Read {
   readonly path: VariablePath;
   readonly dataSteps: number;
   /**
-   * Set if an input mapping reads the path: the number of local variables that the scope has mapped before that mapping. The
-   * mapping cannot see the variables that are mapped after it.
+   * If the path is read by an input mapping, the number of local variables that earlier input mappings of the same scope have
+   * created. Only those local variables are visible to the mapping.
    */
   readonly earlierCopies?: number;
   readonly isInFilter?: boolean;

@@ -40,8 +40,9 @@ export const referencesMigrated: Applier<'PROCESS_INSTANCE_MIGRATION'> = (state,
 };
 
 /**
- * Moves a start lock to the new process. Start messages that the old process has received are marked as received by the new
- * process too, so that they neither reach the instance again nor start another one.
+ * Moves an instance's lock on the correlation key of its start message to the target process. Buffered start messages that the
+ * source process has consumed are also marked as consumed by the target process. Otherwise they could reach the instance again,
+ * or start another one.
  */
 export const startLockMigrated: Applier<'PROCESS_INSTANCE_MIGRATION'> = (state, key) => {
   const { bpmnProcessId, tenantId } = state.instanceOf(key).value;

@@ -131,7 +131,7 @@ const READERS: Readers = {
     present(state.jobs.get(key)).map(({ value, state: jobState }) => {
       const taskAttributes = state.userTasks.jobAttributes.get(key);
       const attributes = taskAttributes && { hasTaskAttributes: true, taskAttributes };
-      // The suspension of a job follows from that of its process instance.
+      // A suspended job is exported as activatable, because its suspension can be derived from that of its process instance.
       const ownState = jobState === 'SUSPENDED' ? 'ACTIVATABLE' : jobState;
       return INSTANCE_ENTRIES.JOB.create({ key, value, state: ownState, ...attributes });
     }),

@@ -1,4 +1,7 @@
-/** Applies job queues to a poll, in the same way for an activation and for a gateway's query (spec 38 §3, §4). */
+/**
+ * Finds the job queues, which enforce job policies, that apply to a worker's poll. Job activations and the gateway's queries for
+ * available jobs share this code (spec 38 §3, §4).
+ */
 import { DEFAULT_TENANT_ID } from '@grevy/protocol';
 import type { EngineState } from '../state/engine-state.js';
 import { activatableGroup, type Job } from '../state/job.js';

@@ -294,7 +294,7 @@ export class Processing {
       this.respondRejectedTo(this.requestId, this.#command.intent, rejectionType, reason);
   }
 
-  /** Rejects a request of an earlier batch. */
+  /** Sends a rejection to a client whose command was processed in an earlier batch, and who is still waiting for the response. */
   respondRejectedTo(
     requestId: RequestId,
     intent: AnyRecord['intent'],

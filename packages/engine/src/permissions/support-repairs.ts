@@ -45,8 +45,8 @@ export function redirectionIn(
     if (name === CAMUNDA_VARIABLE) return forbidden(`set or remove the variable '${name}'`);
     if (previous === undefined || bpmnElementType === 'PROCESS') continue;
     const before = targetsOf(name, previous);
-    // If an input mapping is re-evaluated, a field that had no host before (such as a null URL) may get one. This is allowed,
-    // because that host comes from the model and not from the caller.
+    // When an input mapping is re-evaluated, a URL field that had no host, for example because it was null, may get one. The
+    // support user is allowed to cause this, because the host comes from the model and not from the request.
     const fields = new Set(before.map(([field]) => field));
     const after = isRemoved ? [] : targetsOf(name, value).filter(([field]) => isGiven || fields.has(field));
     if ((name === CREDENTIAL_INPUT || String(before) !== String(after)) && hasSecrets(scope.key))

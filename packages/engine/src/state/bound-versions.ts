@@ -32,8 +32,8 @@ export function boundVersion(
   const { definitions, versions } = TABLES[kind];
   const keys = state[versions].get(tenantScoped(tenantId, id))?.keys ?? [];
   if (binding.type === 'latest') return keys.at(-1);
-  // A definition's key is normally just below its deployment's key, but may be above it if it was imported from Camunda. So the
-  // search begins at the last lower key and continues upwards.
+  // Find the version that was deployed together with the referring process. Its key is normally the last one below the
+  // deployment's key. In data imported from Camunda it can be higher, so the search continues upwards from there.
   const deploymentKey = deploymentKeyOf(state, referrer);
   if (deploymentKey === NO_KEY) return undefined;
   const first = Math.max(

@@ -11,8 +11,8 @@ const ONLY_ROW = 'partition';
 
 export class CompactionPoint {
   /**
-   * The position of a compaction point marked since the state was loaded, or else 0. Reading it needs no checkpoint access, so it
-   * cannot fail.
+   * The position of the last compaction point that was marked since the state was loaded, or 0 if there is none. Unlike
+   * `position`, it is always in memory, so reading it cannot fail.
    */
   recentPosition = 0;
   readonly #table: StringTable<ValueOf<'COMPACTION_POINT'>>;

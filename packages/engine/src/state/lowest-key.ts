@@ -1,4 +1,7 @@
-/** The counter above which the partition issues its keys, as far as its log has recorded one (ADR 76). */
+/**
+ * Stores a lower bound for the key counter: the partition issues only keys above it. The bound is 0 unless a LOWEST_KEY event has
+ * raised it (ADR 76).
+ */
 import { VALUE_TYPES, type ValueOf } from '@grevy/protocol';
 import { entityCodec } from './entity-codec.js';
 import type { StringTable } from './table/string-table.js';

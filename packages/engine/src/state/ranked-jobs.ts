@@ -11,7 +11,10 @@ export function isRanked({ value, policyState }: Job): boolean {
   return value.priority !== 0 || value.leaseToken !== '' || policyState.isQueued || policyState.timeouts > 0;
 }
 
-/** Returns the index group of a queue's activated jobs. No tenant ID begins with its prefix, so no poll can name the group. */
+/**
+ * Returns the name under which the index groups a queue's activated jobs. It starts with a control character, which no tenant ID
+ * does, so a poll for waiting jobs can never select this group.
+ */
 export function activatedGroup(queueId: string): string {
   return `\u0001${queueId}`;
 }
@@ -49,7 +52,7 @@ export class RankedJobs extends GroupHeadsIndex<Job> {
     this.#queueChanged = queueChanged;
   }
 
-  /** The keys of the subgroup that the job is in. */
+  /** Yields the keys of all jobs that are in the same subgroup of the index as this job. */
   subgroupOf(job: Job): Generator<number, void, undefined> {
     const { group, subgroup } = placeOf(job);
     return this.keysOf(group, subgroup);

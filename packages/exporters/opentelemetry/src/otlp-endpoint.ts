@@ -35,8 +35,8 @@ export class OtlpEndpoint {
   readonly #origin: string;
 
   constructor({ url, protocol, authorization }: OpenTelemetryConfiguration, logger: ExporterLogger) {
-    // The libraries' logger is global per thread. On the main thread it is left alone, because an embedding application may own
-    // it.
+    // Forward the warnings of the OpenTelemetry libraries to the server's log. Their logger is global per thread, so this is not
+    // done on the main thread, where an application that embeds Grevy may have set its own.
     if (!isMainThread) logWarningsOfLibraries(logger);
     const agent = agentFor(url);
     const options = {
@@ -84,7 +84,8 @@ function agentFor(url: URL): Agent | undefined {
     (name) => variable(`EXPORTER_OTLP_TRACES_${name}`) ?? variable(`EXPORTER_OTLP_${name}`),
   );
   const named = files.filter((file) => file !== undefined);
-  // The libraries warn of a missing file, and go on without it.
+  // Load the certificate files only if all of them exist. Otherwise leave them to the OpenTelemetry libraries, which log a
+  // warning and continue without the missing file.
   const hasFiles = named.length > 0 && named.every((file) => existsSync(file));
   if (!hasFiles && proxyOfProcess(url) === undefined) return undefined;
   const tls = renewedTls(() => {

@@ -27,7 +27,7 @@ export class CharSet {
     private readonly weight = 1,
   ) {}
 
-  /** Steps that looking up a code point costs. */
+  /** Returns the cost of testing whether the set contains a code point, in evaluation steps. */
   costOf(codePoint: number): number {
     return codePoint < REMEMBERED ? 1 : this.weight;
   }

@@ -7,8 +7,8 @@ export const MAX_CACHED_ZONES = 640;
 export const MAX_CACHED_YEARS_PER_ZONE = 128;
 
 /**
- * An evaluation budget is charged once for each year of a time zone whose rules it looks up, except for the first
- * `FREE_YEARS_PER_BUDGET` years. This is the maximum number of years that it remembers as already charged.
+ * Looking up a time zone's rules for a year costs evaluation steps, but only once per year and budget. This is how many such
+ * years a budget remembers. The first `FREE_YEARS_PER_BUDGET` lookups cost nothing.
  */
 export const MAX_YEARS_PER_BUDGET = 10_000;
 export const FREE_YEARS_PER_BUDGET = 4;

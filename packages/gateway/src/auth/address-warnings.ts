@@ -18,7 +18,10 @@ export class AddressWarnings {
    */
   readonly #logged = new Set<string>();
 
-  /** @param areAddressesManaged whether the settings say that people cannot change their addresses */
+  /**
+   * Creates the check that warns about sign-ins with unverified e-mail addresses.
+   * @param areAddressesManaged whether the settings declare that users cannot change their own e-mail addresses
+   */
   constructor(
     private readonly logger: Logger,
     private readonly areAddressesManaged: boolean,

@@ -19,13 +19,15 @@ export const markAsLeft = personCommand(
   'USER.UPDATE',
   async (username, { people, settings, runtime }) => {
     const expected = `Expected to mark the person '${username}' as having left`;
-    // Marking a stored user as having left would not invalidate the user's password, so refuse it.
+    // Refuse this if the server stores its users itself, because a user who was marked as having left could still sign in with
+    // their password.
     if (areUsersStored(settings.authentication))
       throw invalidArgument(`${expected}, but this server stores its users itself. Delete the user instead.`);
     const directory = await people.current();
     if (!directory.ids('USER').has(username) && !directory.hasLeft(username))
       throw notFound(`${expected}, but nobody in the directory has this username`);
-    // The entry keeps the tenants, so that former colleagues still see the name after the memberships are removed.
+    // Store the person's current tenants with the entry. Members of those tenants can then still see the person's name after the
+    // memberships have been removed.
     return {
       leftAt: Math.floor(runtime.now()),
       tenantIds: directory.containersOf(['USER', username], 'TENANT'),

@@ -14,7 +14,8 @@ export function* violationsOfReadyRole(request: RequestedReadyRole): Generator<s
     const ids = request[list];
     if (ids === undefined) continue;
     if (!takesScope(role, kind)) yield `The ready role '${role}' cannot be limited to chosen ${list}`;
-    // A script whose list has turned out empty must not grant the role for everything.
+    // An empty list is rejected, and not treated as "no restriction". Otherwise a script that computed an empty list by accident
+    // would grant the role for all resources.
     else if (ids.length === 0) yield `The list of ${list} is empty. Name some, or leave the list out`;
     else if (ids.length > MAX_READY_ROLE_SCOPES)
       yield `The list of ${list} exceeds the limit of ${MAX_READY_ROLE_SCOPES} items`;

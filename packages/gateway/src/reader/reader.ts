@@ -66,7 +66,8 @@ export class Reader {
    * a thread.
    */
   async screen(files: readonly ModelFile[], caller: Caller): Promise<Screening> {
-    // Without threads, skip the budget check: parsing twice would gain nothing, and the partition enforces the budget itself.
+    // Without reader threads, the check of the parsing budget is skipped. It would block this thread just as the partition's own
+    // parsing does, and the partition enforces the budget anyway.
     if (this.#threads === undefined) return { isOverBudget: false, warnings: modelWarnings(files) };
     if (files.reduce((sum, { content }) => sum + content.length, 0) <= MAX_INLINE_DEPLOYMENT_BYTES) {
       const { screenDeployment } = await import('./screen-deployment.js');

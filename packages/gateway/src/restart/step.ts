@@ -1,4 +1,7 @@
-/** The facts that the plan of a restart has about a cancellation, and about each element that the cancellation has ended. */
+/**
+ * The types that describe a canceled process instance and its canceled elements. A restart of the instance is planned from this
+ * data.
+ */
 import type { CanceledElement, RestartSource, SinceCancellation } from '@grevy/api';
 import type { ExecutableProcess, FlowNode } from '@grevy/bpmn';
 import type { Findings } from './findings.js';
@@ -13,8 +16,8 @@ export interface RestartFacts {
   readonly version: number;
   readonly linkedKeys: readonly string[];
   /**
-   * What has happened since the cancellation. It is undefined until all brokers are upgraded, because an older broker can neither
-   * provide this information nor restore compensations.
+   * The relevant changes since the instance was canceled, such as a newer process version. The field is undefined during a
+   * rolling upgrade, because a broker of an older release cannot report these changes.
    */
   readonly since: readonly SinceCancellation[] | undefined;
   readonly rerunElementIds: readonly string[];

@@ -1,5 +1,6 @@
 /**
- * Lists the value types that a source must show for each kind of element and event (ADR 217). Omitting a kind is a compile error.
+ * Lists which kinds of state, such as jobs and subscriptions, an import source must have for each kind of BPMN element and event
+ * (ADR 217). Omitting a kind of element or event is a compile error.
  */
 import type { CatchEvent, CatchEventDefinition, ExecutableProcess, FlowNode } from '@grevy/bpmn';
 import type { ValueType } from '@grevy/protocol';
@@ -75,7 +76,10 @@ export function workTypesOf(element: ModelElement): readonly ValueType[] {
   }
 }
 
-/** Whether the element holds the variables of its job, its result or its event until its output mappings have run. */
+/**
+ * Returns whether the element receives result variables, from a job, a called process or a BPMN event, and stores them until its
+ * output mappings have run.
+ */
 export function holdsResult(element: ModelElement): boolean {
   return (
     'implementation' in element ||

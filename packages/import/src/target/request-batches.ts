@@ -7,7 +7,10 @@ import { entryToJson, type Key, keyToText } from '@grevy/protocol';
 import type { Hierarchy } from '../bundle/bundle-item.js';
 import { ITEMS_PER_REQUEST } from '../limits.js';
 
-/** An item of a request: a resource, a message, or a part of a hierarchy. */
+/**
+ * An item of an import request: a deployed resource, a buffered message, or a part of a process instance with its called
+ * instances.
+ */
 export interface RequestItem {
   readonly key: Key;
   readonly json: string;

@@ -20,7 +20,10 @@ export class SeriesByLabels<Series> implements Iterable<Series> {
   readonly #root = newBranch<Series>();
   readonly #all = new Set<Series>();
 
-  /** @param create makes a series when its labels are first used */
+  /**
+   * Creates an empty set of series.
+   * @param create creates the series for a combination of label values when that combination is first used
+   */
   constructor(
     private readonly labels: LabelsOfSeries,
     private readonly create: (labels: Readonly<Record<string, string>>) => Series,

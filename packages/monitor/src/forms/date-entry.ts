@@ -113,7 +113,8 @@ export function readDate(
   const monthFirst = existingDate(third, first, second);
   let readings = [dayFirst, monthFirst];
   if (first.length === 4) readings = [existingDate(first, second, third)];
-  // The locale's order of day and month is assumed only if the separator is the locale's too. Otherwise both orders are tried.
+  // If the user typed the locale's date separator, assume the locale's order of day and month. With any other separator, both
+  // orders are tried.
   else if (separator === format.separator && format.order[0] !== 'year')
     readings = [format.order[0] === 'day' ? dayFirst : monthFirst];
   const [value, other] = new Set(readings.filter((reading) => reading !== undefined));

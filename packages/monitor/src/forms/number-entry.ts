@@ -42,8 +42,8 @@ export function readNumber(entered: string, rules: NumberRules): unknown {
   const [, before, separator = '', after] = (exponent === undefined && TWO_READINGS.exec(digits)) || [];
   let parts = partsOf(digits);
   if (before !== undefined && after !== undefined && !rules.separators.every((own) => own === separator)) {
-    // In an entry such as `1,234`, the separator groups thousands only if it is not a local decimal separator and the field
-    // allows fewer than three decimals.
+    // An entry such as `1,234` is ambiguous. It is read as 1234 only if the separator is not a decimal separator in the user's
+    // locale, and the field allows fewer than three decimal places.
     const isGrouped = !rules.separators.includes(separator) && (rules.decimalDigits ?? 3) < 3;
     if (!isGrouped) {
       const [own, other] = rules.separators;

@@ -4,8 +4,8 @@ import { formatKeptModel } from '@grevy/api/migration-words';
 import { counted } from '../format/numbers.js';
 
 /**
- * Whether this is the form of a task in the migrated process itself. A form in a called process is replaced only by migrating
- * that process.
+ * Returns whether the model is the form of a task in the migrated process itself, and not in a called process. Only such a form
+ * can be replaced by this migration.
  */
 export function isOwnForm({ kind, calledProcessId }: KeptModel): boolean {
   return kind === 'form' && calledProcessId === null;

@@ -148,7 +148,10 @@ function linkOf({
     : toInstances(`state:any key:${keys.join(',')}`);
 }
 
-/** Loads the latest audit groups and, for each group without a command, the entry of the API's audit log that describes it. */
+/**
+ * Loads the latest changes from the audit log, in groups of related entries. For each group whose `command` is null, it also
+ * loads one full audit log entry, from which the group is described.
+ */
 async function latestChanges(parameters: string, signal: AbortSignal) {
   const { items: groups, hasMore } = await get<AuditGroups>(`/grevy/audit-groups?${parameters}`, signal);
   const keys = groups.filter(({ command }) => command === null).map(({ auditLogKey }) => auditLogKey);

@@ -48,8 +48,8 @@ export function FormPreview({ name, schema, sample, isStartForm = false }: FormP
   const [submitted, setSubmitted] = useState<Data>({});
   const [verdict, setVerdict] = useState<{ readonly text: string; readonly isValid: boolean }>();
   const viewer = useRef<FormViewer>(null);
-  // Sets the language of the form only; the page stays English. The form reads the texts while it renders, so an effect would be
-  // too late.
+  // Set the language of the form's texts; the rest of the page stays English. This is done during rendering, because the form
+  // reads the texts before a `useEffect` callback would run.
   setTexts(CATALOGUES.find((catalogue) => catalogue.language === language) ?? ENGLISH);
   document.documentElement.lang = ENGLISH.language;
 

@@ -98,8 +98,8 @@ export function Fix({ processInstanceKey, processId, scopes, place, others, mode
     isValid && loaded.value !== undefined ? correction.body : undefined,
   );
   const rejection = reasonOf(preview.outcome);
-  // Outdated local copies of variables are reported in two ways: a successful dry run lists them as kept values, and a rejected
-  // one names them in its reason.
+  // Find the local copies of variables that would keep an old value after the correction. A successful dry run lists them in
+  // `kept`, and a rejected dry run lists them in its rejection reason.
   const kept = preview.outcome?.result?.kept ?? [];
   const outdated =
     rejection?.kind === 'OUTDATED_COPIES'
@@ -108,8 +108,8 @@ export function Fix({ processInstanceKey, processId, scopes, place, others, mode
   const refreshable = new Set([...refresh, ...outdated.map((copy) => copy.name)]);
   const steps = stepsOf(repair);
 
-  // Remembers the requests that succeeded, so that a second click after a failure skips them. Repeated edits would not find the
-  // old values that they expect.
+  // The requests that have succeeded. If a later request fails and the user submits again, they are skipped. A repeated variable
+  // edit would be rejected, because it expects the old value.
   const sent = useRef(new Set<string>()).current;
   const submit = async () => {
     if (await hasUnseenWarning(preview)) return undefined;

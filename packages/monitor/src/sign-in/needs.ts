@@ -79,8 +79,8 @@ export const NEEDS = {
   /** The permission to set variables, and to retry incidents and jobs. */
   repairInstance,
   /**
-   * The permission for Play mode, other changes of jobs and timers, activating ad-hoc elements, assigning a business ID, and
-   * broadcasting a signal.
+   * The permission to update a process instance. It is needed to step through an instance by hand (Play mode), change jobs and
+   * timers, activate ad-hoc elements, assign a business ID, and broadcast a signal.
    */
   updateInstance,
   cancelInstance,

@@ -36,7 +36,10 @@ export interface FiringState {
 type HasLasted = (change: string, delayMs: number) => boolean;
 
 export class FiringAlerts {
-  /** For each kind, the monotonic times since which its changes have been pending. */
+  /**
+   * For each kind of alert, the changes that are waiting out their delay, such as firing or clearing an alert. Each has the
+   * monotonic time at which it first became due.
+   */
   readonly #pending = new Map<AlertKind, ReadonlyMap<string, number>>();
   #storedBytes = 0;
 
@@ -82,7 +85,9 @@ export class FiringAlerts {
   }
 
   /**
-   * Starts a new reading and returns its `HasLasted` function. A change that is not passed to that function stops being pending.
+   * Starts a new evaluation of the alert conditions of one kind. Returns a function that tells whether a change, such as firing
+   * or clearing an alert, has been due for long enough. If a change is not passed to that function in this evaluation, its
+   * waiting time starts again.
    */
   #nextReading(kind: AlertKind): HasLasted {
     const nowMs = this.runtime.monotonicMs();
@@ -97,8 +102,9 @@ export class FiringAlerts {
   }
 
   /**
-   * Fires an alert again if its count has grown by `ALERT_GROWTH_FACTOR`. Once the alert has been quiet for a period, its stored
-   * count follows the real count down. A new outage thus fires again even if a few problems from the last one remain.
+   * Fires an alert again if its count of problems has grown by `ALERT_GROWTH_FACTOR`. If the alert has not fired for a whole
+   * period, its baseline is first lowered to the current count. A new outage then fires again even if a few problems of the last
+   * one remain.
    */
   #repeatIfGrown(alert: Alert, condition: Condition | undefined): readonly Alert[] {
     if (condition === undefined || condition.isUncertain === true) return [];
@@ -183,7 +189,10 @@ export class FiringAlerts {
   }
 }
 
-/** Charges an alert to the quota. Returns false if the process or the element has used up its share (invariant 3). */
+/**
+ * Counts an alert against the quota. Returns false, and counts nothing, if the alert's process or element has already had its
+ * share of alerts.
+ */
 function takeFromQuota(
   quota: QuotaUse,
   { tenantId, subject }: Condition,

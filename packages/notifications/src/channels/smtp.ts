@@ -13,7 +13,7 @@ import { outcomeOfReply } from './smtp-replies.js';
 
 type Mail = SendMailOptions & { readonly from: Mailbox };
 
-/** A mail to send, or only its sender, for a session that ends after signing in. */
+/** The input of an SMTP session. Without `mail`, the session only connects and signs in, and sends nothing. */
 type Session = { readonly from: Mailbox; readonly mail?: Mail };
 
 type Login = { readonly user: string } & (

@@ -38,7 +38,7 @@ export class Outbox<Event> {
     return MAX_OUTBOX_LENGTH - JSON.stringify(this.#entries).length;
   }
 
-  /** Adds an event unless it is already in the outbox. Returns how much of `freeLength` the event has used. */
+  /** Adds an event unless it is already in the outbox. Returns the number of characters by which the outbox's JSON has grown. */
   add(event: Event): number {
     const id = this.idOf(event);
     if (this.#entries.some((entry) => this.idOf(entry.event) === id)) return 0;

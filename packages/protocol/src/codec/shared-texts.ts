@@ -32,21 +32,21 @@ const SEARCHES_PER_DOCUMENT = 8;
 /** Only this many leading characters of a text are searched for, which bounds the cost of a search in repetitive text. */
 const SEARCHED_LENGTH = 32;
 /**
- * Matches a surrogate. A document that contains one is not searched for parts, because a lone surrogate has other bytes than the
- * same code unit in a pair. Canonical JSON has none, because it escapes them.
+ * Matches a UTF-16 surrogate. Other texts are not encoded as references into a document that contains one, because a surrogate
+ * has different UTF-8 bytes alone and in a pair, which would make byte offsets wrong.
  */
 const SURROGATE = /[\ud800-\udfff]/;
 
 export class SharedTexts {
   /** The recently written texts, newest first. */
   readonly #recent: WrittenText[] = [];
-  /** The last text of each command of the batch, by its position. */
+  /** For each command in the batch, the last JSON text that was written in it, keyed by the command's log position. */
   readonly #ofCommands = new Map<number, WrittenText>();
   #sourcePosition = -1;
   /** The position of the command that is being written, or undefined while the record is not a command. */
   #commandPosition: number | undefined;
 
-  /** Begins a record, to which the following texts belong. */
+  /** Marks the start of a log record. The texts that are written next belong to this record. */
   beginRecord(position: number, sourcePosition: number, isCommand: boolean): void {
     this.#commandPosition = isCommand ? position : undefined;
     if (sourcePosition === this.#sourcePosition) return;
@@ -56,8 +56,8 @@ export class SharedTexts {
   }
 
   /**
-   * Returns the range at which the batch already contains the text. A text that is not a document is also searched for inside
-   * earlier documents.
+   * Returns the byte range at which the batch already contains this text, or undefined. A text that is not itself a JSON document
+   * of variables is also searched for inside the documents that were written before.
    */
   find(text: string, isDocument: boolean): ByteRange | undefined {
     for (const written of this.#recent) {

@@ -22,13 +22,19 @@ export const catchUpIntents = {
    * instance's key.
    */
   JOINED: event(0),
-  /** EVENT_MISSED and EVENT_RELEASED have the key of the timer or of the deferred command. */
+  /**
+   * EVENT_MISSED records a timer or deferred command that a suspended instance has missed, and EVENT_RELEASED records that its
+   * turn has come. Both have the key of that timer or command.
+   */
   EVENT_MISSED: event(1),
   EVENT_RELEASED: event(2),
   CONTINUE: command(3),
   FLUSH_PLANNED: event(4),
   FLUSHING: event(5),
-  /** Asks another partition to reply with CONTINUE. That reply arrives after the partition's replies to all earlier commands. */
+  /**
+   * Asks another partition to reply with CONTINUE. Replies arrive in order, so that reply shows that the other partition has
+   * answered all earlier commands.
+   */
   FLUSH: command(6),
   FLUSHED: event(7),
   ENDED: event(8),

@@ -21,8 +21,8 @@ export const conditionalSubscription = object((field) => ({
   variableEvents: field.identifiers(),
   tenantId: field.identifier(DEFAULT_TENANT_ID),
   /**
-   * In commands, how many conditional triggers the process instance is expected to have counted when this command is processed.
-   * The actual count differs if other triggers are processed first.
+   * The engine counts the conditional events that it has triggered in each process instance. In a command, this is the count that
+   * is expected when the command is processed. If the actual count differs, other triggers were processed in between.
    */
   expectedTriggerCount: field.long(0, STORED_ONLY_SINCE_8_9),
   /** The subscriptions to trigger. It is only set in TRIGGER_BATCH. */

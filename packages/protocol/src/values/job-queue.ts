@@ -34,8 +34,8 @@ export const jobQueue = object((field) => ({
    */
   jobKeys: field.keys(),
   /**
-   * In FILLED, `lastDeadline` and `lastJobKey` identify the last activated job that was examined, and `isFilled` says whether
-   * that was the final one.
+   * A new queue takes over the existing activated jobs in pages. In FILLED, `lastDeadline` and `lastJobKey` identify the last job
+   * of the page, and `isFilled` says whether it was the last page.
    */
   lastDeadline: field.long(-1),
   lastJobKey: field.key(NO_KEY),

@@ -30,7 +30,7 @@ export const messageSubscription = object((field) => ({
   businessId: field.identifier('', SINCE_8_10),
   /** The fingerprint of an inbound connector element (ADR 160). It is empty if the subscription is older than feature level 5. */
   fingerprint: field.identifier('', STORED_ONLY_SINCE_8_10),
-  /** The fingerprint of the inbound element for which a connector has produced `variables`. */
+  /** If an inbound connector has computed `variables` for a particular element, the fingerprint that identifies that element. */
   offeredTo: field.identifier('', STORED_ONLY_SINCE_8_10),
   /** The processes that the instance had been migrated away from when the subscription was opened. */
   formerProcesses: field.listOf(formerProcess, STORED_ONLY_SINCE_1_5),

@@ -15,6 +15,9 @@ export const processInstanceBusinessId = object((field) => ({
 
 export const processInstanceBusinessIdIntents = {
   ASSIGN: command(0),
-  /** Jobs, tasks, evaluations and subscriptions with a lower key than this event do not have the business ID (ADR 106). */
+  /**
+   * The instance has been given a business ID. Its jobs, user tasks, decision evaluations and subscriptions that were created
+   * earlier, and so have a lower key than this event, do not get the ID (ADR 106).
+   */
   ASSIGNED: event(1),
 } as const;

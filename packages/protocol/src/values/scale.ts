@@ -18,7 +18,8 @@ import { resource } from './resource.js';
 import { signalSubscription } from './signal-subscription.js';
 
 /**
- * The partition that copies the global state to new partitions. It is chosen because every change of that state goes through it.
+ * The partition that copies the global state, such as deployed definitions, to newly added partitions. It is partition 1, which
+ * processes every change of that state.
  */
 export const SCALE_PARTITION_ID = 1;
 
@@ -49,10 +50,13 @@ export type CopiedEntity = Infer<typeof copiedEntity>;
 export const scale = object((field) => ({
   /** The number of partitions, including those that are being added. */
   partitionCount: field.int(0),
-  /** Partitions 1 to this count have the global state. */
+  /** The number of partitions, counted from partition 1, that already have the global state, such as the deployed definitions. */
   readyPartitionCount: field.int(0),
   entities: field.listOf(copiedEntity),
-  /** The last key that this page of the copy covers. The current pass over the state ends before `endKey`. */
+  /**
+   * The global state is copied to new partitions in pages, in key order. `lastKey` is the last key that this page covers, and the
+   * current round of copying stops before `endKey`.
+   */
   lastKey: field.key(NO_KEY),
   endKey: field.key(NO_KEY),
   /** In ANNOUNCE, the change ID and the key of the last purge, if there was one. */

@@ -65,8 +65,8 @@ export const userTask = object((field) => ({
   /** The tags of the process instance. */
   tags: field.identifiers(),
   /**
-   * In COMPLETE, the masked values that a form submits unchanged, by JSON Pointer. `maskedVariables` lists the names that are
-   * masked for the sender (ADR 139).
+   * In a COMPLETE command, the values that the user saw masked and that the form submits unchanged, by JSON Pointer.
+   * `maskedVariables` lists the names of the variables that are masked for that user (ADR 139).
    */
   keptValues: field.document(EMPTY_DOCUMENT, STORED_ONLY_SINCE_1_2),
   maskedVariables: field.identifiers(STORED_ONLY_SINCE_1_2),

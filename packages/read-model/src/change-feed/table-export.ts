@@ -23,7 +23,9 @@ export interface ExportContext {
 }
 
 export interface TableExport<Column extends string = string> {
-  /** The kind of recorded changes whose keys select the rows to export. */
+  /**
+   * The kind of entity whose changes cause rows of this table to be exported. The keys of the changed entities select the rows.
+   */
   readonly kind: ChangedKind;
   /**
    * The source table in the read model, which has the alias `r` in all SQL. `keyColumn` is its column with the keys of `kind`.
@@ -38,7 +40,10 @@ export interface TableExport<Column extends string = string> {
   readonly columns: Readonly<Record<Column, string>>;
   /** The number of keys that are read at once. It is set for tables whose rows can be large. */
   readonly pageSize?: number;
-  /** Selects further keys whose rows depend on the process instances in the JSON list `?1`, which have changed after position `?2`. */
+  /**
+   * An SQL query for the keys of further rows that must be exported again, because they depend on changed process instances. `?1`
+   * is a JSON list of the instances that have changed after the log position `?2`.
+   */
   readonly dependentKeys?: string;
   /** Hides the values of masked variables in a row. A table without this function has only ids, names from models and times. */
   mask?(row: ExportedRow<Column>, context: ExportContext): void;
@@ -99,7 +104,10 @@ export const PLACE_COLUMNS = {
   tenant_id: "coalesce(p.tenantId, '')",
 };
 
-/** Hides the masked values of a row's own process instance in columns with text or lists of text. */
+/**
+ * Hides sensitive values in the given columns of an exported row, which contain text or lists of text. It hides the values of the
+ * masked variables of the row's process instance.
+ */
 export function hideIn<Column extends string>(
   row: ExportedRow<Column | 'process_instance_key'>,
   columns: readonly Column[],

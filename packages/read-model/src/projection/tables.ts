@@ -75,11 +75,11 @@ export class Tables {
   readonly noted = new NotedChanges();
   readonly incidentNotifications = new IncidentNotifications();
   readonly startOrder: StartOrder;
-  /** The sum of `unwritten` over all writes so far. */
+  /** The approximate number of rows that have been written to the database so far. */
   writtenRows = 0;
   /** By table, the key at which the cleanup continues to check for expired rows. */
   readonly nextCheckedKeys = new Map<string, readonly SqlValue[]>();
-  /** The parts that collect changes in memory, in the order in which they are written. */
+  /** The tables and counters that buffer changes in memory, in the order in which they are written to the database. */
   readonly #written;
 
   readonly #elementId: Statement<Pick<ElementRow, 'elementId'>>;
@@ -92,8 +92,8 @@ export class Tables {
     this.#elementId = database.prepare('SELECT elementId FROM elements WHERE id = ?');
     this.processInstances = new RowTable<ProcessInstanceRow>(database, PROCESS_INSTANCES_TABLE, partitionId);
     this.elementInstances = new RowTable<ElementInstanceRow>(database, ELEMENT_INSTANCES_TABLE, partitionId);
-    // Evict long values and the variables of ended instances from the cache. `written` evicts the ended instances first, so an
-    // instance that is not cached counts as ended.
+    // Evict a variable from the cache if its value is long or its process instance has ended. Ended instances are evicted before
+    // variables, so an instance that is not in the cache counts as ended.
     const isFinished = ({ instance, value }: VariableRow): boolean =>
       value.length > MAX_CACHED_VALUE_LENGTH || !this.processInstances.isCached(instance);
     this.variables = new RowTable<VariableRow>(database, { ...VARIABLES_TABLE, isFinished }, partitionId);

@@ -46,7 +46,10 @@ const BY_VERSION = {
   activeInstancesWithIncidentCount: 'coalesce(troubled.n, 0) - coalesce(suspended.troubled, 0)',
 };
 
-/** Gives one row for each definition. In this join order, the definitions of a process are together without sorting. */
+/**
+ * The FROM clause that gives one row per process definition. With this join order, the versions of a process come out next to
+ * each other, so they need no sorting.
+ */
 const DEFINITIONS = `FROM processes p CROSS JOIN definitions ON process = p.id
   LEFT JOIN instanceCounts fine ON fine.definition = definitions.key AND fine.state = ${ACTIVE}
   LEFT JOIN instanceCounts troubled ON troubled.definition = definitions.key AND troubled.state = ${WITH_INCIDENT}
@@ -61,7 +64,10 @@ const FIELDS = [
   'activeInstancesWithoutIncidentCount',
 ];
 
-/** The condition for existing definitions. A deleted definition still counts while it has running instances. */
+/**
+ * The SQL condition that selects the process definitions to report: those that are not deleted, and deleted ones that still have
+ * running instances.
+ */
 const EXISTING = `(isDeleted = 0 OR fine.n > 0 OR troubled.n > 0 OR ${IS_DRAINING})`;
 
 export const DEFINITION_STATISTICS: QueryDefinition<DefinitionStatisticsQuery, DefinitionStatistics> = {

@@ -125,8 +125,8 @@ function nextStep(
   const readsTasks =
     isPermittedAnywhere(access.permissions, 'USER_TASK.READ') ||
     isVisible(database, processInstanceKey, narrowedToProcessesWith(access, READ_TASKS));
-  // The user who started the instance may learn its state, as the task list also shows it to them (ADR 205). This applies only if
-  // that user has a permission to read tasks.
+  // The user who started the instance may see its state even without the permission to read instances, provided that they may
+  // read tasks. The task list shows them the same state anyway (ADR 205).
   const isRequester =
     readsTasks && access.sender?.kind === 'user' && access.sender.name === instance.username;
   const knowsState = isReader || isRequester;
@@ -208,8 +208,8 @@ function scopesOf(
   const [first] = status === 'INCIDENT' ? incidents : status === 'ELEMENT' ? elements : [];
   if (first === undefined) return [...root, ...userTasks.slice(0, 1)];
   const owner = scopeOf(first.processInstanceKey);
-  // Later scopes override earlier ones. A running called instance overrides the root instance. An ended one does not, because its
-  // copies of the variables may be stale.
+  // Order the two variable scopes so that the later one wins for equal names. A called instance wins over the root instance while
+  // it is running. Once it has ended, the root wins, because the called instance's variables may be outdated.
   const isRunning =
     database.prepare<InstanceRow>(INSTANCE).get(keyOf(owner.processInstanceKey))?.state === ACTIVE;
   return isRunning ? [...root, owner] : [owner, ...root];

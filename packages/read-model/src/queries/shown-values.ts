@@ -38,8 +38,8 @@ export const SHOWN_VALUES: QueryDefinition<ShownValuesQuery, readonly ChangedVal
       ...variables.flatMap(({ name, before }) => (before === null ? [] : names.valuesIn(name, before))),
     ];
     const sent = given.flatMap(({ name, value }) => names.valuesIn(name, value));
-    // Values that the caller has sent under unmasked names are never hidden. Otherwise a caller could guess a masked value, and
-    // see the guess confirmed when the preview hides it.
+    // Values that the caller has sent in unmasked variables are shown even if they equal a masked value. If they were hidden, the
+    // caller could send a guess and learn from the preview that it was right.
     const own = given.flatMap(({ name, value }) =>
       names.has(name) ? [] : scalarsIn(names.hideFieldsIn(value)),
     );

@@ -140,8 +140,8 @@ export class InstanceRecordBuilder {
   }
 
   /**
-   * Adds the records that show the start of the instance. Returns the starting command if it may have reached other instances
-   * too, as a signal does.
+   * Adds the log records with which the process instance started. If a signal or a similar command started it, which may have
+   * reached other instances too, that command is returned.
    */
   #addStart(): object | undefined {
     const { since: at, startedMs: timestamp } = this.#times;
@@ -218,8 +218,8 @@ export class InstanceRecordBuilder {
       if (state === TERMINATED)
         this.list.add({ ...life, at: until, timestamp: endedMs, intent: 'ELEMENT_TERMINATED' });
     }
-    // Go from the last event to the first. A signal claims all remaining variable writes after its position, so later signals
-    // must claim theirs first.
+    // Visit the BPMN events from the last to the first. A signal is assigned all unassigned variable writes that follow it, so an
+    // earlier signal would otherwise take the writes of a later one.
     for (const element of [...this.#elements].reverse()) {
       const event = this.awaited.get(element.elementId);
       // A conditional event needs no record, because it follows from the variables.

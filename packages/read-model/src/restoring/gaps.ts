@@ -12,9 +12,15 @@ import { acceptGaps } from '../storage/history-gaps.js';
 import { openDatabase } from '../storage/open-database.js';
 import { restore, type Past } from './restore.js';
 
-/** The operations on the gaps of a read model, which are the records that it has missed of a partition. */
+/**
+ * The operations that detect and fill gaps in a read model. A gap is a range of a partition's log records that the read model has
+ * missed.
+ */
 export interface Gaps {
-  /** Whether records are missing up to the oldest one that the log of a partition still has. */
+  /**
+   * Returns whether the read model has missed records that the partition's log no longer has.
+   * @param firstPosition the position of the oldest record in the log
+   */
   lacks(partitionId: number, firstPosition: number): Promise<boolean>;
   /**
    * Publishes the partition's progress as if the records before `firstPosition` were already recorded as a gap, so that it can be
@@ -53,7 +59,8 @@ export function gapsOf(file: string, runtime: Runtime, requireSpace?: RequireSpa
         // catches that.
         const growthBytes = Math.max(0, (past.stateBytes ?? 0) - statSync(file).size);
         await requireSpace?.(growthBytes + RESTORING_STEP_SPACE_BYTES, purpose);
-        // The readers of the file must learn of the gap before any of it is filled.
+        // Announce that the history is incomplete before restoring begins, so that queries do not take a partly restored history
+        // for complete.
         publish(file, { ...projection.progress, completeSinceMs: runtime.now() });
         await restore(projection, past, runtime.now(), async () => {
           await requireSpace?.(RESTORING_STEP_SPACE_BYTES, purpose);
@@ -77,7 +84,10 @@ export function gapsOf(file: string, runtime: Runtime, requireSpace?: RequireSpa
   };
 }
 
-/** Publishes the progress stored in the file, after something other than an exporter has changed the file. */
+/**
+ * Reads the projection progress from the read model's database file, and announces it to the threads that query the file. Call
+ * this after the file was changed by something other than its exporter.
+ */
 export function publishProgress(file: string, partitionId: number): Promise<void> {
   return withProjection(file, partitionId, (projection) => publish(file, projection.progress));
 }

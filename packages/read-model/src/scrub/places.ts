@@ -1,4 +1,7 @@
-/** A place in a table or an index, as the values of the last entry that was read. It survives any write, and fits into JSON. */
+/**
+ * A position at which a scan of a table or an index can resume, given by the column values of the last entry that was read. It
+ * stays valid when the table changes, and can be stored as JSON.
+ */
 import type { Database, SqlRow, SqlValue } from '../storage/sqlite.js';
 
 /**
@@ -7,14 +10,21 @@ import type { Database, SqlRow, SqlValue } from '../storage/sqlite.js';
  */
 export type Place = readonly (null | number | string)[];
 
-/** SQL for the columns from which `placeAt` reads a place. */
+/**
+ * Returns the SQL select list that reads these columns as a `Place`, the position at which a scan can resume. Texts and blobs are
+ * selected in hex.
+ */
 export function placeSql(terms: readonly string[]): string {
   return terms
     .map((term, index) => `iif(typeof(${term}) IN ('text', 'blob'), hex(${term}), ${term}) AS p${index}`)
     .join();
 }
 
-/** SQL for a parameter that gets a value of a place. */
+/**
+ * Returns the SQL placeholder for one column value of a `Place`, the position at which a scan resumes. Strings are stored in hex
+ * there, so the SQL decodes them.
+ * @param number the number of the SQL parameter
+ */
 export function parameterSql(value: Place[number], number: number): string {
   return typeof value === 'string' ? `(unhex(?${number}) || '')` : `?${number}`;
 }

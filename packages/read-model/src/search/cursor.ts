@@ -12,7 +12,7 @@ export interface Criterion {
   readonly isDescending: boolean;
   readonly isRequired: boolean;
   readonly isIndexedWherePresent?: boolean;
-  /** The reference to the table that has the value, if the sorted rows only refer to it. */
+  /** Set if the sort value is in another table. It describes how the sorted rows refer to that table. */
   readonly of?: Reference;
   /**
    * For an enumeration, returns the condition for one value. The value is written into the SQL, so that SQLite can use a partial

@@ -34,7 +34,8 @@ export function relatedConditions(
     return comparison === undefined ? [] : [{ ...each, comparison }];
   });
   if (excluded.length === group.length) {
-    // A negation has to read every candidate anyway, so looking up very many related rows first would save nothing.
+    // For a negated condition, every candidate result has to be read anyway. So do not force a lookup of the matching related
+    // rows first, which would only add work.
     return excluded.map((each) =>
       not(relatedCondition(database, entity, each.to, [conditionOn(each)], { ...plan, isLookingUp: false })),
     );
@@ -69,7 +70,8 @@ function relatedCondition(
   const all = join([only, ...conditions], 'AND');
   // SQLite cannot use a named partial index for a condition that is always false.
   if (all.sql === NEVER.sql) return NEVER;
-  // Force the index by owner, because any other index would also read the related rows of all other owners.
+  // Make SQLite use the index on the column that refers to the parent row, such as a variable's process instance. With any other
+  // index, it would also read the rows of all other parents.
   const byOwner = index === undefined ? '' : ` INDEXED BY ${index}`;
   if (all.subset === undefined && !paysToLookUp(database, table, all, plan)) {
     const ofCandidate = `${isReadFrom(table)} AND ${table}.${owner} = ${entity.table}.key`;
@@ -80,12 +82,16 @@ function relatedCondition(
   return {
     sql: `${entity.table}.key IN (SELECT ${owner} FROM ${rows} WHERE ${IS_READ} AND ${all.sql})`,
     parameters: all.parameters,
-    // The owner of an active row is active too.
+    // If only active related rows match, only active parent rows can match: an active job, for example, belongs to an active
+    // instance.
     subset: all.subset === 'active' ? 'active' : undefined,
   };
 }
 
-/** Whether finding the rows of a table that meet a condition costs less than checking each candidate. */
+/**
+ * Returns whether it is cheaper to first find all rows of `table` that meet the condition than to test the condition for each
+ * candidate result of the search.
+ */
 export function paysToLookUp(
   database: Database,
   table: string,

@@ -3,8 +3,9 @@ import type { Json } from '../query.js';
 import type { Condition } from './field.js';
 
 /**
- * Returns the condition that an instance has tags, which lets SQLite use the index of tagged instances.
- * @param onlyOf see `tagsOnlyOf` of `Searchable`
+ * Returns the SQL condition that an instance has any tags. Adding it to a query lets SQLite use the partial index of tagged
+ * instances.
+ * @param onlyOf an SQL condition that further limits the instances, for example to recent ones
  */
 export function isTagged(onlyOf?: string): string {
   return onlyOf === undefined ? 'tags IS NOT NULL' : `tags IS NOT NULL AND ${onlyOf}`;

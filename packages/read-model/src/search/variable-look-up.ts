@@ -25,8 +25,8 @@ export function indexedVariables({ isNumericRange }: Condition): string {
 }
 
 /**
- * Narrows a condition on variables to the keys that the index of values finds for it. Returns undefined if it is cheaper to check
- * each candidate row.
+ * Uses the index of variable values to turn a condition on variables into a condition on their keys. Returns undefined if it is
+ * cheaper to test the variables of each candidate result instead.
  * @param instance the column in which the candidate rows have their process instance key
  * @throws {LongSearch} if a plan with `isLookingUp` would exceed its limit of rows
  */
@@ -47,7 +47,8 @@ export function lookedUpVariables(
     const { sql, parameters } = candidates.select(instance);
     const ofCandidates = (column: string) =>
       withIndexedKeys(variable, join([{ sql: `${column} IN (${sql})`, parameters }, variable], 'AND'));
-    // The unary plus makes SQLite scan the entries, instead of seeking the entry of each candidate.
+    // The matching index entries are few, so scanning them is cheaper than one index lookup per candidate instance. The unary
+    // plus keeps SQLite from doing those lookups.
     if (passesAtMost(database, variable, ENTRIES_PER_CANDIDATE * fewCount)) return ofCandidates('+instance');
     return variable.isWholeValue === true ? ofCandidates('instance') : undefined;
   }
@@ -76,7 +77,11 @@ export function listedVariables(
   return hasKeyAmong({ sql: 'SELECT value FROM json_each(?)', parameters: [keys] }, variable);
 }
 
-/** Narrows the condition to the keys that a subquery finds in the index. SQLite can sort any number of these keys. */
+/**
+ * Returns the condition on variables with an added subquery that finds the matching variable keys in the value index. Unlike a
+ * list of keys, the subquery works for any number of matches.
+ * @param narrowed the condition that the subquery uses
+ */
 export function withIndexedKeys(variable: Condition, narrowed = variable): Condition {
   return hasKeyAmong(indexedKeys(narrowed), variable);
 }

@@ -49,8 +49,8 @@ function testsBusinessData(filter: Filter): boolean {
 }
 
 /**
- * Returns the read permission that a selection needs besides the permission for its items, or undefined if its filter tests no
- * business data.
+ * Returns the read permission that a caller needs to select the items of a batch operation with this filter. Returns undefined if
+ * the filter tests no business data, such as variables, because it then reveals nothing.
  */
 export function permissionToFilter(type: BatchOperationType, filter: Filter): Permission | undefined {
   if (!testsBusinessData(filter)) return undefined;

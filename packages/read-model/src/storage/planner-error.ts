@@ -10,7 +10,10 @@ export function isPlannerError(error: unknown): boolean {
   return messageOf(error) === 'internal query planner error';
 }
 
-/** Adds a branch that is always false and has no index to each OR. The result is the same, but no branch gets its own index. */
+/**
+ * Keeps SQLite from using its multi-index OR optimization, by rewriting each `OR` to `OR +0 OR`. The extra branch is always
+ * false, so the result is the same. It has no index, which rules out the optimization.
+ */
 export function withoutMultiIndexOr(sql: string): string {
   return sql.replaceAll(LITERAL_OR_DISJUNCTION, (token) => (token === 'OR' ? 'OR +0 OR' : token));
 }

@@ -65,7 +65,8 @@ export class DocumentStore {
     for (const name of markerNames(entry))
       await this.storage.create('expiries', name, Buffer.from(documentId));
     if (expiry !== undefined && quota !== undefined) await this.#usage.admit(quota, expiry);
-    // Keep the chunks from here on, because the entry may have been written even if the storage does not respond.
+    // From this point, a failure must not delete the uploaded chunks. The write of the document's entry may succeed even if it
+    // reports an error, and the entry would then refer to missing chunks.
     upload.setKept(true);
     const key = keyOf(documentId);
     if (await this.storage.create('entries', key, encodeEntry(entry))) return entry;

@@ -20,7 +20,10 @@ export class HttpFailure extends Error {
   /** The code of the cause, such as `ECONNREFUSED`; empty if there is none. */
   readonly code: string;
 
-  /** @param reason the message without the advice for operators */
+  /**
+   * Creates the error.
+   * @param reason what went wrong. The error's message adds advice for operators to it.
+   */
   constructor(
     readonly kind: 'invalid' | 'unreachable' | 'timeout' | 'unreadable' | 'tooLarge',
     url: URL,

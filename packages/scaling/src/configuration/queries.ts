@@ -59,7 +59,9 @@ export function partitionsToOpen(configuration: ClusterConfiguration, brokerId: 
     .map(({ id }) => id);
 }
 
-/** Returns the broker's partitions that the cluster counts on, and that the start of the broker waits for. */
+/**
+ * Returns the IDs of the partitions in which the broker has an ACTIVE replica. The broker's startup waits for these partitions.
+ */
 export function activePartitionsOf(configuration: ClusterConfiguration, brokerId: number): readonly number[] {
   return partitionsToOpen(configuration, brokerId).filter(
     (partitionId) => replicaOf(configuration, partitionId, brokerId)?.state === 'ACTIVE',
@@ -75,8 +77,8 @@ export function electableBrokers({ replicas }: PartitionConfiguration): readonly
 }
 
 /**
- * Returns the placement tags for a broker's `nats-server`. While a stream moves, its new servers also get its previous tag,
- * because NATS chooses additional replicas by the tag that the stream still has (ADR 165).
+ * Returns the tags of a broker's `nats-server`, by which NATS places streams on servers. While a stream moves, its new servers
+ * carry the old tag as well. NATS would not add them as replicas otherwise, because the stream still has the old tag (ADR 165).
  */
 export function placementTagsOf({ partitions }: ClusterConfiguration, brokerId: number): readonly string[] {
   return partitions.flatMap(({ placement, previousPlacement }) => {
@@ -93,7 +95,9 @@ export function isAddingPartitions({ partitions, routing, pendingChange }: Clust
   return isPlanned || routing.requestPartitionCount < partitions.length;
 }
 
-/** Returns the dimensions that the topology reports. A partition counts once it can be opened. */
+/**
+ * Returns the cluster size, partition count and replication factor that the topology reports. Only ACTIVE partitions are counted.
+ */
 export function currentDimensions(configuration: ClusterConfiguration): ClusterDimensions {
   return {
     clusterSize: configuration.brokers.length,

@@ -177,7 +177,8 @@ async function restoreFile(restore: Restore, partitions: LocalPartitions, fileId
 
 /**
  * Merges one read model of the backup into the broker's read model.
- * @param logs the partitions of the backup whose logs continue the read model of `source`
+ * @param source the manifest of the backup's partition that contains the read model
+ * @param logs the manifests of the partitions whose logs have records that this read model has not projected yet
  */
 async function mergeBackup(
   { store, context, dataDirectory, isReplica, report, onProgress }: Restore,

@@ -30,7 +30,10 @@ export class S3StatusError extends Error {
   /** Whether this error followed a retry, in which case an earlier attempt may have taken effect. */
   isAfterRetry = false;
 
-  /** @param request the method and path of the request */
+  /**
+   * Creates the error from an S3 error response.
+   * @param request the method and path of the request
+   */
   constructor(
     request: string,
     readonly status: number,

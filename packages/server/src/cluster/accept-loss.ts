@@ -34,8 +34,9 @@ export interface AcceptLossOptions extends SkipOptions, StoppableCommand {
 }
 
 /**
- * The steps at which the brokers wait for each other. The logs skip the lost positions first, and only then is any state moved
- * aside. Until the skip is written, a state that contains lost records must stay in place to keep its broker from starting.
+ * The steps at which the brokers wait for each other while they accept a loss of log records. First, the logs are advanced past
+ * the lost positions (`skipped`). Only then does a broker set aside a state that contains lost records. If it did so earlier,
+ * nothing would keep it from starting on the unrepaired log.
  */
 const STEPS = { present: 1, checked: 2, skipped: 3, done: 4 } as const;
 
@@ -111,8 +112,8 @@ function withLog(
 }
 
 /**
- * Moves aside a history and a state that contain lost records. The history goes first, so that after an interruption the
- * remaining state still prevents a start.
+ * Moves the partition's read model and engine state to another directory if they contain records that the log has lost. The read
+ * model is moved first. If this is interrupted, the remaining state then still keeps the broker from starting.
  */
 async function moveLostAside(log: PartitionLog, { dataDirectory, report }: AcceptLossOptions): Promise<void> {
   const { partitionId } = log;

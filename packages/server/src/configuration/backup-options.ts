@@ -55,7 +55,8 @@ function s3Settings(configuration: Configuration): S3Settings {
 
 function s3Region(configuration: Configuration): string {
   const own = SETTINGS['zeebe.broker.data.backup.s3.region'];
-  // The fallback is the variable AWS_REGION, which the table maps to the region setting of document stores.
+  // Without a backup region, use the environment variable AWS_REGION. Its value is available as the setting
+  // `document.aws.region`.
   return configuration.value(configuration.given(own) === undefined ? SETTINGS['document.aws.region'] : own);
 }
 

@@ -118,8 +118,8 @@ function historyStore(broker: Broker, history: ServerReadModel): ErasedStore {
 }
 
 /**
- * Returns the cluster's document stream if this broker leads partition 1. Other document stores need no pass, because each
- * document has its own files.
+ * Returns the document stores from which this broker has to erase deleted data. That is the cluster's NATS stream of documents,
+ * if this broker leads partition 1. Other stores keep each document in separate files, so deleting it leaves nothing to erase.
  */
 function documentStores(broker: Broker, cluster: JoinedCluster | undefined): readonly ErasedStore[] {
   const erasure = cluster?.documents?.erasure;

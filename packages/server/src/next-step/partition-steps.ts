@@ -26,13 +26,16 @@ export class PartitionSteps {
   readonly #queued: (() => void)[] = [];
   #readsInFlight = 0;
   /**
-   * The log position that the leader has last reported, and the number of waits that had begun before it was requested. All those
-   * waits can use this position.
+   * The log position that the leader reported last. `waits` is the number of clients that had begun to wait when that position
+   * was requested. The position is recent enough for those clients, so they need not ask the leader again.
    */
   #confirmed = { position: 0, waits: 0 };
   #waits = 0;
 
-  /** @param askLeader asks only this partition's leader for its positions, so that another broker that hangs delays no wait */
+  /**
+   * Creates the service that lets clients wait for the next step of an instance on one partition.
+   * @param askLeader requests the log positions from this partition's leader only, so that no other broker can delay a client
+   */
   constructor(
     private readonly partitionId: number,
     private readonly readModel: ReadModel,
@@ -104,8 +107,8 @@ export class PartitionSteps {
     const leaders = (await this.askLeader()).filter(({ partitionId }) => partitionId === this.partitionId);
     if (leaders.length === 0) throw this.#unavailable('has no leader at present');
     const position = Math.max(...leaders.map((leader) => leader.position));
-    // The result of the wait is ignored. The query that follows may be answered by another replica, and checks the position
-    // itself.
+    // Give the read model time to reach the position, but continue even if it does not. The query that follows checks the
+    // position itself, and another replica may answer it.
     await this.readModel.reached(this.partitionId, position, STEP_CATCH_UP_MS);
     if (waits > this.#confirmed.waits) this.#confirmed = { position, waits };
     return position;

@@ -30,8 +30,8 @@ export async function purgePartitions(bus: Bus): Promise<Refusal | undefined> {
 }
 
 /**
- * Returns a conflict if a purge is still running. One that has timed out, or that another coordinator has begun, continues in the
- * partitions.
+ * Returns a conflict error if the partitions are still executing a purge. That can be the case after the purge request has timed
+ * out, or if another coordinator started the purge.
  */
 export async function runningPurge(bus: Bus): Promise<Refusal | undefined> {
   const outcome = await send(bus, 'QUERY');

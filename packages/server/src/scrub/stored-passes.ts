@@ -82,7 +82,10 @@ export class StoredPasses {
     return isUnfinished || last === undefined || this.#clock.now() - last.beganMs >= SCRUB_PERIOD_MS;
   }
 
-  /** Returns a part's last pass, unless it lies in the future. After the clock was moved backwards, its age is unknown. */
+  /**
+   * Returns the last completed scrub pass over the store part with this ID. A pass dated in the future is ignored, because the
+   * clock must have been moved backwards and the pass's real age is unknown.
+   */
   #lastOf(id: string): Passes['last'] {
     const last = this.#passes.get(id)?.last;
     return last && Math.max(last.beganMs, last.completedMs) <= this.#clock.now() ? last : undefined;

@@ -61,7 +61,10 @@ const WORKER_WITH_DATA: WorkerPlan = {
   result: (jobKey) => wideVariables(70, jobKey),
 };
 
-/** The least lag that a bulk load must cause. With less, the load has not saturated the read model, and so tests nothing. */
+/**
+ * The minimum time by which the read model must lag behind the log in a bulk load test. A smaller lag means that the load was too
+ * light to test back-pressure.
+ */
 const MIN_HISTORY_LAG_MS = 500;
 const MAX_HISTORY_LAG_MS = 5000;
 

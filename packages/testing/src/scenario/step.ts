@@ -70,7 +70,10 @@ export type Step =
   | ({ readonly kind: 'modify' } & Modification)
   | { readonly kind: 'cancel'; readonly skipListeners?: true };
 
-/** The steps that a simulation takes. The other steps remain only because `Step` and `stepText` are public. */
+/**
+ * The kinds of steps that a simulation can produce. `Step` has further kinds, which are kept only because they are part of the
+ * public API.
+ */
 export type SimulatedStep = Exclude<
   Step,
   { readonly kind: 'deny' | 'assignBusinessId' | 'updateRetries' | 'resolveIncident' | 'modify' | 'cancel' }

@@ -140,7 +140,8 @@ export class ModelValues {
   }
 
   /**
-   * Returns the element's example variables. Half of the time it omits those that affect the path, so that they get other values.
+   * Returns the example variables that the model gives for the element. In half of the calls, it omits the variables that decide
+   * which path is taken, so that the simulation also tries other paths.
    */
   #example(elementId: string | undefined, random: Random): JsonObject {
     const example = this.#examples.get(elementId ?? '') ?? {};

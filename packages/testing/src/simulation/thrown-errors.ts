@@ -1,7 +1,7 @@
 /**
- * Infers which errors the workers of a process may throw. A worker throws the errors that any task of its type catches, those
- * that an enclosing scope catches, and those that are declared but unused. Under a catch-all event, it also throws the codes that
- * conditions test for.
+ * Infers which BPMN errors a simulated worker may throw at a task. These are the errors that are caught at any task of the same
+ * job type or in an enclosing scope, and the errors that the file declares but never uses. If an error event catches all codes,
+ * the codes that the model's conditions test for are added.
  */
 import type { Activity, ExecutableProcess, FlowNode, ProcessElement } from '@grevy/bpmn';
 import { callersByProcessId, caughtErrorCodes } from '@grevy/bpmn/data-flow';
@@ -10,7 +10,8 @@ import type { XmlElement } from '@grevy/xml';
 /** The error code that is thrown at a catch-all error event. */
 const ANY_ERROR = 'ANY_ERROR';
 /**
- * The prefix of the job types of user tasks and connectors. Tasks of one such type do different things, so they share no errors.
+ * The prefix of the job types of user tasks and connectors. Two tasks with the same such type do unrelated things, so an error
+ * that one of them catches is not thrown at the other.
  */
 const SHARED_TYPES = 'io.camunda';
 

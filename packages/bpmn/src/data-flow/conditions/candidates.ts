@@ -27,7 +27,9 @@ export interface Candidate {
   readonly text: string;
 }
 
-/** For each FEEL type, the natural distance from a constant to the next value, as FEEL text. */
+/**
+ * For each FEEL type, the amount that is added to or subtracted from a constant to get a neighbouring sample value, as FEEL text.
+ */
 const STEPS: Readonly<Record<string, string>> = {
   number: '1',
   date: '@"P1D"',
@@ -156,8 +158,8 @@ function valuesAround(constants: readonly FeelValue[], isOrdered: boolean): read
 }
 
 /**
- * Returns the constants and sample strings around them. The immediate successor of a string is that string followed by the
- * character 0.
+ * Returns sample strings for a variable that is compared with these constants. If the comparisons use `<` or `>`, the samples
+ * include strings just above each constant, such as the constant followed by a NUL character.
  */
 function stringsAround(constants: readonly string[], isOrdered: boolean): readonly string[] {
   const known = new Set(constants);

@@ -8,7 +8,7 @@ export type Region = readonly Intervals[];
 export interface RuleRegion {
   readonly number: number;
   readonly region: Region;
-  /** The rule's cells that are not constant, and that its region therefore ignores. */
+  /** The rule's input cells that depend on variables. They cannot be expressed as value ranges, so `region` ignores them. */
   readonly conditions: ReadonlySet<string>;
 }
 
@@ -73,8 +73,8 @@ function treeOf(leaves: readonly TreeNode[]): TreeNode {
       Math.max(end, right.bounds[axis]?.[1] ?? end),
     ]),
     lowestNumber: Math.min(left.lowestNumber, right.lowestNumber),
-    // The children are ordered so that the search visits later rules first. In a list of thresholds, the rule just before the
-    // checked one covers most of its inputs.
+    // Order the children so that the search for covering rules visits later rules first. This is faster for tables such as `<
+    // 10`, `< 20`, `< 30`, where each rule overlaps most with the rule just before it.
     children: left.lowestNumber < right.lowestNumber ? [left, right] : [right, left],
   };
 }

@@ -65,8 +65,8 @@ function integerInputsOf({ reads }: DataFlow, budget: Budget): (input: Column) =
 }
 
 /**
- * Returns a test for whether an unquoted word in a cell is a variable, and not a string that lacks its quotes. It is a variable
- * if a model writes it, declares it as input data, or reads it in a place where it cannot be meant as a string.
+ * Returns a predicate that tells whether an unquoted word in a decision table cell is a variable, or a string whose quotes were
+ * forgotten. The word counts as a variable if a model writes it, declares it as input data, or reads it outside such cells.
  */
 function variablesOf(
   { reads }: DataFlow,
@@ -87,8 +87,9 @@ function variablesOf(
   );
   const known = new Set([...declared, ...readElsewhere]);
   const byCell = groupBy(reads, ({ place }) => place.xml);
-  // A word is given the benefit of the doubt in two cases. Its cell may have no analysed reads, because it is in a knowledge
-  // model that no decision requires. Or the word is a known string value, which is reported as an impossible comparison instead.
+  // An unquoted word is also accepted as a variable in two special cases, so that it is not reported here:
+  // - The cell was not analysed, because no decision uses its business knowledge model.
+  // - The word is one of the input's known string values. Another check reports that mistake.
   return (name, cell) =>
     known.has(name) ||
     (byCell

@@ -30,7 +30,8 @@ const REMEDY =
   'Return only its results with output mappings, or set propagateAllChildVariables="false" if it has no results.';
 
 export function* staleCopies(flow: DataFlow): Generator<Mistake> {
-  // This search has its own work limit. If it used up the limit that the other analyses share, a strict check would fail.
+  // This analysis has a work budget of its own. Otherwise it could use up the budget that the other analyses share, and a strict
+  // model check fails when that budget runs out.
   const budget = new Budget();
   const calls = flow.models.elements.filter((data): data is Call => returnsAll(data.element));
   for (const [process, own] of groupBy(calls, (call) => call.process)) {
@@ -100,8 +101,8 @@ function* knownConflicts(call: Call, rivals: Rivals, flow: DataFlow, budget: Bud
     const scope = outer.nearest(name);
     const variable = scope.fields.get(name);
     if (variable === undefined || !budget.spend(variable.writes.length)) continue;
-    // A variable that is local to an item of a parallel loop cannot be written by the other items. Only a parallel branch can
-    // then overwrite it during the call.
+    // If the variable is local to one iteration of a parallel multi-instance activity, the other iterations cannot write it.
+    // While the call activity runs, only a parallel branch of the same iteration can.
     const isOfItem = parallelLoopsAround(scope.owner ?? call.process).length > 0;
     const writers = variable.writes
       .flatMap((write) => writerOf(write) ?? [])

@@ -99,7 +99,8 @@ function* newlyNeeded(need: Need, comparison: Comparison): Generator<Hazard> {
   const { release } = comparison;
   const { name, by, input } = need;
   if (need.isOptional && (input || !replacesRead(need, comparison))) return;
-  // If the release's own models can also skip this input, `grevy check` already warns about it, so it is not reported again.
+  // Skip an input that even new instances of the released models can lack. `grevy check` already warns about that, so it need not
+  // be reported for running instances too.
   if (input && need.presence === 'skipped' && release.needs.get(need.key)?.presence === 'skipped') return;
   const needs = `${formatReader(need, comparison)} needs '${name}'`;
   const isUnknown = (after: Outlook): boolean =>
@@ -111,8 +112,8 @@ function* newlyNeeded(need: Need, comparison: Comparison): Generator<Hazard> {
     missingVariable: name,
     hits: (after, before) => lacks(need, after, before) && !isUnknown(after),
   };
-  // If a job of the same released process runs before this read, its worker may supply the variable. No further warning is
-  // reported in that case.
+  // If an earlier task of the same process has a worker whose outputs are not declared, that worker may supply the variable. The
+  // second warning below is then left out.
   const { flow } = comparison.after;
   const hasOwnWriter =
     release.files.has(by.file) &&

@@ -1,6 +1,6 @@
 /**
- * The outlook of a running instance: which points it has passed, which it can still reach, and which variables it will have
- * there.
+ * Predicts the course of a running instance: which points of the control flow it has passed, which it can still reach, and which
+ * variables it will have at those points.
  */
 import type { EventSubProcess, ExecutableProcess, ProcessElement } from '../../model/elements.js';
 import type { Point } from '../control-flow.js';
@@ -69,16 +69,16 @@ export class Outlook {
   }
 
   /**
-   * Whether the instance may still reach a variable write. For a form, this means that its task has not been created yet, because
-   * a task's form version is chosen when the task is created.
+   * Returns whether a variable write is still ahead of the instance. A write by a form counts only if its user task has not been
+   * created yet, because an open task keeps the form version that it was created with.
    */
   willMeet({ by, point, source }: Write): boolean {
     return this.ahead.has(by.form && !source ? this.version.flow.positionOf(by, 'active').point : point);
   }
 
   /**
-   * Whether the instance can reach an element that needs a variable without having that variable.
-   * @param isBarred whether a point is impassable for an instance without the variable
+   * Returns whether the instance can reach the element that needs a variable while the variable is still missing.
+   * @param isBarred whether an instance without the variable cannot get past a point of the control flow
    */
   lacks(need: Need, isBarred?: (point: Point) => boolean): boolean {
     const isPresent = this.state.variables.includes(need.name) && this.version.inherits(need.by.process);
@@ -95,8 +95,8 @@ export class Outlook {
     const writes = need.writes.filter(
       (write) => !(isDemanded && write.isDeclaredOptional) && !(this.hasNewLinks && this.isFixed(write)),
     );
-    // A write that is still to come counts as supplying the variable even if some paths to the read bypass it, because it may be
-    // on a parallel branch.
+    // The variable counts as supplied if the instance can still reach a write of it that precedes the read. The write need not
+    // lie on every path to the read, because it may run on a parallel branch.
     const isSupplied = writes.some(
       (write) =>
         this.ahead.has(write.point) &&
@@ -169,7 +169,7 @@ export class Outlook {
   #lastPointOf({ elementId, isMultiInstanceBody, isRepeated }: Token): readonly Point[] {
     const { process, flow } = this.version;
     const element = process.elementsById.get(elementId);
-    // A token that waits at a join stays there when its scope is interrupted.
+    // Ignore a token that waits at a join in an interrupted scope, because it can never move on.
     if (
       element === undefined ||
       (element.elementType === 'SEQUENCE_FLOW' && this.#interrupted.has(element.flowScope))
@@ -187,7 +187,10 @@ export class Outlook {
       : [this.#beforeListener(point.element) ?? point];
   }
 
-  /** Returns the point before the element's running execution listener, or undefined if no listener is running. */
+  /**
+   * Returns the point in the control flow just before the element's running execution listener, or undefined if no listener is
+   * running.
+   */
   #beforeListener(element: ProcessElement): Point | undefined {
     const { flow } = this.version;
     const by = flow.dataOf(element);
@@ -230,8 +233,8 @@ export class Outlook {
 }
 
 /**
- * Returns the scopes in which an interrupting event sub-process is the only active element. If a scope has another active
- * element, that one belongs to another instance of the scope or was moved there, so the scope does not count as interrupted.
+ * Returns the scopes that an event sub-process has interrupted. A scope counts only if that sub-process is its sole active
+ * element. Any other active element means that the scope may still go on, for example in a second instance of it.
  */
 function interruptedScopes(
   process: ExecutableProcess,

@@ -29,7 +29,10 @@ const TEXTS: Readonly<Record<TimeText, { readonly is: string } & Partial<Record<
   },
 };
 
-/** Describes a time that has the wrong format. The text continues a sentence such as "The job type 'book' needs". */
+/**
+ * Returns the end of a warning about a date or time whose format differs from the contract's, or undefined if the formats match.
+ * The caller supplies the beginning, such as "The job type 'book' needs".
+ */
 export function formatMismatch(name: string, { times }: Shape, { format }: Shape): string | undefined {
   if (format !== 'date' && format !== 'time' && format !== 'date-time') return undefined;
   const given = times?.find((text) => text !== format);

@@ -53,7 +53,10 @@ export class Correction {
   /** Maps the key of each incident to its group. */
   #groups: ReadonlyMap<string, Group> | undefined;
 
-  /** @param variables JSON text, so that numbers keep every digit */
+  /**
+   * Creates a correction from parsed options.
+   * @param variables the variables to set, as JSON text, because parsing could round large numbers
+   */
   private constructor(
     private readonly rest: RestClient,
     private readonly options: CorrectionOptions,
@@ -85,7 +88,10 @@ export class Correction {
     return this.variables !== undefined || this.editArguments.paths.length > 0;
   }
 
-  /** Determines the type of each edit's value from the stored variables. It runs before any incident is corrected. */
+  /**
+   * Looks up the stored variables of the incidents' instances, to give each edited value the type of the value that it replaces.
+   * Call this before any incident is corrected.
+   */
   async readTypesIn(incidents: readonly Incident[]): Promise<void> {
     const isSentTwice = [...groupBy(incidents, rootOf).values()].some(
       ({ length }) => length > MAX_CORRECTED_INCIDENTS,
@@ -166,8 +172,8 @@ export class Correction {
           : `"localVariables":[{"scopeKey":"${scopeKey}","variables":${variables}}]`,
       );
     if (scope !== undefined && scopeKey === undefined) members.push(`"scopeId":${JSON.stringify(scope)}`);
-    // A gateway of version 1.3 would store the placeholder of a masked value as if it were the real value. So `refresh` is sent
-    // even if it is empty, because such a gateway rejects a request with that field.
+    // If the variables contain the placeholder "(hidden)", a gateway of version 1.3 would store it as the real value. To prevent
+    // that, send the field `refresh` even if it is empty. That version does not know the field, and rejects the request.
     if (refresh.length > 0 || mayHaveHiddenPart(variables ?? ''))
       members.push(`"refresh":${JSON.stringify(refresh)}`);
     if (refreshCopies === true) members.push('"refreshCopies":true');

@@ -59,7 +59,10 @@ export interface Change<Row> {
   /** Whether the user has selected the row by its key, in which case no confirmation is needed. */
   readonly isCertain: boolean;
   readonly apply: Send<Row>;
-  /** Replaces `apply` in a dry run. If it is set, the dry run prints the report too, and fails if a row is rejected. */
+  /**
+   * The function that is called for each item instead of `apply` in a dry run. If it is set, the dry run also prints the output
+   * of `report`, and fails if the server rejects an item.
+   */
   readonly dryRun?: Send<Row>;
   /**
    * Checks the changed rows afterwards, and returns those for which the accepted change did not have the intended effect. They

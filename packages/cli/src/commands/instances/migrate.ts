@@ -56,9 +56,9 @@ interface MigrateOptions extends BatchOptions {
 const SEARCH = '/process-instances/search';
 
 /**
- * Migrates the selected instances. It skips instances that already run the target version, so the command can be repeated. A
- * remedy option such as `--resubscribe` includes them, because an earlier migration may have kept their subscriptions, jobs,
- * tasks and forms.
+ * Migrates the selected instances. Instances that already run the target version are skipped, so the command can be repeated.
+ * With an option such as `--resubscribe` they are migrated again, to update the subscriptions, jobs, tasks or forms that an
+ * earlier migration left unchanged.
  */
 export async function migrate(
   words: readonly string[],
@@ -147,7 +147,8 @@ export async function migrate(
             : await migrateInstance(key, plan, rest),
         ),
       report: () => {
-        // With `--strict`, an instance that the first dry run has missed is checked separately, so none stays unchecked.
+        // Count the instances that were migrated without a dry run. With `--strict` there are none, because each instance gets a
+        // dry run before it is migrated.
         const unchecked =
           options.strict === true ? 0 : Math.max(0, results.length - (checked?.migratable ?? 0));
         findings = findingsOf(results, checked, unchecked);
@@ -187,10 +188,10 @@ function remediesOf({ resubscribe, recreateJob, replaceForm, updateTask }: Migra
 }
 
 /**
- * Combines the findings of a migration. The engine's results say what it has kept, and the dry run supplies the variables and
- * models.
+ * Combines the findings of a migration for the report. The engine's results list the old properties that instances have kept. The
+ * dry run adds the missing variables, and the forms and called processes that stay on old versions.
  * @param results one result for each migrated instance
- * @param unchecked the number of migrated instances that the dry run has missed
+ * @param unchecked the number of migrated instances that the dry run did not cover
  */
 function findingsOf(
   results: readonly (MigrationResult | undefined)[],

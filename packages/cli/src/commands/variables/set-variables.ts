@@ -58,8 +58,9 @@ export async function setVariables(
     throw new UsageFailure('--if-missing cannot be combined with --unset or --expect.');
   const update = new VariableUpdate(rest, variables, options);
 
-  // Refreshing a parent's variable also updates its called instances, which must not get the edit twice. They are therefore
-  // edited first, and the parent then finds their copies up to date. A called instance always has a higher key than its parent.
+  // With `--refresh-copies`, editing a parent instance also updates its called instances. To avoid applying the edit to them
+  // twice, edit the called instances first; the parent then finds their variables up to date. Descending key order achieves this,
+  // because a called instance has a higher key than its parent.
   const isOrdered = options.refreshCopies === true;
   const run = <Row extends Pick<ProcessInstance, 'processInstanceKey' | 'rootProcessInstanceKey'>>(
     selection: Selection<Row>,
@@ -71,8 +72,8 @@ export async function setVariables(
       const keys = found.map(({ processInstanceKey }) => processInstanceKey);
       update.edits = await edits.typed((path) => storedTypesAt(path, keys, rest));
       if (key !== undefined || options.ifMissing !== true || edits.paths.length > 0) return found;
-      // This filter only corrects the count in the confirmation prompt. The engine decides by itself whether a variable is
-      // missing.
+      // Leave out the instances that already have all the variables, so that the confirmation prompt shows the right count. The
+      // engine still checks for itself whether a variable is missing.
       const having: ReadonlySet<string>[] = [];
       for (const name of names) having.push(await instancesWith(name, keys, rest));
       return found.filter(({ processInstanceKey }) => !having.every((each) => each.has(processInstanceKey)));

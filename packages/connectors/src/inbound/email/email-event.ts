@@ -54,8 +54,8 @@ export async function eventOfEmail({
 }
 
 /**
- * Stores attachments under deterministic ids, so that they are stored only once, even though an e-mail is read again after a
- * rejection or a crash, and by every runtime.
+ * Stores an e-mail's attachments as documents. The same e-mail can be read several times, after a crash or by several connector
+ * runtimes. The document ids are therefore deterministic, so that each attachment is stored once.
  * @param identity identifies the e-mail and its listener
  * @throws GatewayError
  */

@@ -123,8 +123,8 @@ export function passesVariable(
 }
 
 /**
- * Whether the call activity passes its local variables on. As in Zeebe 8.3, it does not if they are only multi-instance
- * variables.
+ * Whether the call activity passes its local variables to the called process. As in Zeebe 8.3, it does not if its only local
+ * variables are those of a multi-instance loop, such as the input element.
  */
 function passesLocalVariables({ inputMappings, listeners, flowScope }: CallActivity): boolean {
   return (
@@ -167,8 +167,8 @@ function continueTerminatingCaller(caller: ElementContext): void {
   const { state, batch } = processing;
   const depth = ++processing.terminatedCallDepth;
   if (state.hasLostDefinition(value)) {
-    // The caller's process definition is missing from the state, so its scopes cannot end one by one. Continue the termination of
-    // its whole process instance instead.
+    // The process definition of the call activity is missing from the state, so the enclosing scopes cannot be terminated one by
+    // one. Continue by terminating the call activity's whole process instance instead.
     const instance = state.instanceOf(value.processInstanceKey);
     if (isTerminating(instance)) requestTermination(processing, instance);
   } else if (depth > MAX_TERMINATED_CALL_DEPTH || (depth > 1 && !batch.hasCapacityFor(BATCH_RESERVE_BYTES))) {

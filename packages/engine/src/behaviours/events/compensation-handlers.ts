@@ -14,10 +14,10 @@ const INNER_INSTANCE = 'AD_HOC_SUB_PROCESS_INNER_INSTANCE';
 
 /**
  * Starts the compensation handlers of the activities that a throw event compensates. If the batch fills up, a follow-up command
- * starts the rest. In that case, one unstarted handler is already assigned to the event, so that the event does not complete too
+ * starts the rest. One handler is then assigned to the event without being started, which keeps the event from completing too
  * early.
- * @param beforeKey is set by the follow-up command. Subscriptions with a higher key are skipped, because their activities
- * completed after the throw.
+ * @param beforeKey set by the follow-up command, to skip subscriptions with a higher key, whose activities completed after the
+ * throw
  */
 export function startHandlers(thrower: ElementContext, beforeKey: Key = NO_KEY): void {
   const { processing } = thrower;

@@ -37,7 +37,10 @@ export function triggerWaitingElement(
   triggerCatchEvent(scope, catchEventById(scope, value.catchEventId), signal.variables);
 }
 
-/** Keeps the signal for one subscription until the process instance releases its deferred commands. */
+/**
+ * Stores a signal for one subscription instead of delivering it now, for example because the process instance is suspended for a
+ * repair. The signal is delivered when the instance's deferred commands are released.
+ */
 export function deferSignal(
   processing: Processing,
   processInstanceKey: Key,

@@ -26,7 +26,10 @@ export function subscriptionHasEnded(processing: Processing, subscription: Messa
   if (subscription.correlating) endCorrelationIfUnanswered(processing, subscription.value.messageKey);
 }
 
-/** Ends a message's correlation as NOT_CORRELATED, unless a subscription or a claim on a business id is still pending. */
+/**
+ * Tells the waiting client that its message was not correlated, unless the message can still be received. That is the case while
+ * a subscription has not answered, or while a business ID claim for a new instance is pending.
+ */
 export function endCorrelationIfUnanswered(processing: Processing, messageKey: Key): void {
   const { messageCorrelations, messageSubscriptions, businessIdClaims } = processing.state;
   const correlation = messageCorrelations.get(messageKey);

@@ -89,7 +89,8 @@ export function readEachResource(
       return { rejection: new ResourceOverBudget(resourceName, error.message) };
     }
   });
-  // Bindings are not checked if any file was rejected, because their targets may be in that file.
+  // If any file was rejected, skip the check that models with the binding `deployment` find their forms, decisions and processes.
+  // The missing target could be in the rejected file.
   if (earlier.length < files.length) return results;
   const rejections = missingBindingTargets(earlier);
   return earlier.map((resource) => ({ resource, rejection: rejections.get(resource) }));

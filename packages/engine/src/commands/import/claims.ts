@@ -24,7 +24,10 @@ export function mayHaveClaims({ environment, state }: Processing): boolean {
   );
 }
 
-/** Writes the claims for a key: the claim that an imported root instance holds, or the waiting claims of a buffered message. */
+/**
+ * Writes and returns the business ID claims of an imported entity. A root process instance gets a claim that is already granted.
+ * A buffered message gets claims that are still waiting.
+ */
 export function restoreOwnClaims(processing: Processing, key: Key): readonly BusinessIdClaimValue[] {
   const { state, environment } = processing;
   const instance = state.elementInstances.get(key)?.value;
@@ -64,8 +67,8 @@ export function restoreOwnClaims(processing: Processing, key: Key): readonly Bus
 }
 
 /**
- * Restores claims on the partition that owns their ids. A claim that is enqueued twice is granted once, as a grant removes both
- * entries.
+ * Restores those imported business id claims whose id is managed by this partition. It does no harm if a waiting claim is
+ * restored twice, because granting it removes both entries from the queue.
  */
 export function restoreForeignClaims(processing: Processing, claims: readonly BusinessIdClaimValue[]): void {
   for (const claim of claims)

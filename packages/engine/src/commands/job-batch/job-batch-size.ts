@@ -30,8 +30,8 @@ export class JobBatchSize {
    * Accepts a job if both the record and the response have capacity for it. No job is added after the first that does not fit.
    */
   take(job: Job, businessId?: string): boolean {
-    // The job will also carry a business id and the key of its root instance. To estimate their size, they are measured as two
-    // extra tags, which take at least as much space.
+    // The activated job will also carry a business id and the key of its root instance. To include them in the size, the job is
+    // measured with two extra tags, which take at least as much space as those fields.
     const stored = businessId === undefined ? job : { ...job, tags: [...job.tags, businessId, SPACE_OF_KEY] };
     return this.#record.take(stored) && this.#answer.take(businessId ? stored : job);
   }

@@ -15,8 +15,8 @@ export const expireMessages: CommandHandler<'MESSAGE_BATCH'> = {
       const denied = processing.state.businessIdClaims
         .ofMessage(key)
         .filter(({ state }) => state === 'DENIED');
-      // A message with a denied business id claim needs much more free space in the batch, because dropping the claim also sends
-      // a command to another partition.
+      // If the message's claim to a business ID was denied, expiring the message also drops that claim and sends a command to
+      // another partition. Require half a batch of free space for these extra records.
       if (denied.length > 0) sizeBytes = processing.environment.limits.maxBatchBytes / 2;
       if (!processing.batch.hasCapacityFor(sizeBytes)) return;
       for (const { value } of denied) dropClaim(processing, value);

@@ -10,9 +10,9 @@ import { isJoin, takeFlowInto } from '../process-instance-modification/moves-ont
 type StartInstructions = ValueOf<'PROCESS_INSTANCE_CREATION'>['startInstructions'];
 
 /**
- * Creates the process instance with the scopes of each element, and requests the activation of the elements.
- * @returns the instructions for the CREATED event. A join that still waits is listed by the id of an incoming flow, because
- * applying the event would add another token for the join's own id.
+ * Creates the process instance and the scopes around each start element, and requests the activation of those elements.
+ * @returns the start instructions for the CREATED event. A join that still waits is listed by the id of an incoming flow. If it
+ * were listed by its own id, applying the event would give it one token too many.
  */
 export function activateStartInstructions(
   root: ElementContext<ExecutableProcess>,

@@ -30,8 +30,8 @@ export interface Comparison {
   readonly source: readonly Declaration[];
   readonly target: readonly Declaration[];
   /**
-   * The values of the properties that the engine's state stores. They take precedence over `source`, because a migration by an
-   * earlier release may have kept an older value.
+   * The actual values of those properties that the engine's state stores. They are used instead of the source model's
+   * declarations, because an earlier migration may have left the instance with a value from a still older version.
    */
   readonly stored?: Partial<Record<KeptPropertyName, readonly Declaration[] | undefined>>;
   /** Returns the remedy for a difference, or undefined if the target's declaration already applies or gives the same value. */
@@ -70,7 +70,10 @@ export function isOfSubscription(
   return CHANGED_EVENT_PROPERTIES.some((each) => each === property);
 }
 
-/** Whether the client has asked for the remedy of a difference. */
+/**
+ * Returns whether the migration request asks to apply the target's value for this difference, for example by resubscribing the
+ * event or recreating the job.
+ */
 export function isRemedied(migration: Migration, { remedy, elementId }: Difference): boolean {
   const requestedIds: Readonly<Record<MigrationRemedy, ReadonlySet<string> | undefined>> = {
     RESUBSCRIBE: migration.resubscribedIds,

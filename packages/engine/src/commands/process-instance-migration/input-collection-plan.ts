@@ -9,8 +9,8 @@ import { isActive } from '../../state/element-instance.js';
 import type { MappedInstance, Migration, Violation } from './migration.js';
 
 /**
- * Returns the event that stores the collection of a body that has so far re-evaluated it for each item; undefined if none is
- * needed.
+ * Preserves the items of a running multi-instance body when the migration changes its input collection expression. Returns the
+ * event that stores the items of the old expression, or undefined if they are already stored or the expression is unchanged.
  */
 export function planInputCollection(
   { processing }: Migration,
@@ -28,12 +28,16 @@ export function planInputCollection(
   if (stored !== undefined) return stored.isTooLarge ? tooLarge(source.id, target.id) : undefined;
   const body = { ...contextOf(processing, ELEMENTS, instance.key, instance.value), element: source };
   const collection = evaluateInputCollection(body, { stores: true });
-  // The old expression fails, so there is no collection to keep, and the target's expression may fix the failure.
+  // If the source model's input collection expression fails, there are no items to preserve. The migration is allowed, because
+  // the target's expression may fix the failure.
   if (isFailure(collection)) return undefined;
   return collection.event?.isTooLarge === true ? tooLarge(source.id, target.id) : collection.event;
 }
 
-/** Formats the violation for a changed input collection whose items were too large to store, and so cannot be kept (ADR 271). */
+/**
+ * Returns the migration error for a multi-instance activity whose input collection expression would change. Normally the old
+ * items are kept, but here they were too large to store (ADR 271).
+ */
 function tooLarge(sourceId: string, targetId: string): Violation {
   return (
     `active element with id '${sourceId}' has an input collection that is too large to be stored, and is mapped to ` +

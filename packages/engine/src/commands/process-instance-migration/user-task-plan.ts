@@ -14,11 +14,11 @@ import { formInTarget } from './form-plan.js';
 import { isViolation, type MappedInstance, type Migration, type Violation } from './migration.js';
 
 export interface UserTaskPlan {
-  /** The task with the values that it is going to have, and the key that it has now. */
+  /** The user task with the values that it will have after the migration. Its key is still the one from before the migration. */
   readonly task: UserTaskValue;
   /** Whether a native task takes the place of a job. */
   readonly replacesJob: boolean;
-  /** The change that begins when the task has been migrated. */
+  /** An update of the task's attributes that is started right after the migration. */
   readonly update?: {
     readonly attributes: UserTaskAttributes;
     readonly changedAttributes: readonly string[];
@@ -69,8 +69,8 @@ export function migrateUserTask(context: ElementContext, { task, replacesJob }: 
   const { processing } = context;
   if (!replacesJob) {
     const { userTaskKey, creationTimestamp } = task;
-    // Version 2 of the event keeps a pending change that waits for a listener. It is written only if there is such a change,
-    // because older followers know only version 1.
+    // Version 2 of the MIGRATED event preserves a change of the task that is still waiting for a listener. It is used only if
+    // there is such a change, because followers of an older release can read only version 1.
     const version = processing.state.userTasks.native.getOrThrow(userTaskKey).state === 'CREATED' ? 1 : 2;
     processing.event(
       'USER_TASK',

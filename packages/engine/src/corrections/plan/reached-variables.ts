@@ -11,9 +11,12 @@ import { parsed, parsedVariablesOf } from '../parsed-variables.js';
 
 export interface Influence {
   readonly parts: readonly Part[];
-  /** Whether the request sets a source of this variable to the value that the source already has. */
+  /** Whether the correction sets a variable from which this one was computed, but to the value that it already has. */
   readonly isRepeated: boolean;
-  /** Set if the change cannot be applied to this variable or to one of its sources, so that the variable keeps an old value. */
+  /**
+   * Set if this variable keeps its old value, because the correction cannot be applied to it or to a variable from which it was
+   * computed.
+   */
   readonly stale?: { readonly isRefreshable: boolean; readonly isMovedItem?: boolean } | undefined;
 }
 
@@ -25,7 +28,10 @@ export interface ReachedVariable extends Influence {
   readonly value: JsonText | undefined;
   /** For a removed variable, the value of the outer variable that it has shadowed. */
   readonly uncovered?: JsonText | undefined;
-  /** The edits of a given variable. It is undefined for a copy. */
+  /**
+   * The edits that the request makes to this variable directly. The field is undefined if the variable changes only because it is
+   * computed from an edited one.
+   */
   readonly edits?: readonly Edit[] | undefined;
 }
 

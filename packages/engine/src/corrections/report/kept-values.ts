@@ -29,7 +29,10 @@ import { propertiesOf, subscriptionOf } from './evaluated-expressions.js';
 
 interface KeptValue extends Pick<ReportedKeptValue, 'name' | 'elementId' | 'scopeKey' | 'isUncertain'> {
   readonly kind: KeptValueKind;
-  /** Whether the kept value differs from the value that the request would give it. */
+  /**
+   * Whether the old value, which the element keeps, differs from the value that it would have if the correction were applied to
+   * it.
+   */
   readonly isChanged: boolean;
   readonly isRefreshable?: boolean;
   readonly rows?: NamedRows;
@@ -138,8 +141,9 @@ export class KeptValues {
   }
 
   /**
-   * Whether the value from which a copy was made may be masked for the sender. If so, the warning about it is always given.
-   * Otherwise the sender could guess the value, and learn from a missing warning that the guess was right.
+   * Returns whether the original of a copied variable might be masked for the user who sent the correction. If so, the warning
+   * that the original differs is given without comparing the values. Otherwise the user could test guesses of the masked value by
+   * watching for the warning.
    */
   #mayBeHidden(
     copy: GivenVariable,
@@ -238,8 +242,8 @@ function keptProperties(changed: ChangedScope): readonly KeptValue[] {
 }
 
 /**
- * Lists the variables that a worker has already received with an activated job. Copies that are not refreshed are reported
- * separately.
+ * Lists the corrected variables whose old values a worker has already received with an activated job. Local copies that the
+ * correction does not recompute are left out, because they are reported as COPY.
  */
 function activatedJob({ scope, own, reached }: ChangedScope, isRefreshed: boolean): readonly KeptValue[] {
   const { state } = scope.processing;

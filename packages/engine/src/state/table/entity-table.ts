@@ -23,8 +23,8 @@ import type { Undoable } from './undo-journal.js';
 const ENTITY_BYTES = 350;
 
 /**
- * Documents of this size count several times against the memory budget. The store holds a copy until a checkpoint is committed,
- * and the buffers used for the transfer are freed late, because the garbage collector barely sees their size.
+ * A JSON document of at least this size counts `LARGE_DOCUMENT_WEIGHT` times against the memory budget. While a checkpoint is
+ * written, the store holds a copy of it, and so does a transfer buffer that the garbage collector frees late.
  */
 const LARGE_DOCUMENT_BYTES = 32 * 1024;
 const LARGE_DOCUMENT_WEIGHT = 3;
@@ -400,7 +400,8 @@ export abstract class EntityTable<K extends number | string, S extends number | 
   #refreeze(page: Page<S, V>): void {
     for (const slot of page.dirty[this.#frozenGeneration]) {
       page.dirty[this.#generation].add(slot);
-      // The store may or may not have the entity. Treating it as stored ensures that a later deletion reaches the store.
+      // The checkpoint did not complete, so it is unknown whether the store has this entity. Assume that it does, so that a later
+      // deletion is written to the store.
       page.stored.add(slot);
     }
     this.#list(page, this.#generation);

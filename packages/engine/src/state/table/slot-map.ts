@@ -62,8 +62,7 @@ export class SlotArray<V extends Entity> implements SlotMap<number, V> {
   }
 
   /**
-   * Adjusts the size of a block and of the map.
-   * @returns the number of entities that the block now holds
+   * Adds `change` to the entity count of the block at `index`, and to the total count of the map. Returns the block's new count.
    */
   #count(index: number, change: number): number {
     this.#size += change;

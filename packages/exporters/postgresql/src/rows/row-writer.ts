@@ -105,7 +105,7 @@ function listsOf(
   const columns = columnsOf(table);
   const lists = rows.map((row) => {
     let isAltered = false;
-    // This relies on the column order: `is_altered` comes after the value that it describes.
+    // `isAltered` is set while the JSON columns are converted, so the column `is_altered` must come after them.
     return columns.map(({ name, type }) => {
       const value = row[name];
       if (name === 'is_altered') return isAltered || value;

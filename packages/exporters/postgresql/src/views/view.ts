@@ -6,7 +6,10 @@ export interface View {
   readonly query: string;
 }
 
-/** A query about a period. It becomes a function of that period, and a view with the rows of each month. */
+/**
+ * A report over a time period. Two PostgreSQL objects are created from it: a function that takes the period, and a view with the
+ * report for each month.
+ */
 export interface Report {
   readonly comment: string;
   /** The indexed column that decides which period a row belongs to. */

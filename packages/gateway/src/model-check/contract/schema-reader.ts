@@ -1,6 +1,7 @@
 /**
- * Checks the schemas of a contract, and makes each one self-contained. A `$ref` is resolved against the enclosing schemas first
- * and the file last, because Zod and Pydantic write it relative to their schema, and people relative to the file.
+ * Validates the JSON schemas in a contract file, and makes each of them self-contained. A `$ref` is looked up in the enclosing
+ * schemas first, because Zod and Pydantic generate references relative to their own schema. It is then looked up from the root of
+ * the file, as people write it by hand.
  */
 import { similarNames, type JsonSchema, type Payload } from '@grevy/bpmn/data-flow';
 import { messageOf } from '@grevy/protocol/message-of';
@@ -122,7 +123,8 @@ export class SchemaReader {
       case 'reference':
         return this.#reference(value, owner);
       case 'types': {
-        // YAML reads the `null` of `[string, null]` as a value.
+        // In `type: [string, null]`, YAML parses `null` as the null value and not as a string, so convert it back to the type's
+        // name.
         const types = [value].flat().map((type) => (typeof type === 'string' ? type : JSON.stringify(type)));
         for (const type of types.filter((each) => !TYPES.includes(each)))
           source.report(path, `is '${type}', which is no type. ${choice(type, TYPES)}`);
@@ -252,7 +254,7 @@ export class SchemaReader {
   }
 }
 
-/** The number of keys that lead to the outermost schema on a path. */
+/** Returns how many leading segments of a path in the contract lead to the top-level schema, such as 2 for `messages.NAME`. */
 function rootLength([section, , part]: Path): number {
   if (section === 'jobs') return part === 'throws' ? 4 : 3;
   return section === 'processes' ? 3 : 2;

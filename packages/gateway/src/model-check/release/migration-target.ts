@@ -70,8 +70,8 @@ export class MigrationTarget {
     const keptModels = this.#open.keptAgainst(this.#linked, links).flatMap((link) => {
       const { calledProcessId, elementId, kind, id } = link;
       const misfits = this.#skipped.misfitsOf(link, state);
-      // An old form or process that is kept inside a called instance is reported only if its results do not fit the migrated
-      // instance.
+      // Called instances are not migrated, so they keep their old forms and processes. Report such a model only if the variables
+      // that it produces do not fit what the target process expects.
       return calledProcessId !== null && misfits.length === 0
         ? []
         : { calledProcessId, elementId, kind, id, misfits };
@@ -80,8 +80,8 @@ export class MigrationTarget {
   }
 
   /**
-   * Marks the tokens whose jobs are recreated or whose tasks are updated as repeated, because those elements read their inputs
-   * again.
+   * Returns the instance's state with `isRepeated` set on the tokens whose job the migration recreates, or whose user task it
+   * updates. Those elements will read their input variables again.
    */
   #beforeInputs(state: InstanceState): InstanceState {
     const { recreateJobElementIds = [], updateTaskElementIds = [] } = this.plan;

@@ -60,14 +60,18 @@ function activating(
   element.restored = { batch, position, hasChild: false };
 }
 
-/** Returns whether the creation record preceded the process's activation. With start instructions, the order is reversed. */
+/**
+ * Returns whether the instance's CREATED record came before the activation of its process. That is not the case for an instance
+ * with start instructions, whose process is activated first.
+ */
 function followsItsCreation({ global }: FoldedState, partitionId: number, key: Key): boolean {
   return global.evidence.get(partitionId)?.lastCreatedKey === key;
 }
 
 /**
- * Derives from a job's type which listener a restored element is running, since it may resume at any of them. While several
- * listeners match, the earliest is assumed. Call it after the event has been folded.
+ * Works out which execution listener an element of a restarted instance is running, because a restart may resume at any listener.
+ * It compares the job's type with the listeners' types, and assumes the first that matches. Call it after the event has been
+ * applied.
  */
 export function foldRestoredListener({ instances, resources }: FoldedState, event: EventOf<'JOB'>): void {
   const { intent, value: job } = event;

@@ -27,7 +27,8 @@ export async function addTokens(scope: SearchedElement, derivation: Derivation):
   const reached = joins.filter(({ incoming }) => incoming.some(({ id }) => takenFlowIds.has(id)));
   if (reached.length === 0) return;
   const all = byId(await history.elements());
-  // The flows that were taken before a migration may lead elsewhere in this version.
+  // For a migrated instance, waiting tokens cannot be derived reliably, because a flow that was taken in an earlier version may
+  // lead to another element in this version.
   const isMigrated = (await history.migrations()).earlierDefinitionKeys.size > 0;
   const instancesOfScope = all
     .get(scope.element.id)
@@ -64,7 +65,7 @@ function waitingFlows(join: FlowNode, past: Past): readonly SequenceFlow[] | und
   return isEmpty && !hasLateArrival(join, past) ? [] : undefined;
 }
 
-/** Returns whether a token arrived after the join last fired, which can happen after a modification or a migration. */
+/** Returns whether a token arrived at the join after the join last fired. Such a token may still be waiting there. */
 function hasLateArrival({ id, incoming }: FlowNode, { own, takenFlowIds }: Past): boolean {
   const firedMs = Date.parse(own.get(id)?.at(-1)?.startDate ?? '');
   return incoming

@@ -77,7 +77,8 @@ export async function findingsOfTenants(
     const remedy = 'Enable multi-tenancy, or clients reach only the default tenant.';
     return [{ kind: 'multi-tenancy-disabled', verdict: 'derived', reason, remedy }];
   }
-  // The memberships of the bundle count too, because they are imported first.
+  // Find the tenants that the importing user can access. Memberships in the import bundle count as well as those on the server,
+  // because they are imported before the instances.
   const { username, tenants } = await readCaller(server);
   const own = new Set([
     qualifiedId('USER', username),

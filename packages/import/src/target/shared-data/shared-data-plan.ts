@@ -18,7 +18,10 @@ type ClusterVariable = ValueOf<'CLUSTER_VARIABLE'>;
 type GlobalListener = ValueOf<'GLOBAL_LISTENER'>;
 
 export interface WholePlan extends SharedDataPlan {
-  /** Whether the only administrators would be users without a password. The first administrator cannot be set up after that. */
+  /**
+   * Whether the import would leave the server with only administrators who have no password. Nobody could then sign in as an
+   * administrator, and the setup of a first administrator would no longer be offered.
+   */
   readonly leavesNoAdministrator: boolean;
 }
 
@@ -59,8 +62,8 @@ export async function applySharedData(
         await server.send(request);
       } catch (error) {
         if (!(error instanceof ServerError) || ![400, 403, 404, 409, 413].includes(error.status)) throw error;
-        // ALREADY_EXISTS means that an earlier attempt succeeded but its response was lost, unless another rule has the same
-        // claim.
+        // ALREADY_EXISTS normally means that an earlier attempt of this request succeeded but its response was lost. The
+        // exception is a mapping rule whose token claim is used by another rule, which is a real conflict.
         const isRepeated = error.title === 'ALREADY_EXISTS' && !error.message.includes('same claim');
         if (!isRepeated) rejected.push({ kind, subject, reason: error.message });
       }

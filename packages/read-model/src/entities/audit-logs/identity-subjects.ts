@@ -13,8 +13,8 @@ import { keyOrNull } from '../../projection/tables.js';
 import type { AuditRow } from './row.js';
 
 /**
- * Returns the subject of a change of identity data. Such data concerns all tenants, so its entries are shown to callers with
- * access to the default tenant.
+ * Returns the audit log columns that say which user, group, role or other identity entity was changed. These entities belong to
+ * no tenant, so the entry is filed under the default tenant.
  */
 export function subjectOfIdentity(identity: IdentityValue): Partial<AuditRow> {
   const { type, value } = entityOfValue(identity);

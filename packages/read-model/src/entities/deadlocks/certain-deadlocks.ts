@@ -1,6 +1,6 @@
 /**
- * Selects the deadlocks that are certain. It leaves out scopes that may have tokens without a row, and scopes that are ending
- * anyway.
+ * SQL that selects only those recorded deadlocks that are certain. It skips scopes that are already terminating, and scopes whose
+ * tokens the read model may not see, such as those of a suspended instance.
  */
 import { ERROR_TYPES, JOB_LISTENER_EVENT_TYPES } from '@grevy/protocol';
 import { ACTIVE } from '../../storage/states.js';
@@ -17,7 +17,8 @@ const DOUBTS = [
   // In a suspended or banned instance, tokens may be paused between two elements, where they have no row.
   'suspendedInstances WHERE instance = x.instance',
   'bannedInstances WHERE key = x.instance',
-  // An interrupted scope keeps its tokens while listeners or an incident delay its end.
+  // A scope that is being terminated is not deadlocked, even if its tokens still wait at a join while listeners or an incident
+  // delay the termination.
   'instanceTerminations WHERE instance = x.instance',
   `processInstances c CROSS JOIN instanceTerminations t ON t.instance = c.key WHERE c.parent = x.instance AND +c.state = ${ACTIVE}`,
   `incidents INDEXED BY incidentsByInstance WHERE instance = x.instance AND elementInstance = x.scope AND state = ${ACTIVE}`,

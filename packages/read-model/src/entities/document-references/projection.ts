@@ -12,8 +12,8 @@ export const INTO_REFERENCES =
   'INTO documentReferences (holder, document, proof, tenantId, isMessage, writtenMs)';
 
 /**
- * The conflict clause that makes a released document reference active again. Retention may release the references in a running
- * instance's old history, and the instance may then write the same reference again.
+ * The SQL conflict clause that marks a document reference as in use again. Retention marks references as unused when it removes a
+ * running instance's old history, but the instance may later write the same reference again.
  */
 export const RENEW_REFERENCE =
   'ON CONFLICT DO UPDATE SET writtenMs = max(writtenMs, excluded.writtenMs), releasedMs = NULL WHERE isErased = 0';

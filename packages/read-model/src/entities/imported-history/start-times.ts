@@ -1,4 +1,7 @@
-/** Gives imported rows the start times that their import did not have, such as that of a state dump (ADR 213). */
+/**
+ * Fills in the start times of imported instances, elements, jobs, tasks and incidents afterwards. Some import sources, such as a
+ * state dump, do not contain these times (ADR 213).
+ */
 import type { Tables } from '../../projection/tables.js';
 import { changeElement } from '../element-instances/counters.js';
 import { changeInstance } from '../process-instances/counters.js';

@@ -78,7 +78,10 @@ export function applyJob(tables: Tables, event: ProjectedEvent<'JOB'>): void {
   }
 }
 
-/** Clients of 8.9 cannot read the state TIMEOUT_UPDATED, so only a server that presents itself as 8.10 shows it (`grevy.compatibility`). */
+/**
+ * Returns whether the server presents itself as Camunda 8.10 or later (`grevy.compatibility`). Only then does it show the job
+ * state TIMEOUT_UPDATED, which clients of 8.9 cannot read.
+ */
 function isReportedAs8_10({ brokerVersion = '' }: ProjectedEvent<'JOB'>): boolean {
   return /^8\.\d\d\./.test(brokerVersion);
 }

@@ -12,7 +12,7 @@ export class CurrentBlock {
   /** The statement that selects the newest block, or undefined for a file without blocks. */
   readonly #newest: Statement<{ id: number | null }> | undefined;
   #id = 0;
-  /** The variables that this connection has added to the block. */
+  /** The number of variables that this database connection has added to the current block of the value index. */
   #variables = 0;
   /**
    * Measures how long the read model has lagged behind the log. It goes up for each variable that is written during a lag, and

@@ -13,8 +13,8 @@ import type { VariableTables } from './row.js';
 export const IS_TRIMMED_VARIABLE = `(coalesce(scope, 0) IN (${TRIMMED_ELEMENTS}))`;
 
 /**
- * A condition for the `trimmed` rules: whether the former value `former` of the variable `v` is old. Its age counts from the time
- * at which it was overwritten, however early it was set.
+ * The SQL condition that the former value `former` of the variable `v` is old enough to be removed from a running instance's
+ * history. Its age counts from when it was overwritten, not from when it was set.
  */
 export const IS_OVERWRITTEN = `coalesce((
   SELECT changedMs FROM formerValues next WHERE next.variable = v.key AND next.since > former.since ORDER BY since LIMIT 1

@@ -11,8 +11,9 @@ import { type EventRow, isAbout, isOperation, SUCCEEDED } from './event-rows.js'
 type Entry = AuditRow & ActorColumns;
 
 /**
- * Selects the audit entries with the given keys, and those that say who acted on the entities with these keys. All migration
- * entries are selected too, because the target of a migration is found in the entry of the next one.
+ * Selects the audit entries with the given keys, and the entries that say who created, completed, resolved or canceled the
+ * entities with these keys. All migration entries are selected too, because a migration's target version is stored only as the
+ * source version of the next migration.
  */
 const ENTRIES = `, wanted AS (SELECT value FROM json_each(?))
   SELECT audit.*, ${ACTOR_COLUMNS} FROM audit ${JOIN_ACTOR} WHERE key IN wanted OR ${SUCCEEDED} AND (
@@ -67,7 +68,10 @@ export class AuditEntries {
     };
   }
 
-  /** Returns the facts of an event whose source is an audit entry. */
+  /**
+   * Returns the details of an entry in an instance's timeline that comes from the audit log: who made the change, and what was
+   * changed.
+   */
   eventOf({ key, position }: EventRow, instance: TreeInstance): EventFacts {
     const entry = this.#entries.find((each) => each.key === key);
     if (entry === undefined) return { kind: 'CHANGED' };

@@ -58,8 +58,8 @@ export function variablesOf(database: Database, events: readonly WritesOfEvent[]
       }));
       if (last === undefined) continue;
       const current = isRemoved ? { name: last.name, value: JSON_NULL, isTruncated: false } : last;
-      // The former value is the second-newest row, because the newest is the value that this event wrote. If a removal wrote no
-      // row, the newest row is the former value.
+      // Find the value that the variable had before this event. Normally the newest row is the event's own write, and the row
+      // before it has the former value. A removal may have written no row, and then the newest row has the former value.
       const earlier = rows[0]?.since === since ? beforeLast : last;
       omitted -= 1;
       // A catch event stores each value of its payload twice: as a local variable, and in an enclosing scope. The local copy is

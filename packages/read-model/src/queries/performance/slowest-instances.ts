@@ -71,7 +71,8 @@ function slowestCompleted(
   period: Period,
 ): readonly Candidate[] {
   const counts = hourlyCountsOf(database, versions, period, HAS_DURATION);
-  // The counts of an hour come in the order of their buckets.
+  // Keep only the last count of each definition and hour. Counts are sorted by duration bucket, so the last one tells the longest
+  // duration of that hour.
   const hours = counts
     .filter(({ definition, hour }, index) => {
       const next = counts[index + 1];

@@ -70,8 +70,8 @@ const FIRST_ELEMENT = `
   WHERE i.key = (SELECT min(key) FROM elementInstances INDEXED BY elementInstancesByScope WHERE instance = ? AND scope IS NULL)`;
 
 /**
- * Selects the position of the last variable that the start event has created. An event writes its variables in the batch that
- * activates the start event.
+ * Selects the log position of the last variable that came with the instance's start event. Those variables are recognized by
+ * their timestamp, because they are written in the same batch that activates the start event.
  */
 const END_OF_EVENT_VARIABLES = `
   SELECT coalesce(max(since), 0) AS position FROM (
@@ -81,8 +81,8 @@ const END_OF_EVENT_VARIABLES = `
   WHERE changedMs = ?`;
 
 /**
- * Selects a running instance that was started by a message with the same correlation key as the source. The source held the lock
- * on that key, so only instances that started after its end are searched.
+ * Selects a running instance that was started by a message with the same correlation key as the instance to restart. Only one
+ * such instance can run at a time, so the search is limited to instances that started after that instance ended.
  */
 const MESSAGE_LOCK = `
   SELECT (

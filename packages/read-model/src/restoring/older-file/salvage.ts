@@ -75,7 +75,7 @@ async function openCopy(damagedFile: string, copy: string): Promise<Database> {
   }
 }
 
-/** Returns the bytes of an empty read model and of a compacted copy of it, which has its tables in different pages. */
+/** Creates an empty read model database, and returns its bytes in two page layouts: as created, and after compaction. */
 async function newFilesAt(file: string): Promise<readonly Buffer[]> {
   const copy = `${file}.copy`;
   const files = [file, copy];

@@ -41,7 +41,8 @@ export const MIGRATION_OPERATIONS = [
         fingerprint: body.fingerprint ?? '',
       });
       const result = migrationResultOf(path.processInstanceKey, changes, call);
-      // A request without `recreateJobElementIds` may come from an older client, which expects a 204 unless events have changed.
+      // Decide whether the response has a body. A client that does not send `recreateJobElementIds` may be of an older release.
+      // It expects the status 204, unless the migration has changed the definition of an awaited BPMN event.
       const reported =
         body.recreateJobElementIds === undefined
           ? result.changedEvents

@@ -15,7 +15,8 @@ export const REQUEST_OPERATIONS = [
     summary: 'The latest version of each process that has a none start event and that the caller may start',
     writes: false,
     permission: perResource('PROCESS_DEFINITION.READ_PROCESS_DEFINITION', CREATES_INSTANCES),
-    // A viewer may call this, because the permission to start only selects which processes are listed.
+    // Even the role `viewer` may call this. It starts nothing: the permission to create instances only filters the listed
+    // processes.
     leastRole: 'viewer',
     response: ok(object({ items: listOf(startableProcess) })),
     isShared: true,

@@ -35,8 +35,8 @@ function unservedAmong(queues: readonly JobQueue[], known: readonly SurveyedWork
   const present = [
     ...new Set([...known.filter(({ isPolling, isStream }) => isStream ?? isPolling), ...holders.flat()]),
   ];
-  // The finding is uncertain if jobs are held by a worker that no gateway knows. This happens after a gateway's restart, until
-  // the busy worker polls again and so reveals its tenants and permissions.
+  // The finding is uncertain if a worker has activated jobs but no gateway knows that worker's tenants and permissions. This
+  // happens after a gateway restarts, until the busy worker polls again.
   const isUncertain = holders.some((candidates) => candidates.length === 0);
   const busyProcesses = new Set(held.map(processOf));
   const waiting = queues.filter((jobs) => !busyProcesses.has(processOf(jobs)));

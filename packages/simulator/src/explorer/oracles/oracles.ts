@@ -38,7 +38,8 @@ export const SINGLE_RUN_ORACLES: readonly CreateOracle[] = [
   problemsOracle,
   stuckInstancesOracle,
   deadEndsOracle,
-  // This oracle runs after the dead-end oracle, so that it also repeats the starts of instances that have ended.
+  // This oracle sends each start request again. It runs after the dead-end oracle has cancelled all instances, so that it also
+  // covers the starts of instances that have ended.
   repeatedStartsOracle,
   searchesOracle,
 ];

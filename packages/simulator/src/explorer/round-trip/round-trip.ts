@@ -29,7 +29,10 @@ import { type DamagedReading, readDamaged } from './damaged-readings.js';
 import { forgetLosses } from './losses.js';
 import { connectionTo } from './product-connection.js';
 
-/** The rejections that each reader may report for an idle product. In addition, any reader may reject a suspended instance. */
+/**
+ * For each import reader, the reasons for which it may refuse to import an instance although the source engine is idle. In
+ * addition, any reader may refuse a suspended instance.
+ */
 const EXPECTED_REJECTIONS: Readonly<Record<Reader, readonly string[]>> = {
   records: [],
   export: [],
@@ -37,8 +40,8 @@ const EXPECTED_REJECTIONS: Readonly<Record<Reader, readonly string[]>> = {
 };
 
 /**
- * The kinds of findings that only warn that the source might be hiding some state. In the explorer that state is always in the
- * bundle, so instances with these findings are still compared.
+ * The kinds of import findings that only warn that the source might have state which the reader cannot see. In the explorer's
+ * scenarios no such state is missed, so instances with these findings are still compared.
  */
 const DOUBTS: readonly string[] = ['unseen-state', 'unseen-messages', 'missing-resource', 'not-in-searches'];
 
@@ -46,13 +49,18 @@ const DOUBTS: readonly string[] = ['unseen-state', 'unseen-messages', 'missing-r
 export interface RoundTripCounts {
   readonly compared: number;
   readonly inexact: number;
-  /** The number of instances that were still reported as exact when the bundle was read from a damaged source. */
+  /**
+   * The number of instances that the import still claimed to reproduce exactly when it read from a deliberately damaged source.
+   */
   readonly damaged: number;
 }
 
 export interface RoundTrip {
   readonly counts: RoundTripCounts;
-  /** Checks that the twin continues like the source, and otherwise throws a `Violation`. Call it when the scenario has ended. */
+  /**
+   * Checks that the imported instances have continued in the new installation as they did in the source, and otherwise throws a
+   * `Violation`. Call it when the scenario has ended.
+   */
   conclude(): void;
 }
 
@@ -63,8 +71,8 @@ export async function beginRoundTrip(
   seed: number,
   random: () => number,
 ): Promise<RoundTrip> {
-  // The round trip is skipped while a definition is being deleted, because a bundle cannot express that: an export does not
-  // start, and the other readers report a finding.
+  // Skip the export and import while the deletion of a definition is unfinished, because an import bundle cannot represent that
+  // state. `grevy export` refuses to start then, and the other readers report a finding.
   if (hasUnfinishedDeletion(source))
     return {
       counts: { compared: 0, damaged: 0, inexact: new Set(rootsOfElements(source).values()).size },

@@ -17,8 +17,8 @@ import { DRAWN_OPERATIONS, type DrawnOperation } from './operations.js';
 import type { Situation } from './situation.js';
 
 /**
- * Patterns for the changes that the permissions of requesters and clerks cover. Each scenario tries one operation of each
- * pattern.
+ * Patterns for the API operations that users with the role `requester` or `clerk` have a write permission for. Each scenario
+ * sends one operation that matches each pattern.
  */
 const TRIED = [
   /^POST \/process-instances$|^CreateProcessInstance/,
@@ -29,7 +29,10 @@ const TRIED = [
   /./,
 ];
 
-/** Matches the fields that identify the target of a request, which every attempt keeps. */
+/**
+ * Matches the request fields that identify what the request acts on. They are always sent, while the optional fields are tried
+ * one at a time.
+ */
 const SUBJECT = /Key$|^(bpmnProcessId|processDefinitionId|version|tenantId|assignee|requestTimeout)$/;
 /** The nested objects whose fields are also tried one by one. */
 const WRAPPERS = ['request', 'changeset', 'metadata'];

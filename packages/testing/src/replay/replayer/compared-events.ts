@@ -147,7 +147,8 @@ export function jsonTypeOf(json: string): 'object' | 'list' | 'string' | 'number
 }
 
 /**
- * Describes an event, in words that complete "The source …" or "Grevy …". The details are omitted where instances are grouped.
+ * Describes an event for a report, as a phrase such as "sets the variable 'total'". `details`, such as the value, is separate, so
+ * that a summary of many instances can leave it out.
  */
 export function wordsOf(event: AnyRecord): { readonly action: string; readonly details: string } {
   const say = (action: string, details = '') => ({ action, details });

@@ -91,8 +91,8 @@ function withFittingDraws(recording: Recording, zone: string, assumesRaces = fal
     };
     if (outcome.verdict !== 'different') return compared();
     const { place } = outcome;
-    // Only the random numbers that were drawn at the differing element are considered. After it has left the recorded path, a
-    // replay may draw further numbers that are irrelevant.
+    // Redraw only a random number that was drawn at the element where the replay differs from the records. Numbers that were
+    // drawn after the replay left the recorded path cannot be the cause.
     const atElement = draws.filter((draw) => draw.place.elementId === place.elementId);
     const command = (atElement.findLast(({ position }) => position < outcome.position) ?? atElement[0])
       ?.command;

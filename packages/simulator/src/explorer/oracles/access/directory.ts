@@ -73,7 +73,10 @@ export class Directory {
     });
   }
 
-  /** Returns the extra grants for a repair: the role `support` allows updating the instances that its owner may read. */
+  /**
+   * Returns the additional permissions that a caller has when repairing an instance. With the role `support`, the caller may
+   * update the instances of a process that they may read.
+   */
   #repairGrants(owners: ReadonlySet<Owner>, grants: readonly Grant[]): readonly Grant[] {
     const isReadable = (id: string): boolean =>
       grants.some(

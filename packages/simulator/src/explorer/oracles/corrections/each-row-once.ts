@@ -36,7 +36,10 @@ export async function checkCorrectedLoop(product: Product, dice: Dice, id: strin
   }
 }
 
-/** The rule that an outcome breaks, if any. */
+/**
+ * Checks the outcome of correcting the input list of a running multi-instance loop. Returns the description of the rule that it
+ * violates, or undefined if it is correct.
+ */
 export function faultIn(
   drawn: DrawnLoop,
   { isAccepted, processed, list, kept }: LoopOutcome,
@@ -62,8 +65,8 @@ export function faultIn(
     if (length > 1) return 'no row is processed twice';
     if (length === 0 && (present.some((row) => row.id === id) || !isNamed)) return 'no row is skipped';
   }
-  // An item may be processed with its old values if the correction's report says so. That applies to mapped copies that were not
-  // recomputed, and to an item whose rank was changed both earlier and by this request.
+  // A loop item may be processed with its old values if the correction's report has announced that. This happens if the item's
+  // local copy was not recomputed, or if the item had already been moved in the list before the correction.
   const keepsValues = kept.some(
     ({ kind, isRefreshable }) =>
       isRefreshable === true || (kind === 'COPY' && drawn.rerankedRows !== undefined),

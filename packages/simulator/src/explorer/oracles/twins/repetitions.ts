@@ -62,8 +62,9 @@ function hasMovedTokensByVariables(records: readonly AnyRecord[]): boolean {
 }
 
 /**
- * Whether a request is blocked by a listener's incident. Repeating it is then a specified remedy with a different effect: a
- * cancellation skips the listener (spec 10 §3.5), and an update of a task's variables applies at once (spec 31 §5).
+ * Returns whether these records show a request that is stuck because a listener has an incident. Repeating such a request has a
+ * different effect by design: a second cancellation skips the listener (spec 10 §3.5), and a second update of a task's variables
+ * applies at once (spec 31 §5).
  */
 function isStuckAtListener(records: readonly AnyRecord[]): boolean {
   const has = (type: string, name: string) =>

@@ -177,8 +177,8 @@ function wasTerminatedWithInstance(history: History, { state, end, value }: Scop
   // While a terminating instance still waits for a listener, the variables of its terminated elements do not count.
   if (instance.state === 'ACTIVE') return false;
   if (end.position > termination.position) return true;
-  // The element ended before the instance began to terminate. That still counts as one termination if a modification removed the
-  // last token, because a modification terminates the elements first and then the instance.
+  // The element was terminated before the instance began to terminate. Both still count as terminated together if the same
+  // command caused both. This happens when a modification removes the last token.
   const hasGoneOn = scopesOf(history).some(
     ({ events: [start] }) => start.value.flowScopeKey === instance.key && start.position > end.position,
   );
