@@ -15,8 +15,8 @@ export function problemsOfJob(problems: readonly ListedProblem[], job: Job): rea
 }
 
 /**
- * The incident count of a job type. It is separate because the list of problems has only the largest causes, without their job
- * types.
+ * The number of incidents of a job type. It cannot be taken from the server's list of problems, which has only the most frequent
+ * causes of incidents and does not name their job types.
  */
 interface TypeIncidents {
   readonly kind: 'incidents';

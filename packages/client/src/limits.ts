@@ -62,15 +62,15 @@ export const DEFAULT_STREAM_LIFETIME_MS = 8 * 60 * 60 * 1000;
 export const STABLE_STREAM_MS = 5_000;
 
 /**
- * Thresholds for the fraction of its lease that a job has spent waiting for a handler. Above `renewed`, the lease is renewed
- * before the handler starts. Above `abandoned`, the job is left to time out, because another worker might get it before the
- * renewal arrives.
+ * Thresholds for how much of its lease a job may use up while it is queued in the worker. Above the fraction `renewed`, the lease
+ * is renewed before the handler starts. Above `abandoned`, the job is not started at all, because its lease might expire before
+ * the renewal arrives.
  */
 export const WAITED_LEASE_SHARE = { renewed: 0.1, abandoned: 0.95 } as const;
 
 /**
- * The interval, in ms, at which a worker checks its job stream. If the worker has spent most of an interval waiting for jobs, the
- * stream's buffers count as empty.
+ * The interval, in ms, at which a worker checks whether jobs are piling up in its job stream. If it has spent most of an interval
+ * waiting for jobs, it concludes that none are buffered on the way.
  */
 export const BUFFER_CHECK_MS = 250;
 

@@ -62,9 +62,9 @@ export async function untilBootstrapped(
 }
 
 /**
- * Throws if a single broker has begun to copy its data into the streams, but has not finished. Such a copy writes the exporters'
- * positions first and the bootstrap record last. Replicas write no positions before that record exists, so positions without it
- * reveal an unfinished copy.
+ * Throws if the conversion of a single broker into a cluster was interrupted while its data was copied into the streams. The
+ * conversion writes the exporters' positions first and the bootstrap record last. So if there are positions but no bootstrap
+ * record, it has not finished.
  */
 async function refusePartialImport(
   { clusterName, existingNats }: ClusterSettings,

@@ -32,12 +32,15 @@ export const ROTATION_STEADY_ROUNDS = 3;
  */
 export const ROTATION_ROUNDS_UNTIL_REDIAL = 3;
 
-/** The maximum number of rapid probes of a broker that has announced its switch to the new secret. */
+/**
+ * During a rotation of the cluster secret, a broker that has announced its switch to the new secret is probed in quick
+ * succession, at most this many times.
+ */
 export const ROTATION_PROBES_AFTER_SWITCH = 20;
 
 /**
- * How often a process without data, such as a standalone gateway, reads the NATS greetings of its contact points. It does so only
- * while it is connected to no broker.
+ * How often a process without data, such as a standalone gateway, connects to its contact points to read the INFO message with
+ * which NATS greets a client. It does so only while it is connected to no broker.
  */
 export const GREETING_PERIOD_MS = 1000;
 
@@ -45,12 +48,16 @@ export const GREETING_PERIOD_MS = 1000;
 export const GREETING_BYTES = 64 * 1024;
 
 /**
- * A process that is the cluster's only contact point learns its installation from the brokers that dial it. It waits this many
- * rounds first, because brokers dial only once a second.
+ * A process whose only contact point is itself cannot ask another process which installation it belongs to. It learns that from
+ * the login attempts of the brokers, which NATS logs. It first waits this many rounds, because the brokers try only once a
+ * second.
  */
 export const ROUNDS_UNTIL_CALLERS_COUNT = 3;
 
-/** How long a copy that was restored by 1.5.0 waits for a heartbeat from a contact point. Brokers that are starting send none. */
+/**
+ * How long a broker of a cluster copy that version 1.5.0 restored listens for a heartbeat at a contact point, to check that it
+ * does not lead to the original cluster. A broker that is still starting sends none.
+ */
 export const OLDER_COPY_LISTEN_MS = 5000;
 
 /**
@@ -141,8 +148,8 @@ export const LEADER_EXPORT_DELAY_MS = 15;
 export const FOLLOWER_EXPORT_DELAY_MS = 1_000;
 
 /**
- * Delayed commits are passed to the read model early when this many records are waiting. That limits their memory, and the work
- * of a new leader's read model.
+ * Committed records are passed to the read model after a delay, or at once when this many are waiting. This limits the memory
+ * that they use, and how much a read model has to catch up when its broker becomes the leader.
  */
 export const MAX_DELAYED_RECORDS = 20_000;
 
@@ -300,8 +307,8 @@ export const LEADERLESS_MS = 15_000;
 export const SLOWER_DISK_FACTOR = 4;
 
 /**
- * A replica outranks another replica once it has had a faster disk or more working links for this long. It loses that rank after
- * being silent for the same time.
+ * A replica is preferred as leader over another once it has had a faster disk or more working network links for this long. It
+ * loses that preference after being silent for the same time.
  */
 export const OUTRANK_AFTER_MS = 5000;
 
@@ -317,7 +324,10 @@ export const OUTRANKED_DELAY_MS = 15_000;
  */
 export const SYNCS_PER_FAILOVER = 32;
 
-/** While one replica has a slow disk, another replica claims the leadership of the partition's streams at this interval. */
+/**
+ * If one replica has a slow disk, a faster replica tries at this interval to move the NATS leadership of the partition's streams
+ * to its own machine.
+ */
 export const STREAM_CLAIM_PERIOD_MS = 10_000;
 
 /**
@@ -402,7 +412,7 @@ export const UNANSWERED_CHECKS_UNTIL_RESTART = 8;
 /** The timeout of a request to the system account of the `nats-server` beside a broker. */
 export const SYSTEM_REQUEST_TIMEOUT_MS = 2000;
 
-/** A `nats-server` that could not write is restarted when a file of this size can be written beside it. */
+/** If `nats-server` has failed to write to its disk, it is restarted as soon as a test file of this size can be written there. */
 export const DISK_PROBE_BYTES = 4 * 1024 * 1024;
 
 /**
@@ -517,14 +527,17 @@ export const MAX_FOLLOWER_SILENCE_MS = 10_000;
  */
 export const VERIFICATION_BUDGET_MS = 10_000;
 
-/** How much of the files of `nats-server` is verified in one slice, and the scrubber's pause between two passes. */
+/**
+ * The background check for damage reads the files of `nats-server` in slices of this size. It pauses for `SCRUB_PAUSE_MS` between
+ * two passes over all files.
+ */
 export const SCRUB_SLICE_BYTES = 128 * 1024;
 export const SCRUB_PAUSE_MS = 30_000;
 
 /** The pause before a sign of damage on a running server is checked again. */
 export const DAMAGE_CONFIRMATION_MS = 1000;
 
-/** The pause before a damaged replica asks the other brokers again. */
+/** The pause before a broker with damaged stream files checks again whether it can repair them from the other brokers. */
 export const REPAIR_RETRY_MS = 2000;
 
 /** How often the TLS files of the cluster port are checked for changes, in ms. */

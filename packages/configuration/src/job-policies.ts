@@ -91,9 +91,9 @@ export function jobDurationNotices(configuration: Configuration): readonly strin
 }
 
 /**
- * Returns the settings below a path. Values from files come first, so that the caller overrides them with those from environment
- * variables. The loader cannot do that, because the names differ: `maxActive` in a file is `max.active` when it comes from a
- * variable.
+ * Returns the settings below a path, with those from files first, so that environment variables override them. The configuration
+ * loader cannot merge the two itself, because their names differ: `maxActive` in a file is read as `max.active` from an
+ * environment variable.
  */
 function leavesOf(configuration: Configuration, path: typeof PATH | typeof DEFAULT_PATH) {
   return configuration

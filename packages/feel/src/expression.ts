@@ -20,8 +20,8 @@ export class FeelExpression {
   constructor(
     readonly text: string,
     /**
-     * The variables that the expression refers to, top level only: `a` for `a.b`. Inside filters some may be entries of the
-     * items.
+     * The names of the variables that the expression may read, such as `a` for `a.b`. A name inside a filter, such as `price` in
+     * `items[price > 5]`, is included although it may be a field of the items.
      */
     readonly freeNames: readonly string[],
     private readonly evaluator: Evaluator,

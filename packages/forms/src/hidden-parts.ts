@@ -17,8 +17,8 @@ export function isShownAs(
   maskedValues: readonly string[] | undefined,
   budget: FormBudget,
 ): boolean {
-  // Short strings are normally not masked, but they are inside a modified copy of a masked object. So a placeholder may stand for
-  // any short string.
+  // A short string is normally shown as it is, but it is masked if it lies inside a modified copy of a masked object. So the
+  // placeholder may stand for any short string.
   if (shown === PLACEHOLDER && stored.length < MIN_HIDDEN_PART_LENGTH) return true;
   const [first = '', ...others] = shown.split(PLACEHOLDER);
   if (!stored.startsWith(first)) return false;

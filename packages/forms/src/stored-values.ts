@@ -14,8 +14,8 @@ export interface Masks {
   /** The strings and numbers stored under the masked names, longest first. */
   readonly values: readonly string[];
   /**
-   * Whether the mask placeholder is accepted as literal text in a new string, because data sent by programs may contain it. A
-   * string is new if it replaces no stored string.
+   * Whether a string that replaces no stored string may contain the placeholder "(hidden)" as literal text. This is for data from
+   * programs, which may contain that text by chance.
    */
   readonly allowsOwnText: boolean;
 }

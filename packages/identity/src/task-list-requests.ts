@@ -31,7 +31,8 @@ export const TASK_LIST_COMMANDS: {
 } = {
   PROCESS_INSTANCE_CREATION: {
     CREATE: { fields: START },
-    // Awaiting the result is safe to allow, because the gateway removes all variables from that result.
+    // These roles may wait for the instance's result. That reveals no data, because the gateway removes all variables from the
+    // result for them.
     CREATE_WITH_AWAITING_RESULT: { fields: [...START, 'fetchVariables'] },
   },
   USER_TASK: {
@@ -47,7 +48,10 @@ export const TASK_LIST_COMMANDS: {
   JOB: { COMPLETE: { fields: ['variables'] } },
 };
 
-/** The USER_TASK UPDATE that hands a task over to a group. Only the gateway can give a command its reserved action (ADR 205). */
+/**
+ * The fields that a USER_TASK UPDATE may set when it hands a task over to a group. Such an update is recognized by a reserved
+ * `action`, which only the gateway can set (ADR 205).
+ */
 export const TASK_LIST_GROUP_ASSIGNMENT: AllowedCommand<keyof ValueOf<'USER_TASK'>> = {
   fields: [...ASSIGNMENT, 'action', 'candidateGroupsList', 'candidateUsersList'],
 };

@@ -81,8 +81,8 @@ export const RECENT_VARIABLE_OVERHEAD = 256;
 export const IMPORT_KEY_GAP = 2 ** 36;
 
 /**
- * When a log skips positions (ADR 76), each batch jumps ahead by more than this number. A greater distance between two positions
- * is taken as a skip, because that many real records would need 400 GB.
+ * After a restore, a log may skip a range of positions (ADR 76). Each skip is larger than this number, so a larger distance
+ * between two positions can be recognized as a skip. That many real records would need 400 GB.
  */
 export const MIN_SKIPPED_POSITIONS = 2_000_000_000;
 

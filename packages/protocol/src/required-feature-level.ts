@@ -38,7 +38,10 @@ export function upgradeNotFinishedMessage(what: string): string {
   return `${what} cannot be used while a broker runs an older version. Finish the upgrade of the cluster, then try again.`;
 }
 
-/** The outcome of a command that is not written, because not every broker could read it. */
+/**
+ * Returns the failure for a command that is refused during a rolling upgrade, because brokers of the older version could not read
+ * it from the log.
+ */
 export function upgradeNotFinished(): Extract<CommandOutcome, { readonly kind: 'failed' }> {
   const message = upgradeNotFinishedMessage('A feature of this request');
   return { kind: 'failed', code: 'UPGRADE_NOT_FINISHED', message };

@@ -158,7 +158,10 @@ export class StoredRecords {
 
 /** A record whose value has already been converted to JSON. */
 interface JsonRecord {
-  /** The template for the JSON before the value. Records share it, so its integers have to be set before each use. */
+  /**
+   * The template for the part of the record's JSON that precedes the value. Records share it, so the numbers in it, such as the
+   * position and the key, must be filled in before each use.
+   */
   readonly head: JsonPattern;
   readonly sourceRecordPosition: number;
   readonly key: Key;
@@ -300,8 +303,8 @@ function readBatch(payload: Uint8Array, demand: JsonDemand): BatchJson {
 }
 
 /**
- * Caches for each record kind the template for the JSON before the value. For records without details, it is the same in all
- * formats.
+ * Caches, for each record kind, the template for the part of a record's JSON that precedes the value. Only records without
+ * optional header fields use the cache, because their template is the same in all record formats.
  */
 const heads = new Map<RecordKind, { brokerVersion: string; partitionId: number; head: JsonPattern }>();
 

@@ -24,7 +24,7 @@ export async function entity<Kind extends EntityKind>(
 function expiryNote({ services }: Call): string {
   const { retention } = services.server;
   const note = '. An ended instance leaves the history after its retention';
-  // A standalone gateway does not know the settings of the brokers.
+  // A standalone gateway does not know the retention that the brokers use, so the note only names the setting.
   if (retention === undefined) return `${note} (grevy.readModel.retention)`;
   const { afterEndMs, ofProcess } = retention;
   const settings = [

@@ -184,8 +184,8 @@ export function operation<P extends string, B = undefined, Q extends Fields = Re
         return result;
       } catch (error) {
         if (!isRefusedChange(route, error)) throw error;
-        // Read a JSON body for the audit entry, because it has the ID of a new entity. The upload of an unauthorized caller is
-        // not read.
+        // Read the JSON body of the refused request, because the audit entry needs the ID of the entity that it tried to create.
+        // Other bodies, such as file uploads, are not read.
         if (body.contentType === 'application/json') reading ??= read(request, call);
         const parts = await reading?.catch(() => undefined);
         await auditIfRefused(route, { ...parts, path: pathOf(request.pathValues) }, error, call, audit);

@@ -47,8 +47,8 @@ export async function longPoll<Result>(poll: LongPoll<Result>, runtime: Runtime)
 }
 
 /**
- * Returns whether an error is worth retrying. A gateway reports "has expired" only for a token that was valid when the request
- * began, so a rejected token is not retried forever.
+ * Returns whether an error is worth retrying. An authentication error is retried only if the token expired while the request was
+ * waiting. A token that is invalid from the start gives another message, so this cannot loop forever.
  */
 export function isTransient({
   code,

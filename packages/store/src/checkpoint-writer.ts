@@ -39,7 +39,9 @@ export class CheckpointWriter implements NextCheckpoint, WriterListener {
   #lastReply: Promise<void> | undefined;
 
   /**
-   * @param syncFileName syncs the directory. It is passed only while a power cut could still undo the rename of a rewritten file.
+   * Begins a checkpoint on the writer thread.
+   * @param syncFileName syncs the store's directory. It is given only if the store's file has been replaced by a rename that is
+   * not yet durable.
    */
   constructor(
     thread: WriterThread,

@@ -61,7 +61,10 @@ const editableField = object({
    * not exist.
    */
   type: choice('STRING', 'NUMBER', 'BOOLEAN', 'NULL', 'LIST', 'OBJECT', 'MISSING'),
-  /** The JSON text before the correction, or null if it is MISSING. It can be sent as `expected`. */
+  /**
+   * The value before the correction as JSON text, or null if the variable or field does not exist. It can be sent as `expected`
+   * in an edit.
+   */
   value: nullable(text),
   /** Whether the value or a part of it is hidden. */
   isMasked: flag,

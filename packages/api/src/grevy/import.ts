@@ -110,7 +110,10 @@ export const importBeginning = object(
   {
     /** Any text that uniquely identifies the bundle, such as the checksum of its manifest. */
     bundleId: text,
-    /** The highest key of each source partition. No entry may have a key whose counter exceeds the counters of all these keys. */
+    /**
+     * The highest key of each source partition. A key consists of a partition ID and a counter, and no imported key may have a
+     * higher counter than the highest among these.
+     */
     highestKeys: listOf(key, MAX_IMPORT_ITEMS),
   },
   'refused',

@@ -69,7 +69,7 @@ export const variableEditsRequest = object(
      * scope.
      */
     local: optional(flag),
-    /** Skips each variable and path that has a value, even if that is null. */
+    /** Whether to set only what is missing. A variable or field that exists is left unchanged, even if its value is null. */
     ifMissing: optional(flag),
     /**
      * Whether to recompute the copies of the edited variables, such as the mapped inputs of running steps and the variables of

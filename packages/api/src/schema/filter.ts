@@ -163,7 +163,9 @@ export function targets(filter: Schema<Filter>): Schema<Filter> {
   };
 }
 
-/** Wraps a filter so that it must have a condition when it selects the targets of a change. */
+/**
+ * Wraps a filter's schema so that, when the filter selects the targets of a change, it is rejected if it would match everything.
+ */
 function narrowing(filter: Schema<Filter>, advice: string): Schema<Filter> {
   return {
     ...filter,

@@ -152,7 +152,10 @@ function kindFromUse({ read, text }: PlacedRead): readonly (readonly [name: stri
   return kind === undefined || other !== undefined ? [] : [[read.name, kind]];
 }
 
-/** Returns the inputs of a worker that the models map. The models do not reveal any other inputs. */
+/**
+ * Returns the input variables of a job type, as far as the tasks' input mappings show them. The models do not reveal which other
+ * variables the worker reads.
+ */
 function inputsOf(flow: DataFlow, uses: readonly Exchange[]): readonly Property[] {
   const inputs = uses.flatMap(({ by, job }) => {
     const mapped =

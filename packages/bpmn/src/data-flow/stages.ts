@@ -19,7 +19,8 @@ export const WRITE_STAGES: Readonly<Record<Assignment['kind'], Stage>> = {
 };
 
 /**
- * Returns the stage at which an element evaluates a text, or undefined if the text is not evaluated with an instance's variables.
+ * Returns the stage of its life cycle at which an element evaluates an expression. Returns undefined if the expression is not
+ * evaluated with the variables of an instance.
  */
 export function stageOfText(by: ElementData, { xml, name }: ModelText): Stage | undefined {
   const { element, process } = by;

@@ -6,7 +6,7 @@
  */
 
 export const SEMANTICS_LEVELS = {
-  /** The meaning that a model has in Zeebe 8.3, and that definitions without a stored level have. */
+  /** At this level, a model is executed as in Zeebe 8.3. It also applies to definitions that were stored without a level. */
   ZEEBE_8_3: 1,
   CAMUNDA_8_9: 2,
   CAMUNDA_8_10: 3,

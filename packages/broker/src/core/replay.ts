@@ -72,7 +72,8 @@ export class Replay {
     for (let position = firstPosition; !reader.atEnd; position += 1) {
       const record = decodeRecord(reader);
       const { attachment } = reader.previous;
-      // A batch that skips positions after a restore has records only at its first and last position.
+      // Positions are normally consecutive. After a restore, a batch of LOWEST_KEY records can skip a range of positions, so take
+      // the position from the record itself.
       if (record.valueType === 'LOWEST_KEY') position = record.position;
       if (position > this.#position) {
         this.engine.replay(record);

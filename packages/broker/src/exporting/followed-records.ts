@@ -31,7 +31,7 @@ export function followedRecords(log: PartitionLog, passedPosition = Infinity): O
           const { payload } = next;
           lastPosition = next.lastPosition;
           next = undefined;
-          // An initial entry has no records.
+          // Skip the empty entry that each new leader writes at the start of its epoch.
           if (payload.length > 0) return payload;
         }
         return undefined;

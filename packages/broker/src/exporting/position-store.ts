@@ -26,13 +26,16 @@ export interface StoredPosition {
    * that the exporter needs to rebuild such lists when it resumes after `position`.
    */
   readonly basePosition?: number;
-  /** The oldest position that is needed to rebuild the variables of jobs after `position` (ADR 244). */
+  /**
+   * A job record may refer to variable values in earlier records (ADR 244). This is the position of the oldest record that the
+   * exporter needs to rebuild those values when it resumes after `position`.
+   */
   readonly jobsBasePosition?: number;
   /** The exporter was disabled because of its lag, so the log may lack the records after its position. */
   readonly isGivenUp?: true;
   /**
-   * The number of refused records that have been neither retried nor discarded. It is stored here because positions are
-   * replicated, whereas the records' files are on one disk only.
+   * The number of records that the export target has refused, and that an operator has neither retried nor discarded. The files
+   * with those records are on one broker's disk only, so the count is stored here, where all replicas see it.
    */
   readonly unresolvedRecords?: number;
   /**
@@ -148,8 +151,8 @@ function parseEntry(entry: unknown, path: string): StoredPosition {
   const metadata: unknown = 'metadata' in entry ? entry.metadata : undefined;
   const delivered: unknown = 'deliveredPosition' in entry ? entry.deliveredPosition : undefined;
   const isValid = isPosition(position) && (delivered === undefined || isPosition(delivered));
-  // An invalid position without a checksum counts as damage. With a correct checksum, the exporter itself has supplied the
-  // position, so the entry is only marked as invalid.
+  // If an entry with an invalid position has no checksum, assume that the file is damaged. If it has a correct checksum, the file
+  // is intact and the exporter supplied a bad position, so the entry is only marked as invalid.
   if (!isValid && !('checksum' in entry)) throw unreadable(path);
   if (metadata !== undefined && typeof metadata !== 'string') throw unreadable(path);
   const recordFormat = 'recordFormat' in entry ? parseRecordFormat(entry.recordFormat) : undefined;

@@ -107,7 +107,7 @@ export class Partition {
     const partition = new Partition(options, core, coldEntities, recovered);
     options.listener.recovered(recovered);
     const warn = options.listener.outdatedDefinitionsFound;
-    // Only partition 1 scans the definitions, because all partitions have the same ones.
+    // Only partition 1 scans for outdated process definitions to warn about, because all partitions have the same definitions.
     if (core.partitionId === 1 && warn !== undefined) {
       partition.#definitionScan = new OutdatedDefinitionScan(core.engine.state, options.runtime, warn);
     }
@@ -227,7 +227,7 @@ export class Partition {
     return this.core.isResting(key);
   }
 
-  /** See `ClientRequests.submit`. */
+  /** Submits a client's command for processing. `ClientRequests.submit` has the details. */
   submit<V extends ValueType>(request: CommandRequest<V>, respond: Respond): RequestId | undefined {
     return this.#requests.submit(request, respond);
   }
@@ -404,7 +404,10 @@ export class Partition {
     if (!this.#offers.keepOpen(result)) this.#append(result);
   }
 
-  /** Appends the open batch, if there is one, without waiting for the answers to its offers. */
+  /**
+   * A batch may be kept open while gateways answer offers of its new jobs. This appends such a batch to the log at once, without
+   * waiting for the answers.
+   */
   #endBatch(): void {
     const { openBatch } = this.#offers;
     if (openBatch !== undefined) this.#step(() => this.#append(openBatch));

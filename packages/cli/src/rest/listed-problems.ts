@@ -1,4 +1,4 @@
-/** The server's list of problems, for listings that mark their rows with it. */
+/** Fetches the server's list of problems, so that commands which print jobs or instances can flag the affected ones. */
 import type { ListedProblem, ProblemList } from '@grevy/api';
 import { formatUnchecked } from '@grevy/api/problem-words';
 import type { OutputOptions } from '../terminal/output.js';

@@ -58,7 +58,8 @@ class InProcessTransport implements Transport {
       Buffer.isBuffer(answer) ? Buffer.from(answer) : (JSON.parse(JSON.stringify(answer)) as object),
     );
 
-  // `userTask` and `suspension` remain because a transport wrapper written for 1.0 forwards only them, and not `restCall`.
+  // `userTask` and `suspension` are aliases of `restCall`. They are kept for custom transports that were written for version 1.0,
+  // which forward only these two methods.
   readonly userTask = this.restCall;
   readonly suspension = this.restCall;
 

@@ -236,8 +236,8 @@ export class ClusterBus implements Bus, CommandTarget {
   }
 
   /**
-   * Opens a job stream at a peer. Subscriptions are not opened at an older broker, which would mistake them for streams and lock
-   * jobs for them.
+   * Opens a job stream at another broker. The subscription of a long poll is sent in the same form, but not to a broker older
+   * than 1.7. That broker would mistake it for a real stream, and activate jobs for it.
    */
   #openAtPeer(nodeId: number, client: BusClient, stream: JobStream): void {
     const knowsSubscriptions = this.options.view.featureLevelOf(nodeId) >= FEATURE_LEVELS.GREVY_1_7;

@@ -34,7 +34,10 @@ export class JetStreamPlacement implements StreamPlacement {
    */
   readonly #catchUpSequences = new Map<string, number>();
 
-  /** @param system the access to the NATS system account; undefined with an external NATS */
+  /**
+   * Creates the service that moves streams between NATS servers.
+   * @param system the connection to the NATS system account; undefined with an external NATS
+   */
   constructor(
     private readonly connection: NatsConnection,
     private readonly system: SystemAccount | undefined,

@@ -73,7 +73,7 @@ export class SystemAccount {
    * loses the routes to another server. The subscription lasts as long as the connection.
    */
   async onConnectionChange(listener: () => void): Promise<void> {
-    // https://docs.nats.io/running-a-nats-service/configuration/sys_accounts
+    // These system events are described at https://docs.nats.io/running-a-nats-service/configuration/sys_accounts
     for (const event of ['CONNECT', 'DISCONNECT'])
       subscribeLasting(this.connection, `$SYS.ACCOUNT.GREVY.${event}`, listener);
     for await (const { type } of this.connection.status()) {

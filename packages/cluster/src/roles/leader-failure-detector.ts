@@ -1,7 +1,7 @@
 /**
  * Decides when a follower may try to become the leader. The class is pure: the caller passes in the heartbeats and the time.
- *
- * Trying too early costs only an initial entry on the log and never a record, because the log decides who leads (ADR 35).
+ * Trying too early is safe, because the log decides who leads. It only adds a new leader's initial entry to the log, and loses no
+ * record (ADR 35).
  */
 import {
   CANDIDATE_STEP_MS,

@@ -81,8 +81,9 @@ export class ReplicaRanking {
   }
 
   /**
-   * Whether this machine should lead the log's stream. It should not if another replica has a faster disk. Nor should it if
-   * another replica reaches a process that this machine cannot reach, because that process's server would start an election.
+   * Returns whether this machine's NATS server should lead the log's stream. It should not if another replica has a faster disk.
+   * It also should not if it cannot reach a server that another replica can reach, because that server would miss the leader and
+   * start an election.
    */
   mayLeadStream(nowMs: number): boolean {
     const isLinked = (member: string) => this.own.fitness?.links.includes(member) === true;

@@ -12,7 +12,7 @@ import { routeUser } from '../installation/restore-id.js';
 import { NATS_SERVER_LIMITS, REMOTE_CONNECT_TIMEOUT_MS } from '../limits.js';
 
 export interface ProbedServer {
-  /** Changes with each start of the server. */
+  /** The ID of the NATS server, which changes each time that the server starts. */
   readonly serverId: string;
   readonly password: string;
 }

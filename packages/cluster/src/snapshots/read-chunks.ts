@@ -6,8 +6,8 @@ import type { SnapshotEnd } from './snapshot-end.js';
 import { SnapshotChecksumError } from './snapshot-store.js';
 
 /**
- * See `SnapshotContent.read`.
- * @param nextChunk reads the first chunk of the snapshot at or after a sequence, and throws if there is none
+ * Yields the bytes of a snapshot in order, and verifies its checksum. It implements `SnapshotContent.read`.
+ * @param nextChunk reads the first chunk of the snapshot at or after a stream sequence, and throws if there is none
  */
 export async function* readChunks(
   end: SnapshotEnd,

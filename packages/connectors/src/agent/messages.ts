@@ -19,7 +19,10 @@ export interface SystemMessage {
 export interface UserMessage {
   readonly role: 'user';
   readonly text: string;
-  /** References to the message's documents. Their content is read again for each call, so that it is not stored in the memory. */
+  /**
+   * References to the message's documents. Their content is loaded for each call of the language model, so that it need not be
+   * stored in the agent's conversation.
+   */
   readonly documents?: readonly JsonValue[] | undefined;
   /** Whether this message was added by an event sub-process of the agent, and is not the user's prompt. */
   readonly isEvent?: boolean | undefined;
@@ -59,13 +62,13 @@ const readFields = input.variants('role', {
   tool: { toolCallId: input.text, text, isError: flag, documents },
 });
 
-/** A stored message has its text in `content`, in `text`, or in both (ADR 161). */
+/** Parses a stored message of the conversation. Its text may be in `content`, in `text`, or in both (ADR 161). */
 export const readMessage: Input<Message> = (value, path) => {
   const { content } = readContent(value, path);
   return { ...readFields(value, path), ...(content && { text: content.map((part) => part.text).join('') }) };
 };
 
-/** The form in which processes read the text of a message (spec 34 §6.8). */
+/** Returns a message's text as the list of `content` parts that process expressions read (spec 34 §6.8). */
 export function contentOf({ text }: Message): readonly JsonObject[] {
   return text === '' ? [] : [{ type: 'text', text }];
 }

@@ -37,7 +37,7 @@ export class Chain {
   constructor(
     private readonly id: number,
     private readonly limits: EngineLimits,
-    /** Whether the chain cancels or suspends a process instance. */
+    /** Whether this chain of follow-up commands comes from a request to cancel or suspend a process instance. */
     readonly isRemedy = false,
   ) {}
 

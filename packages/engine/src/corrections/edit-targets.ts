@@ -174,8 +174,8 @@ function targetsAmong(
   const areLinked = inner.every((each, at) => isLinked(namesakes[at] ?? outermost, each, edit));
   if (!areLinked)
     return outermost.scope.key === chosen?.key ? [outermost] : ambiguous(name, namesakes, false);
-  // The copies in inner scopes are normally recomputed from the outer variable after the edit. They are set directly instead if
-  // the outer variable is missing, is null, or already has the new value.
+  // Inner scopes may have local copies of the variable, which are normally recomputed from the outer variable after the edit. Set
+  // the copies directly instead if the outer variable is missing, is null, or already has the new value.
   const isSet = isWholeValue && [value, JSON_NULL].includes(outermost.value ?? value);
   const linked = inner.filter((each) => each.isResult === true || (isSet && each.value !== undefined));
   const isInProcess = chosen === undefined && outermost.scope.element.elementType === 'PROCESS';

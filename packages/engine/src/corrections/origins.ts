@@ -1,4 +1,7 @@
-/** Traces a value back through input mappings, loop items and call activities to the case's own variables (spec 13 §9.7). */
+/**
+ * Traces a value back through input mappings, multi-instance items and call activities to the original variables that it was
+ * copied from (spec 13 §9.7).
+ */
 import { MAX_PATH_STEPS } from '@grevy/protocol';
 import type { JsonTree } from '@grevy/protocol/json-tree';
 import type { VariablePath } from '@grevy/protocol/variable-path';
@@ -17,7 +20,10 @@ export interface Origin {
   readonly scope: ElementContext;
   /** The path of the variable or field that the traced value comes from. That variable or field need not exist. */
   readonly path: VariablePath;
-  /** How many segments at the end of the path are field names from the data, as opposed to being written in the model. */
+  /**
+   * The number of segments at the end of `path` that were found by descending into the stored value. The segments before them
+   * come from expressions in the model.
+   */
   readonly dataSteps: number;
   readonly end: End;
 }
@@ -87,8 +93,8 @@ function sourcesOf(
 }
 
 /**
- * Returns the links from a mapped input or a multi-instance item to the variables that it is computed from. An item is linked to
- * its element of the input collection.
+ * Returns the variables from which a local variable was computed. For the input element of a multi-instance iteration, that is
+ * its item in the input collection.
  */
 function linksIn(scope: ElementContext, body: ElementContext | undefined, copy: Copy): readonly Link[] {
   if (!copy.isLoopItem) return copy.links;
@@ -116,7 +122,8 @@ function sourcesInCaller(
   );
   if (own !== undefined && passed === undefined) return 'here';
   if (!mayUpdate(call)) return own === undefined ? 'here' : 'caller';
-  // A path may lead beyond the stored value, to a missing field or to a field of all items of a list.
+  // Follow the path in the called process's value and in the caller's value, to compare them. If the path leads further than the
+  // stored value, for example to a missing field, compare the deepest part that exists.
   let [inner, outer] = [own, passed];
   for (const step of steps) {
     if (inner?.children.has(step) !== true) {

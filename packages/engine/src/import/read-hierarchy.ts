@@ -19,7 +19,10 @@ type Readers = {
 };
 
 export interface ReadHierarchy {
-  /** The entries of the hierarchy. The list is empty if any of its process instances is banned. */
+  /**
+   * The state of a root process instance and its called instances, as import entries. The list is empty if any of these instances
+   * is banned.
+   */
   readonly entries: readonly InstanceEntry[];
   readonly findings: Findings;
 }

@@ -110,8 +110,8 @@ export class Engine {
         return this.#commit(processing, repetitions);
       } catch (error) {
         this.state.rollback();
-        // Retry with fewer commands. The limit shrinks by at least one, because all commands may have completed if only the
-        // batch's attachment did not fit.
+        // If the batch was too large, retry it with only the commands that did fit. The limit must shrink by at least one,
+        // because all commands may have fitted and only the bookkeeping data at the end did not.
         commandLimit = Math.min(processing.batch.completedCommands, commandLimit - 1);
         if (!(error instanceof BatchSizeExceededError) || commandLimit === 0) {
           return this.#handleError(processing, (isCompact) => begin(1, isCompact), error);
@@ -147,7 +147,7 @@ export class Engine {
     return ATTACHMENT_CODEC.encode(attachment);
   }
 
-  /** Applies the attachment of the record that was replayed last. */
+  /** Applies the bookkeeping data that the log stores with the record that was replayed last. */
   replayAttachment(bytes: Uint8Array): void {
     applyAttachment(this.state, ATTACHMENT_CODEC.decode(bytes));
     this.state.commit();
@@ -307,7 +307,9 @@ function mayHaveNewKey({ recordType, valueType, sourceRecordPosition }: AnyRecor
   return recordType === 'EVENT' && valueType !== 'ERROR';
 }
 
-/** Charges a batch to its chain, and returns the batch's steps. */
+/**
+ * Adds the cost of a batch to its chain, which tracks all the work that one external command causes. Returns that cost in steps.
+ */
 function chargeChain(processing: Processing): number {
   const { batch, chain, state } = processing;
   const expressionMs = expressionMsOf(processing);

@@ -95,8 +95,8 @@ export class Processing {
     readonly loopCaches: LoopCaches,
     readonly chains: Chains,
     /**
-     * The chain that the batch belongs to. A chain is all the work that one external command causes without waiting. Resolving
-     * the incident of a stopped loop switches to the chain that resumes the loop.
+     * The chain that the batch belongs to, which is all the work that one external command causes without waiting. It is
+     * reassigned when the batch resolves the incident of a stopped loop, because the loop resumes in another chain.
      */
     public chain: Chain = chains.of(initialCommand),
   ) {
@@ -207,8 +207,8 @@ export class Processing {
   }
 
   /**
-   * Appends a command on a client's behalf and has it processed at once, inside the current one, which can then record its
-   * outcome. The rest of the batch carries that client's operation reference.
+   * Appends a command on behalf of a client, and processes it immediately, nested inside the current command. The current command
+   * can then record the outcome. The rest of the batch carries that client's operation reference.
    * @returns the records that `process` has appended
    */
   processNested(

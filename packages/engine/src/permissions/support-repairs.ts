@@ -1,7 +1,7 @@
 /**
- * Lets the role `support` correct the data of a connector call, but not where the call sends its secrets (ADR 157). The engine
- * checks this, because it has the old value, the new value and the sender, whereas a connector cannot tell an edited input from a
- * mapped one.
+ * Lets users with the role `support` correct a connector's inputs, but not change the host to which the connector sends its
+ * secrets (ADR 157). Only the engine can check this, because a connector cannot tell an edited input from one that the model has
+ * mapped.
  */
 import { CAMUNDA_VARIABLE } from '@grevy/feel';
 import { type JsonText, type Key, replaceStrings } from '@grevy/protocol';

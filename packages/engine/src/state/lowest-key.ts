@@ -9,8 +9,9 @@ import type { TableSet } from './table/table-set.js';
 
 const RAISED_ROW = 'partition';
 /**
- * The row for the key counter after the partition has skipped a range of keys. It is separate from `RAISED_ROW`, because the keys
- * below a skip were issued by the partition itself, and are therefore not free for imported history.
+ * The table row that stores the key counter after the partition has skipped a range of keys. It is kept apart from `RAISED_ROW`,
+ * because the keys below that row's counter are free for imported history, whereas the keys below a skip may have been issued by
+ * this partition.
  */
 const SKIPPED_ROW = 'skipped';
 

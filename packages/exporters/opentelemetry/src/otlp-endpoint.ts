@@ -49,7 +49,7 @@ export class OtlpEndpoint {
   }
 
   /**
-   * Returns undefined if the endpoint has accepted the request.
+   * Sends the spans. Returns undefined if the endpoint has accepted them, or a rejection if it never will.
    * @throws {Error} if the same request may succeed later
    */
   async send(spans: ReadableSpan[], signal: AbortSignal): Promise<Rejection | undefined> {

@@ -23,7 +23,7 @@ export interface Rules {
   readonly range: (parser: Parser) => Node | undefined;
   /** Parses an operand of `and`. */
   readonly comparison: (parser: Parser) => Node | undefined;
-  /** Parses the value at the start of a chain. */
+  /** Parses a basic value, without the paths and filters that may follow it. */
   readonly value: (parser: Parser) => Node | undefined;
   /** Parses the list after the `in` of a loop. */
   readonly iteratedList: (parser: Parser) => Node | undefined;

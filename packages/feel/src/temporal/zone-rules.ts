@@ -60,7 +60,10 @@ const FIRST_DAY = epochDayOf(1800, 1, 1);
 const FIRST_REPEATED_DAY = epochDayOf(2800, 1, 1);
 /** The interval at which the offset is sampled. No zone changes its offset and changes it back within this time. */
 const PROBE_STEP_SECONDS = 7 * SECONDS_PER_DAY;
-/** The year from which the standard offset is taken; it changes only when a country leaves its zone. */
+/**
+ * The year whose rules determine a zone's standard offset. A fixed year suffices, because that offset changes only when a country
+ * switches its time zone.
+ */
 const STANDARD_OFFSET_YEAR = 2025;
 
 const PAID_YEARS = new MeteredCache<YearOfOffsets>(MAX_YEARS_PER_BUDGET, FREE_YEARS_PER_BUDGET);

@@ -7,9 +7,9 @@ import { type Authorization, grantsOfReadyRole, type RoleAssignment, TASK_LIST_R
 type Owner = Pick<Authorization, 'ownerType' | 'ownerId'>;
 
 /**
- * Reduces a caller's authorizations to the permissions that come only from the roles `requester` and `clerk`. A role's
- * permissions are merged into its owner's authorizations, so a permission that the same owner was also granted directly counts as
- * the role's.
+ * Reduces a caller's authorizations to the permissions that come only from the roles `requester` and `clerk`. If the same user or
+ * group also has such a permission directly, it still counts as coming from the role, because both are stored in one
+ * authorization.
  */
 export function taskListAuthorizations(
   authorizations: readonly Authorization[],

@@ -62,8 +62,8 @@ export class Reader {
   }
 
   /**
-   * Checks a deployment's budget and finds its warnings. Small deployments are parsed inline, which takes less time than starting
-   * a thread.
+   * Checks whether a deployment's files can be parsed within the engine's work limits, and finds their warnings. Small
+   * deployments are parsed on this thread, which takes less time than starting another.
    */
   async screen(files: readonly ModelFile[], caller: Caller): Promise<Screening> {
     // Without reader threads, the check of the parsing budget is skipped. It would block this thread just as the partition's own

@@ -91,8 +91,9 @@ export class ReportMasks {
   }
 
   /**
-   * Masks all secrets of the caller's tenants, for a leader that is older than 1.5 or has never seen the job. Short secrets are
-   * skipped, because they could match by chance.
+   * Returns a mask that hides all secrets of the caller's tenants. It is the fallback if the partition's leader cannot say which
+   * secrets the job has, because it is older than 1.5 or does not know the job. Short secrets are skipped, because they could
+   * match ordinary text by chance.
    */
   async #maskOfTenants({ access }: Caller): Promise<Mask> {
     const secrets = await Promise.all(

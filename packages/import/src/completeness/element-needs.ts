@@ -30,7 +30,10 @@ export function awaitedTypesOf(element: ModelElement): readonly ValueType[] {
   return 'catchEvents' in element ? element.catchEvents.flatMap(subscriptionTypesOf) : [];
 }
 
-/** Returns whether the engine performs the task itself, in which case the task need not subscribe to its boundary events. */
+/**
+ * Returns whether the engine completes the task immediately, without a job. Such a task never waits, so it needs no subscriptions
+ * for its boundary events.
+ */
 export function completesAtOnce(element: ModelElement): boolean {
   const types = ['TASK', 'MANUAL_TASK', 'SEND_TASK', 'SCRIPT_TASK', 'BUSINESS_RULE_TASK'];
   return types.includes(element.elementType) && !('job' in element);

@@ -1,6 +1,6 @@
 /**
- * Generates keys for entities whose keys the source does not show. They lie so far above the visible keys that they also exceed
- * all hidden keys.
+ * Generates keys for imported entities whose original keys the source does not reveal. The new keys lie far above all keys that
+ * were seen, so that they cannot collide with unseen ones either.
  */
 import { counterOfKey, type Key, makeKey, partitionOfKey } from '@grevy/protocol';
 import { UNSEEN_KEY_COUNT } from '../limits.js';

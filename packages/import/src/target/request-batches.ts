@@ -20,8 +20,8 @@ export interface RequestItem {
 export type Batch = readonly (readonly RequestItem[])[];
 
 /**
- * Packs items into batches.
- * @param units each unit is either the parts of one hierarchy or a single entry
+ * Packs the items of an import into requests. A call hierarchy that is split into several parts gets one request per part.
+ * @param units each unit is either a single item, or all parts of one call hierarchy
  */
 export async function* batchesOf(
   units: AsyncIterable<readonly RequestItem[]> | Iterable<readonly RequestItem[]>,

@@ -19,8 +19,8 @@ export class StreamChain {
   #cursor: LogCursor;
   #nextEntry: number;
   /**
-   * The last entry number at which a late write of a deposed leader may appear. Such writes lie just after the start of an epoch.
-   * That start is unknown when reading begins, so the epoch is assumed to start at the initial cursor.
+   * The last entry number at which a late write of a deposed leader may appear. Such writes can only follow shortly after the
+   * start of a new epoch. When reading begins, it is assumed that an epoch has just started, because the real start is unknown.
    */
   #lateUntil: number;
 

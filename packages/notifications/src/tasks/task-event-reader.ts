@@ -25,7 +25,8 @@ type TaskRecord = RecordOf<'USER_TASK'>;
 type Envelope = Pick<TaskRecord, 'key' | 'position' | 'timestamp'>;
 
 /**
- * Derives task events from records. Its maps only suppress needless notifications, so losing them in a restart loses no event.
+ * Derives the task events to notify about from log records. Its in-memory maps serve only to suppress needless notifications, so
+ * a restart may cause an extra notification but never a missing one.
  */
 export class TaskEventReader {
   /** The users who have sent commands, by the positions of the commands. */
@@ -60,8 +61,8 @@ export class TaskEventReader {
       case 'ASSIGNING':
       case 'CLAIMING':
       case 'UPDATING':
-        // Keep the actor of the update that hands the task to a group. This ASSIGNING only continues that update, and may come
-        // from a listener's job instead of the user (ADR 205).
+        // Assigning a task to a group is an update followed by this ASSIGNING. Keep the user who sent the update as the actor,
+        // because the ASSIGNING may be caused by a listener's job instead (ADR 205).
         if (record.intent === 'ASSIGNING' && value.action === GROUP_ASSIGNMENT_ACTION) return [];
         this.#actorsOfChanges.set(key, this.#actorsOfCommands.get(record.sourceRecordPosition));
         return [];

@@ -1,4 +1,7 @@
-/** The flags of a packet's entries for each kind of packet. They describe the content that follows them. */
+/**
+ * The flags in the packets of the bus between gateways and brokers. Each entry of a packet has flags that say what follows them,
+ * and each kind of packet has its own set.
+ */
 
 /** The bit flags of a command in a packet, which can be combined. */
 export const COMMAND = { FOR_EPOCH: 1, GATEWAY_IS_REJECTING: 2 } as const;

@@ -15,8 +15,8 @@ export interface ByteRange {
 interface WrittenText extends ByteRange {
   readonly text: string;
   /**
-   * How many more unsuccessful or restarted substring searches are allowed in this text. The limit bounds the time that encoding
-   * takes.
+   * How many more times a search for a substring of this text may fail, or start again from the beginning. The limit bounds the
+   * time that encoding a batch takes.
    */
   searchesLeft: number;
   /**

@@ -18,8 +18,8 @@ export type CatchUpValue = Infer<typeof catchUp>;
 
 export const catchUpIntents = {
   /**
-   * A resumed instance joins the catch-up: its due timers and deferred commands become missed events. The record has the
-   * instance's key.
+   * A resumed instance is added to the catch-up of its call hierarchy. The timers and deferred commands that it missed while
+   * suspended are queued for processing. The record has the instance's key.
    */
   JOINED: event(0),
   /**

@@ -14,8 +14,8 @@ const queriedPoll = object((field) => ({
   processIds: field.identifiers(),
   withLease: field.boolean(false),
   /**
-   * Whether the poll skips jobs on their last attempt, so that no job policy permits are requested for them. Such jobs still
-   * count when the query decides whether to send the poll.
+   * Whether the poll does not want jobs that are on their last attempt. No permission to activate such jobs is then requested
+   * from their job policy. They still count when the partition decides whether the poll is worth sending.
    */
   skipsLastAttempts: field.boolean(false),
 }));

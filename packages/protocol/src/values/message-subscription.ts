@@ -28,7 +28,10 @@ export const messageSubscription = object((field) => ({
   tenantId: field.identifier(DEFAULT_TENANT_ID),
   /** The business ID that the process instance had when the subscription was opened. */
   businessId: field.identifier('', SINCE_8_10),
-  /** The fingerprint of an inbound connector element (ADR 160). It is empty if the subscription is older than feature level 5. */
+  /**
+   * If the subscription belongs to an inbound connector element, the fingerprint by which the connector addresses that element
+   * (ADR 160). It is empty in subscriptions that were opened before feature level 5.
+   */
   fingerprint: field.identifier('', STORED_ONLY_SINCE_8_10),
   /** If an inbound connector has computed `variables` for a particular element, the fingerprint that identifies that element. */
   offeredTo: field.identifier('', STORED_ONLY_SINCE_8_10),

@@ -95,7 +95,10 @@ export class ExportReader {
     return { batches: this.#inSnapshots(this.#rows(table, keys)), next };
   }
 
-  /** The caller waits for the target between batches. No snapshot is open then, because it would make SQLite's log grow. */
+  /**
+   * Reads the batches in short read transactions, and yields them only when no transaction is open. The caller may take long to
+   * write a batch, and an open transaction would make SQLite's write-ahead log grow meanwhile.
+   */
   *#inSnapshots(batches: Iterator<RowBatch>): Iterable<RowBatch> {
     for (let isDone = false; !isDone;) {
       const read: RowBatch[] = [];

@@ -35,8 +35,8 @@ export function namesIn(expression: string): readonly string[] {
 }
 
 /**
- * Caches the values that each model produces by itself, because parsing a model takes longer than masking a page of its
- * instances. The cache is keyed by the file's content, because resource keys are reused after a purge.
+ * Caches the result of `modelSourcesOf`, because parsing a model takes longer than masking a whole page of results. The cache key
+ * is a hash of the file, because resource keys are reused after a purge.
  */
 const keptSources = new BoundedMap<string, ModelSources>(MAX_KEPT_MODEL_SOURCES);
 

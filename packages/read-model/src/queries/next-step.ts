@@ -45,8 +45,8 @@ export type NextStepResult =
   /** The caller lacks a permission. That is READ_PROCESS_INSTANCE, unless `missing` names another. */
   | { readonly kind: 'forbidden'; readonly missing?: Permission }
   /**
-   * No step has been reached yet. The fingerprints identify all running instances, including those that the caller may not read,
-   * so they must not be sent to the client.
+   * The instance has not reached its next step yet. `fingerprints` has an entry for it and each running called instance. The
+   * caller may not be allowed to read all of them, so this must not be sent to the client.
    */
   | { readonly kind: 'pending'; readonly fingerprints: Readonly<Record<string, string>> }
   | {

@@ -1,6 +1,6 @@
 /**
- * Masks the variables of a correction's report, with their values before and after the correction. The read model may have
- * neither value.
+ * Masks the old and new variable values in the report of a correction. The values are passed in with the query, because the read
+ * model may not have them.
  */
 import { scalarsIn } from '../masking/json-tokens.js';
 import { HIDDEN } from '../masking/masked-names.js';

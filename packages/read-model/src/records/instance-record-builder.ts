@@ -392,7 +392,8 @@ export class InstanceRecordBuilder {
       .all(this.#key, key);
     for (const update of updates) {
       const at = update.position;
-      // Derive the retries that were set from the next failure, which has left one retry fewer.
+      // The history does not store how many retries an update has set. Derive the number from the job's next failure, which has
+      // left one retry fewer.
       const next = failures.find((failure) => failure.since > at)?.retries;
       const retries = Math.max(1, next === undefined ? row.retries : next + 1);
       const draft = { at, timestamp: update.sentMs };

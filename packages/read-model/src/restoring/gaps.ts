@@ -23,8 +23,8 @@ export interface Gaps {
    */
   lacks(partitionId: number, firstPosition: number): Promise<boolean>;
   /**
-   * Publishes the partition's progress as if the records before `firstPosition` were already recorded as a gap, so that it can be
-   * compared with other replicas. Nothing is written to the file.
+   * Announces that the read model lacks the partition's records before `firstPosition`, so that its completeness can be compared
+   * with that of other replicas. Nothing is written to the database file.
    */
   announce(partitionId: number, firstPosition: number): Promise<void>;
   /**

@@ -29,7 +29,10 @@ export function parameterSql(value: Place[number], number: number): string {
   return typeof value === 'string' ? `(unhex(?${number}) || '')` : `?${number}`;
 }
 
-/** Returns the place of the query's entry number `count`, or undefined if the query has fewer entries. */
+/**
+ * Returns the column values of the query's row number `count`, from which a scan can resume. Returns undefined if the query has
+ * fewer rows.
+ */
 export function placeAt(
   database: Database,
   query: string,

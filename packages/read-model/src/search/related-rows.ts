@@ -100,8 +100,9 @@ export function paysToLookUp(
 ): boolean {
   if (areFew(database, table, condition, FEW_LOOKED_UP_ROWS)) return true;
   const { fewCount } = candidates;
-  // Looking up a row may cost a disk page each, whereas the related rows of neighbouring candidates share pages. So a lookup pays
-  // only if it finds at most half as many rows as there are candidates.
+  // Each row that is looked up by an index may cost a disk read. Checking the candidates in order is cheaper per row, because
+  // their related rows lie close together. So the lookup is better only if it finds at most half as many rows as there are
+  // candidates.
   if (fewCount !== undefined) return areFew(database, table, condition, fewCount / 2);
   return isLookingUp || areFew(database, table, condition);
 }

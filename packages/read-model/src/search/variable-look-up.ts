@@ -1,6 +1,7 @@
 /**
- * Finds variables in the index of values. Adjacent entries have their rows anywhere in the file, so each row may cost a disk
- * read. The index alone therefore decides whether a lookup is worthwhile, and the rows are then read in key order.
+ * Finds variables by their value, with an index. Reading the row of each index entry may cost a disk read, because the rows are
+ * scattered over the file. So the matches are first counted in the index alone. Only if the lookup is worthwhile are the rows
+ * read, in key order.
  */
 import {
   ENTRIES_PER_CANDIDATE,
@@ -59,7 +60,10 @@ export function lookedUpVariables(
   return candidates.countWithin(rows / 2) === undefined ? withIndexedKeys(variable) : undefined;
 }
 
-/** Lists the keys of the variables immediately, or returns undefined if there are more than the limit. */
+/**
+ * Looks up the variables that match the condition, and returns a condition that lists their keys. Returns undefined if there are
+ * more than `limit`.
+ */
 export function listedVariables(
   database: Database,
   variable: Condition,

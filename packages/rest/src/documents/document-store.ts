@@ -70,7 +70,7 @@ export class DocumentStore {
     upload.setKept(true);
     const key = keyOf(documentId);
     if (await this.storage.create('entries', key, encodeEntry(entry))) return entry;
-    // If the storage has retried the write, the existing entry is this upload's own first attempt.
+    // An entry with this ID exists. It may be this upload's own, if the storage has retried a write that had in fact succeeded.
     const winner = await readEntry(this.storage, key);
     if (winner?.uploadName === entry.uploadName) return entry;
     upload.setKept(false);

@@ -116,7 +116,8 @@ export const DOCUMENT_OPERATIONS = [
     path: '/documents/{documentId}/links',
     summary: 'Create a link to a document that needs no sign-in',
     writes: false,
-    // A link stores nothing, but needs this permission because it opens the document to people who have none at all.
+    // Creating a link stores nothing. It still needs the permission to create documents, because anybody who has the link can
+    // read the document without signing in.
     permission: 'DOCUMENT.CREATE',
     query: { storeId, contentHash },
     body: optionalJsonBody(documentLinkRequest),

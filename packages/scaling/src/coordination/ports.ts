@@ -64,7 +64,10 @@ export interface StreamPlacement {
   place(partition: PartitionConfiguration, configuration: ClusterConfiguration): Promise<Progress>;
 }
 
-/** The engine's part in adding partitions, before and after their brokers open them empty (ADR 165). */
+/**
+ * The actions of the engine when partitions are added: one before the brokers open the new, empty partitions, and one afterwards
+ * (ADR 165).
+ */
 export interface PartitionScaling {
   /** Waits until the first partition is ready for new partitions: it responds, and no earlier scale-up is still running. */
   announce(partitionCount: number): Promise<Progress>;

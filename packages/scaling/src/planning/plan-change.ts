@@ -71,8 +71,9 @@ export function changeInProgress(changeId: number): Refusal {
 }
 
 /**
- * Computes the target of a forced removal of brokers. The replication factor stays the same if at least one partition still has
- * that many replicas. The next change then restores the replicas that the other partitions have lost.
+ * Computes the cluster's target size after brokers are forcibly removed. The replication factor is lowered only if no partition
+ * still has that many replicas. If it is kept, the next configuration change restores the replicas that the other partitions have
+ * lost.
  */
 function forcedTarget(
   { partitions, replicationFactor }: ClusterConfiguration,

@@ -1,7 +1,7 @@
 /**
- * Lets a partition continue with the rest of its log after the log has lost acknowledged records. All brokers run this command at
- * the same time, as for a restore. Thus no broker is serving, no replica of the log is down, and no broker keeps a state with the
- * lost records.
+ * Lets a partition continue with what remains of its log after acknowledged records have been lost. All brokers must run this
+ * command at the same time. That ensures that none is serving requests, that all replicas of the log are available, and that no
+ * broker keeps a state with the lost records.
  */
 import { isCopy, partitionOf } from '@grevy/scaling';
 import { existsSync } from 'node:fs';
@@ -81,7 +81,8 @@ async function accept(options: AcceptLossOptions, cluster: Cluster, barrier: Bro
       report(`Partition ${id} continues after position ${position}.`);
     }
   } finally {
-    // Wait even after an error, because the other replicas need a majority to detect the same error.
+    // Wait for the other brokers even after an error. If this broker exited, the others could lose the log's majority before they
+    // have detected the same error.
     await barrier.reach(STEPS.checked);
   }
   const skipOptions = { ...options, isCopy: isCopy(current) };

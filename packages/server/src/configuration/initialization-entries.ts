@@ -50,7 +50,10 @@ const SYNONYMS: ReadonlyMap<string, string> = new Map([
 export class Entry {
   readonly #fields = new Map<Field, { readonly source: string; readonly texts: readonly string[] }>();
 
-  /** @param label the index of the entry or, for a default role, its ID as written */
+  /**
+   * Creates an entry without fields.
+   * @param label the entry's index in its list or, for a default role, the role's ID as it was written
+   */
   constructor(readonly label: string) {}
 
   /** Adds values to a field. A later source replaces the field, whereas the items of the same source accumulate. */
@@ -114,8 +117,8 @@ function entriesOf(
     const place = placeOf(prefix + name);
     const entries = place && lists.get(place.list);
     if (place === undefined || entries === undefined) {
-      // An unknown setting with an empty value is normally ignored. For ready roles it is reported, because a misspelled
-      // `processes` would grant the role for all processes.
+      // An unknown setting with an empty value is normally ignored, but not in the assignments of built-in roles. If `processes`
+      // were misspelled there, ignoring it would grant the role for all processes.
       if (raw !== '' || prefix !== '') unknownNames.push(name);
       continue;
     }

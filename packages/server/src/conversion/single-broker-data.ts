@@ -61,7 +61,8 @@ export class SingleBrokerData {
       if (replicaOf(configuration, partitionId, BOOTSTRAP_NODE_ID) === undefined)
         await remove(join(root, 'state'));
     }
-    // The configuration is removed last, because while a log remains, the next start needs it to complete the removal.
+    // Remove the logs before the configuration file. If this is interrupted while a log remains, the next start needs the
+    // configuration to finish the removal.
     for (const partitionId of partitionIds) await remove(join(this.directory.rootOf(partitionId), 'log'));
     await ConfigurationFile.remove(path);
   }

@@ -70,8 +70,8 @@ export class RefusedRecordsTransfer {
   }
 
   /**
-   * Claims a file's records and transfers them.
-   * @returns whether the claim was the remainder of an earlier one, so that more records may be waiting
+   * Reserves the refused records in a file, and sends them to the broker `receiver`.
+   * @returns true if it has only finished an earlier, interrupted transfer, so that the file may have more records
    */
   async #transferClaimed(file: FileId, receiver: number): Promise<boolean> {
     const { send, own, brokerId } = this.options;

@@ -1,7 +1,7 @@
 /**
- * Waits for the next steps of the instances of one partition (ADR 316).
- *
- * Invariant: a response shows everything that the partition had confirmed when the wait began, through whichever gateway.
+ * Lets clients wait until a process instance of one partition reaches its next wait state, such as a user task (ADR 316).
+ * Invariant: a response reflects every command that the partition had confirmed when the wait began, whichever gateway sent that
+ * command.
  */
 import type { NextStepRequest } from '@grevy/api';
 import type { Access, Runtime } from '@grevy/protocol';

@@ -40,7 +40,10 @@ export class StoredPasses {
   readonly #clock: ProgressPlace['clock'];
   readonly #passes: Map<string, Passes>;
 
-  /** @param parts lists the parts that the store has now */
+  /**
+   * Loads the scrub progress from a file in the data directory.
+   * @param parts returns the current parts of the store, each of which is scrubbed separately
+   */
   constructor(
     fileName: string,
     { dataDirectory, clock }: ProgressPlace,
@@ -55,7 +58,10 @@ export class StoredPasses {
     return this.parts().some(({ id }) => this.#isDue(id));
   }
 
-  /** Returns the oldest completion time among the parts. A store without parts counts as completed now. */
+  /**
+   * Returns the time by which all parts of the store had last been scrubbed, or undefined if some part never was. For a store
+   * without parts, it returns the current time.
+   */
   completedMs(): number | undefined {
     const times = this.parts().map(({ id }) => this.#lastOf(id)?.completedMs ?? 0);
     return Math.min(this.#clock.now(), ...times) || undefined;

@@ -22,7 +22,10 @@ export class HttpMocks {
 
   constructor(private readonly options: Omit<MockedConnectorsOptions, 'respond' | 'onFault'>) {}
 
-  /** @throws TypeError if the method or the URL is not valid */
+  /**
+   * Adds a mock for the requests with this method and URL, and returns it.
+   * @throws TypeError if the method or the URL is not valid
+   */
   declare(method: string, url: string | RegExp): HttpMock {
     if (!/^[a-z]+$/i.test(method)) throw new TypeError(`Expected a method such as GET, but was: ${method}`);
     const matchesUrl = typeof url === 'string' ? urlTest(url) : ({ href }: URL) => href.search(url) >= 0;

@@ -16,6 +16,7 @@ import type { JobEnd } from './test-job.js';
 
 export class WaitingJob<T extends string = string, Output = Variables> {
   /**
+   * Creates a handle for a waiting job.
    * @param end ends the job, and resolves when the engine is idle again
    * @internal
    */

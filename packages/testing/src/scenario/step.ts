@@ -90,7 +90,10 @@ export interface AdHocDecision {
 export interface Modification {
   readonly activate: readonly {
     readonly elementId: string;
-    /** The token that is moved to this element, if the element is a join. A join treats a move differently from an activation. */
+    /**
+     * If the target element is a joining gateway, the element whose token is moved there. It is needed because a join treats a
+     * moved token differently from a newly activated one.
+     */
     readonly movedFrom?: ElementPlace;
     /** The active scope in which the element is activated, if one was chosen. */
     readonly ancestor: ElementPlace | undefined;

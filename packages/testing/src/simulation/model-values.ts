@@ -131,7 +131,10 @@ export class ModelValues {
     );
   }
 
-  /** Generates a value for each of these variables, except for unknown variables and those that must stay constant. */
+  /**
+   * Generates a value for each of the named variables. It skips those that the analysis of the models has not found, and those
+   * that must stay constant, such as correlation keys.
+   */
   valuesOf(names: readonly string[], random: Random): JsonObject {
     const changeable = names.filter(
       (name) => this.#variables.fieldNames.includes(name) && !this.#constant.has(name),

@@ -46,7 +46,7 @@ export function* decisionTableMistakes(flow: DataFlow): Generator<Mistake> {
       yield { kind: 'incomplete', place: { file, xml: table.xml }, message };
     }
     for (const [xml, message, evidence] of problems) {
-      // Report the finding as certain only if the project has a contract. In other projects, it must not fail a strict check.
+      // A finding that is marked as certain fails a strict check. Only projects that have a contract file get such findings.
       const isCertain = evidence === 'proven' && flow.models.contract !== undefined;
       yield { kind: 'decision-table', place: { file, xml }, message, isCertain };
     }

@@ -126,8 +126,8 @@ function* knownConflicts(call: Call, rivals: Rivals, flow: DataFlow, budget: Bud
 }
 
 /**
- * Returns the names of the variables that a call passes to the called process. They include the call's input mappings, because
- * those variables are returned to the caller's scopes even if unchanged (spec 10 §5.2).
+ * Returns the names of the variables that a call activity passes to the called process, and that are therefore copied back even
+ * if they are unchanged. The targets of its input mappings are among them (spec 10 §5.2).
  */
 function passedNames({ element, assignments }: Call, flow: DataFlow): Iterable<string> {
   if (element.propagateAllParentVariables) return flow.writes.keys();
@@ -151,7 +151,8 @@ function isReadAfter(call: Call, name: string, variable: Variable, flow: DataFlo
 }
 
 /**
- * Finds a conflict with a concurrent worker, user or message whose variables are listed neither in a model nor in the contract.
+ * Finds a worker, user or message that may set variables while the call activity runs, without declaring which ones. The call
+ * could overwrite those variables when it returns.
  */
 function unknownConflict(call: Call, rivals: Rivals, flow: DataFlow): Conflict | undefined {
   if (!call.element.propagateAllParentVariables) return undefined;

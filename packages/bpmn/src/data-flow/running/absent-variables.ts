@@ -78,8 +78,8 @@ function* droppedByModel(need: Need, old: Need, { release, before }: Comparison)
       form && process === before.process
         ? `form '${String(form.properties['id'])}'`
         : `process '${process.id}'`;
-    // If the new version of the process reads this variable too, although the writer is gone, the author intends the element to
-    // read an earlier value.
+    // If the new version of the process still reads this variable although its writer is gone, the author presumably means the
+    // element to read a value that was set earlier.
     const isIntended = release.needs.has(need.key);
     if (isIntended && need.isOptional && release.needs.get(need.key)?.writes.length !== 0) continue;
     yield {
@@ -132,8 +132,8 @@ function* newlyNeeded(need: Need, comparison: Comparison): Generator<Hazard> {
 }
 
 /**
- * Whether the release has replaced one of the element's variable reads, as when `express = true` becomes `isExpress = true`. Such
- * a test does not fail on a missing variable, but it gives the wrong result for running instances.
+ * Returns whether the new models make the element read another variable than before, as when `express = true` becomes `isExpress
+ * = true`. Running instances lack the new variable, so such a condition would silently give the wrong result.
  */
 function replacesRead({ by }: Need, { before, after }: Comparison): boolean {
   return before.needs.some(
@@ -145,9 +145,10 @@ function replacesRead({ by }: Need, { before, after }: Comparison): boolean {
 }
 
 /**
- * Finds a variable that the running version reads, but that a worker or a message sender no longer supplies. The previous
- * contract is unknown, so this is inferred from one of two signs: the program now supplies a variable that the running version
- * does not read, or the new version no longer reads this variable.
+ * Finds a variable that running instances read, but that a worker or message sender no longer supplies. What that program
+ * supplied before is unknown, so a change is inferred from one of two signs:
+ * - The program supplies a variable that the running version does not read, which suggests a rename.
+ * - The new process version no longer reads the variable.
  */
 function* droppedByProgram(need: Need, { release, before, after }: Comparison): Generator<Hazard> {
   const { name, by, writes, origins, isOptional } = need;

@@ -129,8 +129,8 @@ export class Outlook {
   }
 
   /**
-   * Whether, before the instance reaches the read, it may still get variables from a program that does not declare which ones it
-   * sends.
+   * Returns whether the variable might still be supplied before the instance reads it, by a worker or message sender whose
+   * outputs are not declared anywhere.
    */
   meetsUnknownWriter({ point, origins }: Need): boolean {
     const { flow } = this.version;
@@ -203,7 +203,8 @@ export class Outlook {
   }
 
   #laterPoints({ successors, element, stage }: Point): readonly Point[] {
-    // A parallel multi-instance activity starts no further instance when one completes.
+    // A parallel multi-instance activity has started all its iterations already, so the end of one iteration does not lead to the
+    // start of another.
     const isParallel =
       'flowScope' in element && 'loop' in element.flowScope && !element.flowScope.loop.isSequential;
     // Compensation runs only the handlers of activities that were completed.

@@ -102,8 +102,8 @@ function* visibleSubscriptions(thrower: ElementContext): Generator<CompensationS
 }
 
 /**
- * Yields the open subscriptions of a scope. For an ad-hoc sub-process this includes its inner instances, because its activities
- * complete there.
+ * Yields the open compensation subscriptions of a scope. For an ad-hoc sub-process, it includes those of its inner instances,
+ * because the sub-process's activities run inside them.
  */
 function* openInDrawnScope(
   state: EngineState,

@@ -79,9 +79,8 @@ export function triggerInFurtherBatches(
 }
 
 /**
- * Returns the number of TRIGGER_BATCH commands among which the subscriptions are divided. It is at least two, so that repeated
- * splitting ends. Beyond that minimum, the commands take at most half of the free batch space, which leaves room for the
- * broadcast's other records.
+ * Returns the number of TRIGGER_BATCH commands among which a signal's subscriptions are divided. It is at least two, so that each
+ * split makes the parts smaller. Otherwise it is limited so that the commands fill at most half of the free space in the batch.
  */
 function partCount({ batch }: Processing, signal: Signal, subscriptionCount: number): number {
   const commandBytes = measureRecordSize({ valueType: 'SIGNAL', value: signal, rejectionReason: '' });

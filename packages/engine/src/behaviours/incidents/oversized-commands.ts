@@ -18,7 +18,8 @@ export function deferOversizedCommand(processing: Processing): boolean {
   const { state, command } = processing;
   const processInstanceKey = owningInstanceOf(command) ?? NO_KEY;
   if (processing.hasRequest || !state.elementInstances.has(processInstanceKey)) return false;
-  // Commands of timers, jobs and message subscriptions need not be deferred, because the scheduled checks write them again.
+  // Defer the command until the incident is resolved. Commands of timers, jobs and message subscriptions are rejected instead,
+  // because the engine's scheduled checks will write them again.
   if (isDeferrable(command) && command.valueType !== 'TIMER' && state.featureLevel.has('ENGINE_OF_8_10'))
     defer(processing, command);
   else processing.reject('EXCEEDED_BATCH_RECORD_SIZE', '');

@@ -1,8 +1,7 @@
 /**
- * Finds the outcome of a message correlation (spec 30 §11, ADR 120).
- *
- * Invariant: the message of a stored correlation is queued, claims a business id, or is being correlated by a subscription. Each of
- * these comes to an end, so every correlation ends too, on whichever broker leads by then.
+ * Determines whether a message for which a client waits was correlated, and responds to that client (spec 30 §11, ADR 120).
+ * Invariant: while a client waits, its message is queued, claims a business id, or is being correlated by a subscription. Each of
+ * these states ends eventually, so every correlation gets an outcome, even after a failover.
  */
 import { NO_KEY, type Key, type MessageCorrelationValue } from '@grevy/protocol';
 import type { Processing } from '../../kernel/processing.js';

@@ -17,8 +17,8 @@ export interface Difference extends KeptPropertyValue {
   /** The element instance, the job or the subscription that has the property. */
   readonly ownerKey: Key;
   /**
-   * The declarations to store on the element instance for this difference. By default, one declaration with the `kept` text is
-   * stored.
+   * The old property values that are recorded on the element instance if the migration does not resolve this difference. By
+   * default, a single value is recorded: the text in `kept`.
    */
   readonly notes?: readonly Declaration[] | undefined;
 }
@@ -87,8 +87,9 @@ export function isRemedied(migration: Migration, { remedy, elementId }: Differen
 }
 
 /**
- * Stores on the element instance the old values that it keeps although the target model differs. A later migration can then still
- * update them, even after the source definition is deleted. Headers are left out, because a job or task stores its own headers.
+ * Records on the element instance the properties for which it keeps old values after a migration, such as a job type that the
+ * target model has changed. A later migration can then still update them, even if the source definition has been deleted. Headers
+ * are not recorded, because a job or task stores its own.
  */
 export function noteKeptDeclarations(context: ElementContext, kept: readonly Difference[]): void {
   const notes = kept

@@ -10,7 +10,7 @@ import type { MappedInstance, Migration, Violation } from './migration.js';
 
 /**
  * Preserves the items of a running multi-instance body when the migration changes its input collection expression. Returns the
- * event that stores the items of the old expression, or undefined if they are already stored or the expression is unchanged.
+ * event that stores the items of the old expression, or undefined if none is needed.
  */
 export function planInputCollection(
   { processing }: Migration,

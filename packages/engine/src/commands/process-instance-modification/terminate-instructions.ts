@@ -22,10 +22,9 @@ export class CalledInstanceTerminationError extends Error {
 const WITHOUT_LISTENERS: DirectTermination = { callsListeners: false };
 
 /**
- * Terminates the instances, and every enclosing scope that is left empty.
- *
- * If an instance is already terminating, the step that waits for it, such as an interrupting event, continues. That step is
- * dropped if the modification activates elements, because the client has then chosen how the process instance continues.
+ * Terminates the element instances, and every enclosing scope that is left empty.
+ * An element may already be terminating, for example because of an interrupting event. That event then continues as usual, unless
+ * the modification also activates elements: in that case the client has chosen how the process goes on.
  * @param required the scopes in which elements will be activated; they are not terminated
  * @returns the scopes that have lost a token and continue
  */

@@ -18,7 +18,8 @@ export const completeElement: CommandHandler<'PROCESS_INSTANCE'> = {
     }
     processing.event('PROCESS_INSTANCE', 'ELEMENT_COMPLETING', key, value);
     const context = contextOf(processing, ELEMENTS, key, value);
-    // Check boundary events for endless loops here, because they can trigger themselves and have no activation command to check.
+    // The check for endless loops normally runs when an element is activated. A boundary event has no activation command but can
+    // be part of a loop, so it is checked when it completes.
     if (value.bpmnElementType !== 'BOUNDARY_EVENT' || !stopIfLooping(context)) continueCompletion(context);
   },
 

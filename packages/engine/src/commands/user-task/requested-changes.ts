@@ -81,8 +81,8 @@ export function requestChange(
   value: UserTaskValue,
   response?: ResponseRecord,
 ): void {
-  // Fail now if the change's last step would not fit into a batch, as it could never end. That step writes the variables up to
-  // three times.
+  // Reject the change now if the batch that finishes it would be too large, because the task could then never finish the change.
+  // That batch contains the task's variables up to three times.
   processing.batch.requireCapacityFor(3 * VALUE_TYPES.USER_TASK.value.measureSize(value));
   if (processing.hasRequest) processing.awaitResult(value.userTaskKey, [], { response });
   const instance = processing.state.instanceOf(value.elementInstanceKey);

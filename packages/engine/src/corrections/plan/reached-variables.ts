@@ -57,8 +57,8 @@ export function viewWith(
 }
 
 /**
- * Returns which parts of a copied variable change because its source variables change, or undefined if none does.
- * @param links the source of each part of the copy
+ * Returns how a correction affects a variable that is computed from other variables, or undefined if it is not affected.
+ * @param links for each part of the variable, the variable that the part is computed from
  */
 export function influenceOn(
   links: readonly Link[],

@@ -47,7 +47,8 @@ export class KeptValues {
     for (const loop of plan.loops.values()) this.#add([...keptRows(plan, loop), ...keptOutput(loop)]);
     for (const planned of plan.scopes.values()) {
       const values = this.#ofScope(planned);
-      // Without a budget every evaluation fails, which would look like a changed result.
+      // Once the budget for evaluating expressions is used up, every evaluation fails, which would look like a changed result. So
+      // mark the report as incomplete instead of adding these values.
       if (planned.scope.processing.expressionBudget.isSpent) this.#isIncomplete = true;
       else this.#add(values);
     }
@@ -96,8 +97,8 @@ export class KeptValues {
   }
 
   /**
-   * Reports the variables whose copy in a called process differs from the caller's value. A step in the called process reads that
-   * copy, so an edit in the caller may not reach it.
+   * Adds a warning for each variable whose value in a called process differs from the caller's value. A step in the called
+   * process reads its own copy, so correcting the caller's variable may have no effect on it.
    */
   addDiverged(origins: readonly Origin[]): void {
     for (const {

@@ -25,7 +25,7 @@ export interface Node {
   inputCollection?: EntryOf<'INPUT_COLLECTION'>;
   incident?: EntryOf<'INCIDENT'>;
   jobIncident?: EntryOf<'INCIDENT'>;
-  /** Whether it is a throw event that waits for compensation handlers. */
+  /** Whether the element instance is a throw event that waits for compensation handlers. */
   isCompensating?: true;
   /** The number of waiting tokens, by sequence flow id. */
   tokens?: Map<string, number>;
@@ -33,7 +33,10 @@ export interface Node {
   triggeredElementIds?: Set<string>;
 }
 
-/** The fields by which a value names its owner. A value has only some of them. */
+/**
+ * The fields by which an imported job, subscription or similar entry names its process instance and definition. Each kind of
+ * entry has only some of them.
+ */
 export type OwnerFields = Partial<
   Pick<
     ImportedElementInstance['value'],

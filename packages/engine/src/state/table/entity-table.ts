@@ -56,7 +56,9 @@ export abstract class EntityTable<K extends number | string, S extends number | 
   readonly #dirtyPages: [Page<S, V>[], Page<S, V>[]] = [[], []];
   /** Index of the next frozen page to encode; `undefined` when no checkpoint is being written. */
   #nextFrozenPage: number | undefined;
-  /** The entities of the current frozen page that are still to be encoded, in reverse order. */
+  /**
+   * While a checkpoint is being written, the changed entities of the current page that have yet to be encoded, in reverse order.
+   */
   #frozenEntities: (readonly [K, V | undefined])[] = [];
 
   protected constructor(

@@ -184,7 +184,8 @@ export class SchemaReader {
   }
 
   #checkLimit(keyword: string, schema: Mapping, path: Path): void {
-    // Generators put numeric limits on strings with a format such as `int64`, so do not report those.
+    // Schema generators describe an `int64` as a string with a `format`, and give it numeric limits. Do not warn about those
+    // limits.
     if (schema['type'] === 'string' && 'format' in schema) return;
     const limits = [schema['type']].flat().flatMap((type) => LIMITS_BY_TYPE.get(type) ?? []);
     const side = [...LIMITS_BY_TYPE.values()].find((pair) => pair.includes(keyword))?.indexOf(keyword);

@@ -39,7 +39,10 @@ export class MigrationTarget {
   readonly #skipped: SkippedWrites;
   readonly #open: OpenModels;
 
-  /** @throws Error if the target is too large */
+  /**
+   * Analyses the data flow of a migration's target process.
+   * @throws Error if the target is too large
+   */
   constructor(
     target: readonly BoundModel[],
     private readonly plan: TargetPlan,

@@ -16,9 +16,9 @@ type ElementEvent = EventOf<'PROCESS_INSTANCE'>;
 const HIDDEN_RECORDS = 2;
 
 /**
- * Marks the elements that may have been activated by the restart of an instance. Call it after the event has been applied. A
- * restart activates them all in the batch that creates the instance, before any token moves. An ordinary start activates only the
- * process and its start event.
+ * Marks the elements that a restart of an instance may have activated. A restart is recognized because it activates all its
+ * elements in the batch that creates the instance, whereas an ordinary start activates only the process and its start event. Call
+ * this after the event has been applied.
  */
 export function foldRestoration(state: FoldedState, event: ElementEvent): void {
   const { key, intent, value, position } = event;
@@ -31,7 +31,8 @@ export function foldRestoration(state: FoldedState, event: ElementEvent): void {
   } else if (intent === 'ELEMENT_ACTIVATED') {
     if (element?.restored !== undefined) element.restored.position = position;
   } else if (intent === 'ELEMENT_COMPLETING') {
-    // An element that completed normally has other records between its ACTIVATED and COMPLETING events.
+    // A restart that resumes an element at its completion writes COMPLETING directly after ACTIVATED. If other records lie in
+    // between, the element has completed normally instead.
     if (element?.restored !== undefined && position !== element.restored.position + 1)
       delete element.restored.batch;
   } else delete root.restoringBatch;

@@ -58,8 +58,8 @@ function waitingFlows(join: FlowNode, past: Past): readonly SequenceFlow[] | und
   if (arrivals.includes(undefined)) return undefined;
   const most = Math.max(...arrivals.map(Number));
   if (firings === 0) return most > 1 ? undefined : join.incoming.filter((_, index) => arrivals[index] === 1);
-  // Decide whether the join has consumed all tokens. An inclusive join fires with a varying number of tokens, so that is certain
-  // only if no flow was taken more than once.
+  // Decide whether the join has consumed all tokens that arrived. A parallel join takes one per flow each time it fires. An
+  // inclusive join takes a varying number, so it is known to be empty only if no flow was taken more than once.
   const isEmpty =
     join.elementType === 'PARALLEL_GATEWAY' ? arrivals.every((count) => count === firings) : most === 1;
   return isEmpty && !hasLateArrival(join, past) ? [] : undefined;

@@ -77,8 +77,8 @@ function addMessageSubscriptions(
 }
 
 /**
- * Returns whether the element may be terminating. It would then have closed its subscriptions, and be waiting for the listeners
- * of a user task or a called process.
+ * Returns whether the element might be stuck in its termination, waiting for the listeners of a user task or a called process. It
+ * would then have closed its subscriptions already.
  */
 function mayWaitToTerminate({ element, userTasks, children }: SearchedElement): boolean {
   return (

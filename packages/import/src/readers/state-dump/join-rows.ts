@@ -114,7 +114,8 @@ function countTokens(scope: RunningElement, { counters, instances }: DumpedInsta
     count > 0 ? count : total === flows.length ? 1 : ids.filter((id) => id === sequenceFlowId).length,
   );
   flows.forEach((flow, index) => {
-    // An interruption sets the total to 0 but leaves the token rows behind, so they are dropped here.
+    // When a scope is interrupted, Zeebe resets its token count to 0 but keeps the rows of its waiting tokens. Those rows are
+    // obsolete, so drop them.
     if (interruptingElementId !== '') deleteEntry(scope, 'WAITING_TOKENS', flow.sequenceFlowId);
     else putEntry(scope, { type: 'WAITING_TOKENS', value: { ...flow, count: counts[index] ?? 0 } });
   });

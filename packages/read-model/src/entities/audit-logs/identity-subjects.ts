@@ -54,8 +54,8 @@ export function subjectOfReadyRole(value: Omit<ReadyRoleValue, 'isExternal'>): P
 }
 
 /**
- * Converts an id to an entity key. Returns null for a command that names nothing, such as one that lifts whichever hold is in
- * place.
+ * Converts an id to the form in which an audit entry stores its entity's key. Returns null for an empty id, which occurs in
+ * commands that name no entity.
  */
 export function entityKeyOfId(id: string): number | string | null {
   return id === '' ? null : storedEntityKey(id);

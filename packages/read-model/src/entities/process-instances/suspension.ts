@@ -56,7 +56,10 @@ export const INSTANCE_STATE = {
   compared: stateCondition,
 } satisfies Field;
 
-/** Builds the condition for a comparison of states. Each of its alternatives matches a partial index. */
+/**
+ * Builds the SQL condition for a filter on the state of process instances. It is an OR of terms, each of which can use a partial
+ * index.
+ */
 function stateCondition(comparison: Comparison): Condition {
   const states = PROCESS_INSTANCE_STATES.filter((state) => matchesConstant(state, comparison));
   const ended = states.filter((state) => state === 'COMPLETED' || state === 'TERMINATED');

@@ -98,7 +98,10 @@ export const USER_TASK_FIELDS = searchableOf('user-tasks', {
   localVariablesOf: { column: 'elementInstance', in: 'scope', instance: 'instance' },
 });
 
-/** A condition for the user tasks that name the caller in a property for which the caller may read tasks (spec 32 §4). */
+/**
+ * Returns the SQL condition for the user tasks that the caller may read as their assignee, as a candidate user, or through a
+ * candidate group. The caller's permissions say which of these three count (spec 32 §4).
+ */
 export function namesCaller(permissions: GrantedPermissions): Condition {
   if (isPermitted(permissions, 'USER_TASK.READ')) return ALWAYS;
   const usernames = permissions.username === undefined ? [] : [permissions.username];

@@ -40,8 +40,8 @@ export class CurrentBlock {
     const isBehind = this.#isBehind;
     this.#isBehind = false;
     if (this.#newest === undefined || rows.length === 0) return;
-    // The newest block's number is read from the file again, because another connection may have begun a block, or retention may
-    // have removed the last one.
+    // Read the number of the newest block of the value index from the database again. Another connection may have started a new
+    // block, or retention may have removed the last one.
     this.#moveTo(this.#newest.get()?.id ?? 0);
     if (this.#variables >= VARIABLES_PER_BLOCK && this.#lateVariables >= LATE_VARIABLES_PER_BLOCK)
       this.#moveTo(this.#id + 1);

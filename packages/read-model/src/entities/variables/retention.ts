@@ -9,7 +9,10 @@ import {
 } from '../../retention/table-rule.js';
 import type { VariableTables } from './row.js';
 
-/** A condition for the `trimmed` rules: whether the scope of a variable is old enough to be trimmed. */
+/**
+ * The SQL condition that a variable belongs to an element that ended long ago, and so is removed when the history of a running
+ * instance is trimmed.
+ */
 export const IS_TRIMMED_VARIABLE = `(coalesce(scope, 0) IN (${TRIMMED_ELEMENTS}))`;
 
 /**
@@ -47,8 +50,8 @@ export const VARIABLE_RETENTION: TableRules<VariableTables> = {
     isCheckedInParts: true,
     retentionMs: 0,
   },
-  // A row stands for a calling instance whose history was removed. It stays until the last instance that it has called is removed
-  // too.
+  // Each row of this table is a placeholder for a calling process instance whose history was removed. The row is kept until the
+  // last instance that it has called is removed too.
   removedCallers: {
     partition: partitionOf('instance'),
     expired: `NOT EXISTS (SELECT 1 FROM processInstances i WHERE i.root = removedCallers.root)

@@ -1,4 +1,7 @@
-/** Reads the people behind the events of a page from the audit log, as far as the caller may read its entries. */
+/**
+ * Reads from the audit log who caused the events on one page of an instance's timeline. Only the audit entries that the caller
+ * may read are used.
+ */
 import { AUDITED_ENTITIES, AUDITED_OPERATIONS, type AuditedOperation } from '@grevy/protocol';
 import { AuditResult, type AuditRow } from '../../entities/audit-logs/row.js';
 import { NoteKind } from '../../entities/instance-notes/row.js';

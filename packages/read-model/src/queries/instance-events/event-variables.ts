@@ -30,7 +30,7 @@ const VALUES = `SELECT (SELECT n.name FROM variables v JOIN names n ON n.id = v.
 
 interface WritesOfEvent {
   readonly writes: readonly VariableChange[];
-  /** Whether the former values are listed too. */
+  /** Whether the variables were changed by hand, and not by the process. If so, their former values are listed too. */
   readonly isByHand: boolean;
 }
 

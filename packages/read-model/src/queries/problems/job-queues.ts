@@ -23,7 +23,10 @@ export interface JobQueue extends JobGroup {
 
 const COUNTS = `count(*) AS count, min(createdMs) AS oldestMs FROM jobs INDEXED BY runnableJobs WHERE ${IS_RUNNABLE_JOB}`;
 
-/** The query for the job queues. Groups of activated jobs come first, so that the limit cannot hide a busy worker. */
+/**
+ * The query that counts waiting and activated jobs by type and element. The groups of activated jobs are sorted first, so that
+ * they survive the row limit: they show which workers are busy.
+ */
 export const JOB_QUEUES = problemGroupsQuery<JobQueue, JobQueuesQuery>(
   (database, { limit, withPaused = false }, visible) =>
     database

@@ -121,8 +121,8 @@ function readSource(database: Database, row: SourceRow, from: RestartPoint): Res
   const firstElement = firstElementOf(database, key);
   const [businessId, tags] = [row.businessId ?? '', JSON.parse(row.tags ?? '[]') as readonly string[]];
   const eventVariables = from === 'BEGINNING' ? (firstElement?.variables ?? []) : [];
-  // Collect the variables that the new instance certainly gets. Those of loops are left out, because a restarted loop begins
-  // without them.
+  // Collect the variables that the restarted instance is certain to get. Those of multi-instance bodies and ad-hoc sub-processes
+  // are left out, because a restart runs these again from their beginning.
   const certain = [
     firstVariables,
     eventVariables,

@@ -146,7 +146,8 @@ function copyTable(damaged: Database, database: Database, table: string): boolea
 }
 
 /**
- * Rebuilds missing rows of `partitions`. The positions in the rows of instances are a lower bound for each partition's progress.
+ * Recreates the rows that were lost from the table `partitions`. Each partition's log position is estimated as the highest
+ * position found in its instances, incidents and variables.
  */
 function estimatePartitions(database: Database, purgeId: number): void {
   const positions = ['processInstances', 'elementInstances', 'incidents']

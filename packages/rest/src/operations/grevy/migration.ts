@@ -33,7 +33,8 @@ export const MIGRATION_OPERATIONS = [
     body: jsonBody(automaticMigration),
     response: ok(migrationResult),
     handle: async ({ path, body }, call) => {
-      // The engine reads an empty fingerprint as none, and would migrate an instance that nobody has checked.
+      // A dry run's fingerprint makes the engine refuse an instance that has changed since then. The engine would treat an empty
+      // fingerprint as absent and silently skip that check, so reject it here.
       if (body.fingerprint === '')
         throw invalidArgument('The fingerprint is empty. Send that of a dry run, or leave it out.');
       const changes = await call.send(migrateProcessInstance, {
@@ -75,7 +76,8 @@ export const MIGRATION_OPERATIONS = [
     method: 'POST',
     path: '/grevy/process-instances/migration-dry-run',
     summary: 'Say how many instances that match a filter would be migrated, and why the others would not',
-    // A dry run changes no instance, but its commands go through the log, and it evaluates expressions with unmasked variables.
+    // The dry run counts as a write although it changes no instance, because it appends commands to the log and evaluates
+    // expressions with unmasked variables.
     writes: true,
     permission: perResource('PROCESS_DEFINITION.UPDATE_PROCESS_INSTANCE'),
     body: jsonBody(automaticBatchMigration),

@@ -64,7 +64,7 @@ export interface RoundTrip {
   conclude(): void;
 }
 
-/** Imports the source's state into a twin, and throws a `Violation` if their states differ. */
+/** Imports the state of `source` into a new installation, and throws a `Violation` if their states then differ. */
 export async function beginRoundTrip(
   source: Product,
   reader: Reader,

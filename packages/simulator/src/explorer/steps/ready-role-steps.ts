@@ -25,7 +25,7 @@ const TRIED = [
   /\{userTaskKey\}\/(assign|group-assignment)|^PATCH \/user-tasks/,
   /\{userTaskKey\}\/completion|^CompleteJob$|\{jobKey\}\/completion$/,
   /^POST \/(documents(\/batch)?$|messages|signals|conditionals|grevy\/timers)|^(BroadcastSignal|EvaluateConditional)$/,
-  // This pattern picks any operation, for the other ready roles.
+  // This pattern matches every operation, so that the built-in roles other than `requester` and `clerk` are tested too.
   /./,
 ];
 
@@ -85,7 +85,10 @@ function optionalFieldsOf(schema: JsonSchema): readonly string[] {
   });
 }
 
-/** Returns the fields with `tried` as the only optional one. A null value makes the field present with a random value. */
+/**
+ * Returns the request's fields with all optional ones removed, except for `tried`. If `tried` has no value yet, it is set to
+ * null, which stands for a random value that is filled in later.
+ */
 function withOnly(tried: string | undefined, schemas: readonly JsonSchema[], intended: Fields): Fields {
   const fields = { ...intended };
   for (const schema of schemas) {

@@ -4,7 +4,10 @@
 import { elementsOf, membersOf, type AnyRecord, type Key } from '@grevy/protocol';
 import { DUE_DATE_TOLERANCE_MS, MAX_REPORTED_VALUE_LENGTH } from '../../limits.js';
 
-/** The identity by which events are matched. Two events correspond if they say the same about corresponding element instances. */
+/**
+ * The data by which a replayed event is matched with a recorded one. They match if their `text` is equal and their `ownerKey`s
+ * denote corresponding element instances.
+ */
 export interface Signature {
   readonly ownerKey: Key;
   readonly text: string;

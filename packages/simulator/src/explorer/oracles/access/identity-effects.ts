@@ -17,8 +17,8 @@ const PERMISSIONS: Readonly<Record<string, string>> = {
 };
 
 /**
- * The scope kind for each resource type that a ready role can be limited to. The role must not authorize resources outside its
- * scopes.
+ * A built-in role can be limited to certain processes, decisions or messages. This maps each resource type to the kind of limit
+ * that applies to it.
  */
 const SCOPE_KINDS: Readonly<Record<string, string>> = {
   PROCESS_DEFINITION: 'process',

@@ -158,8 +158,8 @@ function editVariables(situation: Situation): Fields | undefined {
 }
 
 /**
- * Generates new variables or edits. Scenarios for round trips remove no whole variable, because exported records show it as null
- * instead.
+ * Generates either new variables or edits of variables. Scenarios that test an export and import never remove a whole variable,
+ * because exported records would show it as null instead of removed.
  */
 function drawChanges({ dice, isCrowded }: Situation): Fields {
   if (dice.chance(0.4)) return { variables: drawVariables(dice, 0.5), edits: undefined };

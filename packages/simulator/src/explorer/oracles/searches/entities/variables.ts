@@ -174,7 +174,8 @@ function wasTerminatedWithInstance(history: History, { state, end, value }: Scop
   const instance = scopeOf(history, value.processInstanceKey);
   const termination = instance.events.find(({ intent }) => intent === 'ELEMENT_TERMINATING');
   if (state !== 'TERMINATED' || end === undefined || termination === undefined) return false;
-  // While a terminating instance still waits for a listener, the variables of its terminated elements do not count.
+  // An instance whose termination still waits for a listener has not ended yet, so no element counts as terminated together with
+  // it.
   if (instance.state === 'ACTIVE') return false;
   if (end.position > termination.position) return true;
   // The element was terminated before the instance began to terminate. Both still count as terminated together if the same
