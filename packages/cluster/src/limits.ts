@@ -40,11 +40,11 @@ export const ROTATION_PROBES_AFTER_SWITCH = 20;
 
 /**
  * How often a process without data, such as a standalone gateway, connects to its contact points to read the INFO message with
- * which NATS greets a client. It does so only while it is connected to no broker.
+ * which NATS greets a new connection. It does so only while it is connected to no broker.
  */
 export const GREETING_PERIOD_MS = 1000;
 
-/** The maximum size of a greeting that is read. A real greeting of `nats-server` has less than 1 kB. */
+/** The maximum size of the INFO message that is read when connecting to a NATS server. A real one has less than 1 kB. */
 export const GREETING_BYTES = 64 * 1024;
 
 /**
@@ -182,8 +182,8 @@ export const HEARTBEATS_UNTIL_IDLE = 20;
 export const MIN_ELECTION_TIMEOUT_FOR_IDLE_MS = 2500;
 
 /**
- * How often a follower probes whether the leader's process is alive. After a sign that the leader may be gone, it keeps probing
- * for `PROBE_AFTER_ALERT_MS`.
+ * How often a follower probes whether the leader's process is alive. After a sign that some process may have ended, it keeps
+ * probing for `PROBE_AFTER_ALERT_MS`.
  */
 export const PROBE_MS = 75;
 export const PROBE_AFTER_ALERT_MS = 2000;
@@ -269,8 +269,8 @@ export const RECONNECT_MS = 100;
 export const LAST_ANSWERS_MS = 500;
 
 /**
- * The additional time for which the responses of a leader that has stepped down gracefully are awaited. Such a leader answers
- * every request, but may be busy with its last checkpoint.
+ * How much longer a gateway waits for responses from a former leader if that leader has stepped down gracefully. Such a leader
+ * answers every request, but may be busy with its last checkpoint.
  */
 export const TRANSFER_ANSWERS_MS = 10_000;
 
@@ -390,8 +390,8 @@ export const CONFIGURATION_VERSIONS_KEPT = 8;
 export const CONFIGURATION_CHECK_PERIOD_MS = 5000;
 
 /**
- * How often a broker checks for JetStream voters that are not brokers of the cluster. An election counts as stuck after
- * `LEADERLESS_CHECKS_UNTIL_RESCUE` checks without a leader.
+ * How often a broker checks whether the JetStream cluster has voting servers that belong to no broker. A JetStream election
+ * counts as stuck after `LEADERLESS_CHECKS_UNTIL_RESCUE` checks without a leader.
  */
 export const VOTER_CHECK_PERIOD_MS = 3000;
 export const LEADERLESS_CHECKS_UNTIL_RESCUE = 4;
@@ -510,8 +510,8 @@ export const OBJECT_RETRY_DELAY_MS = 200;
 export const OBJECT_LIST_TIMEOUT_MS = 10_000;
 
 /**
- * The pages of a listing of the documents' stream overlap by this many names. Pages are addressed by offset, so without an
- * overlap a removal between two pages could hide another name.
+ * The stored documents are listed in pages, which overlap by this many names. Pages are addressed by offset, so if a document is
+ * removed between two requests, the next page would otherwise skip a name.
  */
 export const OBJECT_LIST_OVERLAP = 10_000;
 
@@ -534,7 +534,7 @@ export const VERIFICATION_BUDGET_MS = 10_000;
 export const SCRUB_SLICE_BYTES = 128 * 1024;
 export const SCRUB_PAUSE_MS = 30_000;
 
-/** The pause before a sign of damage on a running server is checked again. */
+/** The pause before suspected damage in the files of a running `nats-server` is checked again, to confirm it. */
 export const DAMAGE_CONFIRMATION_MS = 1000;
 
 /** The pause before a broker with damaged stream files checks again whether it can repair them from the other brokers. */

@@ -118,7 +118,8 @@ function entriesOf(configuration: Configuration): ReadonlyMap<string, Entry> {
 function policyOf(path: string, entry: Entry): JobPolicyValue {
   const definition = definitionOf(path, entry);
   const violation = jobPolicyViolation(definition);
-  // The message is reworded, because the settings take durations with a unit, so their names do not end in "Ms".
+  // The validation message names API fields that end in "Ms". The corresponding settings lack that suffix, so it is replaced with
+  // "(in ms)".
   if (violation !== undefined) refuse(path, violation.replace(/Ms\b/, ' (in ms)'));
   return jobPolicyValue(definition, entry.tenantId ?? DEFAULT_TENANT_ID);
 }

@@ -184,7 +184,8 @@ export class SegmentLog implements PartitionLog {
         }
       }
     } catch (error) {
-      // Compaction recycles files, so a reader that lags behind it sees bytes that look like corruption.
+      // Compaction reuses old segment files. A reader whose position has been compacted therefore sees other bytes, which look
+      // like corruption. Report that as a compacted position instead.
       const isGone = error instanceof LogError && error.code === 'CORRUPT' && position < this.firstPosition;
       throw isGone ? trimmed(position, this.firstPosition) : error;
     } finally {

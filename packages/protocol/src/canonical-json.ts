@@ -356,7 +356,7 @@ class CanonicalJsonReader {
     this.#replaceFrom(start, text);
   }
 
-  /** Replaces the input that was read since `start` with `text` in the output. */
+  /** Writes `text` to the output in place of the input that was read since the offset `start`. */
   #replaceFrom(start: number, text: string): void {
     this.#output += this.#input.slice(this.#copied, start) + text;
     this.#copied = this.#at;

@@ -28,9 +28,9 @@ export class ResponseCache {
   ) {}
 
   /**
-   * Returns a cached response, or computes a new one with `answered`.
+   * Returns a cached response, or computes a new one by calling `answered`.
    * @param query the cache key, which is equal for callers who get the same response
-   * @param heard the number of the last event that the caller has received
+   * @param heard the number of the last change notification that the caller has received; older responses are not used
    * @param gone is aborted when this caller disconnects
    */
   to(

@@ -65,7 +65,7 @@ export class SimulatedStream {
     this.faults = faults;
   }
 
-  /** The last entry that a majority has. */
+  /** The number of the last entry that a majority of the replicas has stored. */
   get last(): number {
     return this.#first + this.#entries.length - 1;
   }

@@ -111,7 +111,7 @@ export const correctionResult = object({
 
 type AnyCorrectionResult = Result<typeof correctionResult>;
 
-/** The response to a dry run, and to `reportResult`. */
+/** The full result of a correction. It is returned for a dry run, and for a request with `reportResult`. */
 export type CorrectionPreview = {
   readonly [Name in keyof AnyCorrectionResult]: NonNullable<AnyCorrectionResult[Name]>;
 };

@@ -107,11 +107,12 @@ export const correctedVariable = object({
 export type CorrectedVariable = Result<typeof correctedVariable>;
 
 /**
- * A place in the instance that keeps an old value after the edit. `formatKeptValue` of `@grevy/protocol/correction-words`
- * describes it in a sentence.
+ * A place in the instance, such as a local variable or an activated job, that still has an old value after the edit.
+ * `formatKeptValue` of `@grevy/protocol/correction-words` describes it in a sentence.
  */
 export const keptValue = object({
   /**
+   * Where the old value remains:
    * - COPY: the input or loop item `name` of a running element
    * - CALLED_PROCESS: the variable `name` of a called process, which may write it back when it ends
    * - SOURCE: the variable `name`, of which only a copy was changed
@@ -135,7 +136,7 @@ export const keptValue = object({
   elementId: text,
   scopeKey: key,
   count: integer,
-  /** Whether `refreshCopies` would replace the kept value with the new value. */
+  /** Whether sending the request with `refreshCopies` would replace this old value with the new one. */
   isRefreshable: flag,
   /**
    * The affected items of a multi-instance loop, and their problem. `NamedRows` of `@grevy/protocol/correction-reason` explains

@@ -151,9 +151,9 @@ export function alternatives(schema: Schema<Filter>): Schema<unknown> {
 }
 
 /**
- * Wraps a filter that selects the targets of a change, so that it cannot match too much by accident. Only `{}` may match
- * everything, and a comparison or an alternative without a value is rejected, although a search would ignore it. A whole field
- * may still be null or an empty list, because generated clients send unset fields that way.
+ * Wraps the schema of a filter that selects the targets of a change, so that it cannot match too much by accident. A comparison
+ * without a value, which a search would ignore, is rejected, and only `{}` may match everything. A whole field may still be null
+ * or an empty list, because generated clients send unset fields that way.
  */
 export function targets(filter: Schema<Filter>): Schema<Filter> {
   const checked = narrowing(filter, 'send {} if that is meant');

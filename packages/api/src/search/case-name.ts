@@ -28,7 +28,10 @@ export interface CaseSources {
   readonly businessId: string | null;
   /** The variables of the process instance itself. */
   readonly variables: readonly CaseVariable[];
-  /** The name of a called instance's root. Only the instance's own display name takes precedence over it. */
+  /**
+   * For a called instance, the display name of its root instance. It is used unless the called instance has a display name of its
+   * own.
+   */
   readonly rootName?: string;
   /**
    * Whether sensitive parts of the variables' values might have been masked; true by default. If so, a string that contains the
@@ -52,7 +55,10 @@ export function instanceCaseName(
   );
 }
 
-/** The name of a user task's case. A local display name of the task comes before that of the instance. */
+/**
+ * Returns the name under which a user task's process instance is shown. A display name in the task's local variables takes
+ * precedence over the instance's.
+ */
 export function taskCaseName(sources: CaseSources, taskVariables: readonly CaseVariable[]): string | null {
   return caseNameOf(
     displayNameIn(taskVariables, sources) ?? displayNameIn(sources.variables, sources) ?? sources.rootName,

@@ -97,7 +97,10 @@ export class Replay {
     if (changedQueueIds.size > 0) changedQueueIds.clear();
   }
 
-  /** Returns the leader's core, which begins with the unprocessed commands. The whole log must have been applied. */
+  /**
+   * Ends the replay, and returns the `PartitionCore` with which this replica continues as leader. The core starts with the
+   * commands that are still unprocessed. The whole log must have been applied.
+   */
   becomeLeader(settings: CoreSettings, at: Moment): PartitionCore {
     invariant(!this.#isOver, 'Two leaders must not share one state');
     this.#isOver = true;

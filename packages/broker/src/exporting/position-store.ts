@@ -44,8 +44,8 @@ export interface StoredPosition {
    */
   readonly recordFormat?: RecordFormat;
   /**
-   * A position that the exporter claimed before the log had reached it. It is remembered because accepting it at a later start
-   * would skip records.
+   * A position that the exporter acknowledged although the log had not reached it yet. It is stored so that it is still rejected
+   * after a restart, when the log may have grown past it. Accepting it then would skip records.
    */
   readonly rejectedPosition?: number;
   /**

@@ -20,7 +20,10 @@ export class CommitPipeline {
   #inFlight = 0;
   #confirmedPosition: number;
   #appendedPosition: number;
-  /** The time of the last confirmation, or of the first append after an idle period. */
+  /**
+   * When the log last made progress: the time at which it last confirmed an append, or at which it got the first append after
+   * being idle.
+   */
   #progressMs = 0;
   #failure: unknown;
 

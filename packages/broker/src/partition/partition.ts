@@ -77,11 +77,11 @@ export class Partition {
   #isTurnScheduled = false;
   /** Whether the last turn ended before it had processed all commands. */
   #hasBacklog = false;
-  /** The monotonic time since which commands have been waiting for a turn. */
+  /** The monotonic time since which commands have been waiting to be processed. */
   #readySinceMs = 0;
   /** The callback that resolves the promise of `drain`. */
   #onDone: (() => void) | undefined;
-  /** Wakes the core when something is due. */
+  /** The timer that resumes processing when the next timer event, timeout or other scheduled work is due. */
   #alarm: { readonly atMonotonicMs: number; readonly timer: Timer } | undefined;
   #triedAppends = 0;
   #deferredAppends = 0;
@@ -276,7 +276,10 @@ export class Partition {
     this.#wake();
   }
 
-  /** Without disk space, only cancellations and suspensions are accepted and processed. */
+  /**
+   * Tells the partition whether there is enough free disk space. While there is not, it accepts and processes only cancellations
+   * and suspensions.
+   */
   diskSpace(isEnough: boolean): void {
     this.core.diskSpace(isEnough);
     this.#wake();

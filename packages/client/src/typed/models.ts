@@ -35,7 +35,10 @@ declare global {
 export interface ProcessModel {
   /** The variables to start with, such as the fields of the start form. The other `variables` may be given too. */
   readonly start: object;
-  /** Every variable of the process, local ones too. Only those that every completed instance has are required. */
+  /**
+   * The type of all variables of the process, including local ones. A variable is optional unless every completed instance has
+   * it.
+   */
   readonly variables: object;
   /** The union of the IDs of its elements and sequence flows. */
   readonly elementId: string;

@@ -19,7 +19,8 @@ import { readGreetings } from './greetings.js';
 const ANY_PORT = -1;
 
 /**
- * Throws if a contact point of the copy leads to its original. Contact points that are down cannot be checked.
+ * Throws if this broker belongs to a restored copy of a cluster, and one of its contact points leads to the original cluster.
+ * Contact points that are down cannot be checked.
  * @throws {ClusterError} SETTINGS
  */
 export async function refuseOriginalOfOlderCopy(

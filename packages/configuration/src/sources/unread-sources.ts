@@ -48,7 +48,7 @@ export interface FurtherFiles {
   readonly file: string | undefined;
   /** Directories in which Spring looks for `application.yaml` and its variants. */
   readonly directories: readonly string[];
-  /** The given settings, which may name further files. */
+  /** The settings that are known so far. They may name further configuration files. */
   readonly settings: readonly GivenSetting[];
   readonly profiles: ReadonlySet<string>;
 }

@@ -47,7 +47,7 @@ export function failureOf(call: Call, error: unknown, maxBytes: number): Connect
     case 'unreadable':
       return unusable(call, `cannot be read: ${error.reason}`, { code: '500', cause: error });
     case 'timeout':
-      // The wording is fixed, because error expressions may test for it.
+      // Do not change this message, because the error expressions in models may test for it.
       return unreachable(
         call,
         error.reason.replace(SILENCE, 'it timed out after $1 without a response'),

@@ -1,4 +1,7 @@
-/** Finds the process definitions that a chain starts in a cycle, through messages and signals (ADR 266). */
+/**
+ * Finds process definitions that start each other in a cycle through messages and signals, while one external command is being
+ * processed (ADR 266).
+ */
 import type { Key, StartEdge } from '@grevy/protocol';
 import { MAX_START_EDGES } from '../limits.js';
 
@@ -11,8 +14,8 @@ export class StartGraph {
   }
 
   /**
-   * Whether the definition lies on a cycle or is started from one. A graph at its size limit may have missed a cycle, so it
-   * assumes one.
+   * Returns whether the definition is part of a cycle of processes that start each other, or is started by such a cycle. Once the
+   * graph has reached its size limit it may miss cycles, so the result is then always true.
    */
   isFedByCycle(definitionKey: Key): boolean {
     return this.#isFull || this.#fedByCycle.has(definitionKey);
@@ -30,8 +33,8 @@ export class StartGraph {
 }
 
 /**
- * Returns the definitions that are part of a cycle of starts, or that such a cycle starts. It finds them by repeatedly removing
- * the edges of definitions that no other edge starts.
+ * Returns the process definitions that start each other in a cycle, and those that such a cycle starts. It repeatedly removes the
+ * edges that come from a definition which nothing starts, until only the cycles and their successors remain.
  */
 function fedByCycle(edges: readonly StartEdge[]): ReadonlySet<Key> {
   const started = new Set(edges.map(({ to }) => to));

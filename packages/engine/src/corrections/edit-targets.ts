@@ -189,7 +189,7 @@ function targetsAmong(
 function inCallers({ callers, scopes }: FailedStep, own: Namesake, path: VariablePath): Namesake {
   const [name] = path;
   let found = own;
-  /** Whether the variable found so far was passed down from the caller that is examined next. */
+  /** Whether the variable that has been found so far got its value from the calling scope that is examined next. */
   let isPassed = true;
   let isMissedByMapping = scopes.some((scope) => readsOuter(scope, name));
   for (const scope of callers.toReversed()) {

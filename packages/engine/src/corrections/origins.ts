@@ -29,8 +29,10 @@ export interface Origin {
 }
 
 /**
- * Why the tracing of a value ends: the scope holds the value (`here`), it comes from a caller that the sender may not update
- * (`caller`), or the called process's value differs from the caller's (`diverged`).
+ * Why the search for a value's origin ends at a scope:
+ * - `here`: the scope has the original value
+ * - `caller`: the value comes from a calling process that the user may not update
+ * - `diverged`: the called process's value differs from the caller's
  */
 type End = 'here' | 'caller' | 'diverged';
 

@@ -44,8 +44,8 @@ function keepReceipt({ imports }: EngineState, key: Key, hash: string): void {
 }
 
 /**
- * Sets the highest version number of a process, form or resource to that of an imported deleted version. The command handler has
- * already checked that this number is the highest.
+ * Raises the highest version number of a process, form or resource to that of a version that was deleted in the source, so that
+ * the number is not used again. The command handler has checked that no higher version exists.
  */
 function raiseVersion(
   state: EngineState,

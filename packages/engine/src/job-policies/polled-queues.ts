@@ -18,7 +18,8 @@ export function tenantsOf({ tenantIds }: PolledType): readonly string[] {
 }
 
 /**
- * Records the poll at its job queues, and returns the permits that it may use. Returns undefined if no queue applies to the poll.
+ * Records a worker's poll in the job queues that enforce policies for its job type. Returns the budget that limits how many jobs
+ * the poll may activate, or undefined if no policy applies.
  */
 export function pollQueues(
   { jobPolicies }: EngineState,
@@ -38,8 +39,8 @@ export function pollQueues(
 }
 
 /**
- * Returns a predicate for whether a poll may take jobs from a job's subgroup. The queued jobs of a subgroup belong to one
- * process, so one permission check covers them all.
+ * Returns a predicate that tells whether a poll may take a job, given the job policies and the processes that the worker may
+ * access. One call decides for a whole subgroup of queued jobs, because they all belong to the same process.
  */
 export function admissionOf(
   budget: PermitBudget | undefined,

@@ -80,8 +80,8 @@ export class Engine {
   ) {
     checkedLimits(environment.limits);
     this.chains = new Chains(environment);
-    // Apply the configured lowest key at once instead of waiting for the event LOWEST_KEY RAISED, which can be written only after
-    // every broker of the cluster has been heard from.
+    // Apply the configured lower bound for keys at once. The event LOWEST_KEY RAISED records it too, but can be written only
+    // after all brokers of the cluster have been heard from.
     state.keys.setLowestCounter(environment.lowestKeyCounter ?? 0);
   }
 

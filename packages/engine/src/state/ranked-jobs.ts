@@ -43,7 +43,10 @@ function subgroupIdOf(job: Job): string {
 }
 
 export class RankedJobs extends GroupHeadsIndex<Job> {
-  /** Caches the sizes of a queue's subgroups. Each is counted once, and then updated with every change. */
+  /**
+   * Caches the number of jobs in each subgroup of a job queue, such as the jobs of one element. A subgroup is counted once, and
+   * the number is then updated with every change.
+   */
   readonly #sizes = new Map<string, number>();
   readonly #queueChanged: (queueId: string) => void;
 

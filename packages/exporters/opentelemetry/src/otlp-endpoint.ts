@@ -84,8 +84,8 @@ function agentFor(url: URL): Agent | undefined {
     (name) => variable(`EXPORTER_OTLP_TRACES_${name}`) ?? variable(`EXPORTER_OTLP_${name}`),
   );
   const named = files.filter((file) => file !== undefined);
-  // Load the certificate files only if all of them exist. Otherwise leave them to the OpenTelemetry libraries, which log a
-  // warning and continue without the missing file.
+  // A certificate file that does not exist is no reason to create an agent. The OpenTelemetry libraries warn about such a file,
+  // and continue without it.
   const hasFiles = named.length > 0 && named.every((file) => existsSync(file));
   if (!hasFiles && proxyOfProcess(url) === undefined) return undefined;
   const tls = renewedTls(() => {

@@ -45,7 +45,8 @@ function rightsOfRoles(assignments: readonly RoleAssignment[]): Set<string> {
 }
 
 function rightIn({ resourceType, resource }: Authorization, permission: string): string {
-  // The prefix `ID` distinguishes a user task whose id is `assignee` from the property `assignee`.
+  // The prefix `ID` keeps a permission for a user task with the id `assignee` apart from a permission by the task property
+  // `assignee`.
   if ('id' in resource && resourceType === 'USER_TASK')
     return `${resourceType} ${permission} ID ${resource.id}`;
   return `${resourceType} ${permission} ${'id' in resource ? resource.id : resource.property}`;

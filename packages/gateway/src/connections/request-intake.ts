@@ -73,8 +73,8 @@ export class RequestIntake {
   }
 
   /**
-   * Counts received bytes against the budget until `requestBytes.free` is called. If they do not fit, resets the stream and
-   * returns false.
+   * Counts received bytes against the memory limit for requests, until `requestBytes.free` releases them. If they exceed the
+   * limit, it resets the stream and returns false.
    */
   received(stream: CallStream, bytes: number): boolean {
     if (this.requestBytes.hold(bytes)) return true;

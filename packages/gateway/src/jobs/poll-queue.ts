@@ -27,7 +27,10 @@ export class PollQueue {
   readonly #waiting = new Set<Poll>();
   /** The polls that ask for no jobs, and only wait for their timeout. */
   readonly #idle = new Set<Poll>();
-  /** The timeout of each poll. It starts after the poll's first empty round, and later rounds do not restart it. */
+  /**
+   * The timeout of each poll. It starts when the poll has first asked the partitions without getting a job, and is not restarted
+   * when the poll asks again.
+   */
   readonly #timers = new Map<Poll, Timer | 'expired'>();
   #isClosed = false;
 
@@ -61,7 +64,7 @@ export class PollQueue {
     if (next !== undefined) this.#start(next);
   }
 
-  /** Ends the waiting polls now, and the running ones after their round. */
+  /** Ends the waiting polls now. A poll that is currently asking the partitions for jobs ends when they have answered. */
   close(): void {
     this.#isClosed = true;
     for (const poll of [...this.#waiting, ...this.#idle]) this.#end(poll, shuttingDown());

@@ -40,8 +40,8 @@ export class UnreportedJobs {
   }
 
   /**
-   * Whether all pushed jobs have timed out. The worker then gets a new chance, because it may have sent its reports to another
-   * gateway.
+   * Whether all jobs that were pushed to the worker have timed out. The worker then counts as responsive again, because it may
+   * have completed them through another gateway.
    */
   get #haveTimedOut(): boolean {
     return this.runtime.monotonicMs() - this.#lastPushMs > this.leaseMs;

@@ -82,7 +82,8 @@ export function Fix({ processInstanceKey, processId, scopes, place, others, mode
   const added = useNewVariables(processInstanceKey, [...existing, ...names], false);
   const isValid = entries.isValid && added.isValid;
   const edits = [...entries.edits, ...added.edits];
-  // "Force" applies only to the exact edits whose rejection the user has read. Any further edit clears it.
+  // The "Force" option applies only to the exact edits that the server has rejected, and is cleared when the user changes them.
+  // This text identifies the current edits for that comparison.
   const content = jsonOf([edits, refresh, hasOthers]);
   const repair = {
     incidents,

@@ -3,7 +3,7 @@ import type { SignedInUser, UserTask } from '@grevy/api';
 import { NEEDS } from '../sign-in/needs.js';
 import { may, type Needs } from '../sign-in/permissions.js';
 
-/** Null on a server without a sign-in. */
+/** The signed-in user, or null on a server without sign-in. */
 type User = SignedInUser | null;
 
 /** Whether the user may reassign or snooze the task, change its due date and priority, or take it from its assignee. */

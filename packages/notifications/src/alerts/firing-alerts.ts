@@ -32,7 +32,7 @@ export interface FiringState {
   firedCount: number;
 }
 
-/** Returns whether the named change has been pending in consecutive readings for at least `delayMs`. */
+/** Returns whether a change, such as firing or clearing an alert, has been due in every evaluation for at least `delayMs`. */
 type HasLasted = (change: string, delayMs: number) => boolean;
 
 export class FiringAlerts {
@@ -147,8 +147,8 @@ export class FiringAlerts {
   }
 
   /**
-   * Fires or updates the summary alert, which stands for the conditions beyond the alert quota. If its count grows, it fires
-   * again, so that new causes are noticed, but at most once per period.
+   * Fires or updates the single summary alert that replaces all alerts beyond the quota. When it comes to cover more problems, it
+   * fires again so that they are noticed, but at most once per period.
    */
   #summarize(
     content: Omit<Alert, 'id'>,

@@ -20,8 +20,8 @@ interface WrittenText extends ByteRange {
    */
   searchesLeft: number;
   /**
-   * The offset after the part that was found last, in characters. `cursorBytes` is the same offset in bytes. The next search
-   * starts here, because variables are written in document order.
+   * Where the last substring that was found in this text ends, in characters; `cursorBytes` is the same offset in bytes. The next
+   * search starts there, because variables are written in the order in which their document lists them.
    */
   cursor: number;
   cursorBytes: number;

@@ -7,11 +7,11 @@ import { command, event } from '../schema/intents.js';
 import { object } from '../schema/object.js';
 
 export const catchUp = object((field) => ({
-  /** The root instance of the hierarchy. */
+  /** The root process instance of the call hierarchy that is catching up. */
   processInstanceKey: field.key(),
   /** The step number that the next CONTINUE command must have, so that a repeated command has no effect. */
   step: field.long(0),
-  /** The partition that is to be flushed. It is only set in FLUSH_PLANNED. */
+  /** The partition that is to be sent a FLUSH command. It is only set in FLUSH_PLANNED. */
   partitionId: field.int(0),
 }));
 export type CatchUpValue = Infer<typeof catchUp>;

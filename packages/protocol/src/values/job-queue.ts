@@ -5,11 +5,11 @@ import { command, event } from '../schema/intents.js';
 import { object } from '../schema/object.js';
 import { STORED_ONLY_SINCE_1_2, STORED_ONLY_SINCE_1_3, STORED_ONLY_SINCE_1_5 } from '../schema/since.js';
 
-/** The parts of a poll that decide which jobs it can get. */
+/** The fields of a worker's long poll that determine which jobs it can get. */
 const queriedPoll = object((field) => ({
   type: field.identifier(),
   tenantIds: field.identifiers(),
-  /** Whether the poll gets only the jobs of `processIds`. */
+  /** Whether the poll may get only jobs of the processes in `processIds`. */
   isRestricted: field.boolean(false),
   processIds: field.identifiers(),
   withLease: field.boolean(false),
@@ -26,11 +26,13 @@ export const jobQueue = object((field) => ({
   jobType: field.identifier(),
   /** This field is unused. Only release 1.1 set it. */
   maxPushes: field.int(0),
-  /** Whether this is the first DISPATCH that a new leader writes for the queue. */
+  /** Whether this is the first DISPATCH command that a newly elected leader has written for this job queue. */
   isFirstOfLeader: field.boolean(false),
   /**
-   * In FILLED, the jobs that already existed when the policy was set, and are added to the queue. In QUERY, the jobs to check. In
-   * QUERIED, those of them that are activated.
+   * A list of jobs, whose meaning depends on the intent:
+   * - FILLED: the jobs that existed before the policy was set, and are now added to the queue
+   * - QUERY: the jobs that the gateway asks about
+   * - QUERIED: those of the queried jobs that are activated
    */
   jobKeys: field.keys(),
   /**
@@ -46,7 +48,10 @@ export const jobQueue = object((field) => ({
    */
   polls: field.listOf(queriedPoll, STORED_ONLY_SINCE_1_3),
   pollsToSend: field.ints(STORED_ONLY_SINCE_1_3),
-  /** In QUERY, a job whose secrets the gateway has to look up because a worker has sent a command for it (ADR 225). */
+  /**
+   * In QUERY, a job for which a worker has sent a command, such as a completion. The gateway asks for the job's secrets, so that
+   * it can mask them in what the worker has sent (ADR 225).
+   */
   reportedJobKey: field.key(NO_KEY, STORED_ONLY_SINCE_1_5),
   /**
    * In QUERIED, this field and the next two describe the job `reportedJobKey`: whether it has ended, whether it was ever

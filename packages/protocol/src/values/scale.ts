@@ -23,7 +23,10 @@ import { signalSubscription } from './signal-subscription.js';
  */
 export const SCALE_PARTITION_ID = 1;
 
-/** The value types whose CREATED events make up the global state. Their order is stored, so only append to this table. */
+/**
+ * The value types of the global state, which every partition has and which is copied to new partitions. Their order is stored, so
+ * only append to this table.
+ */
 const COPIED_VALUES = {
   PROCESS: process,
   DECISION_REQUIREMENTS: decisionRequirements,
@@ -62,7 +65,10 @@ export const scale = object((field) => ({
   /** In ANNOUNCE, the change ID and the key of the last purge, if there was one. */
   purgeId: field.long(0),
   purgeKey: field.key(NO_KEY),
-  /** In ANNOUNCE, this field and the next two carry the setting of the clock. */
+  /**
+   * In ANNOUNCE, this field and the next two pass the state of the engine's controlled clock, such as a pinned time, on to other
+   * partitions.
+   */
   clockKey: field.key(NO_KEY),
   isClockPinned: field.boolean(false),
   clockMs: field.long(0),

@@ -77,7 +77,10 @@ export class ExportReader {
     return this.#inSnapshots(this.#changedRows(step));
   }
 
-  /** Returns the next rows of a full copy, and the cursor `next`, which is undefined after the last rows. */
+  /**
+   * Returns the next rows for a full export of all tables. `next` is the cursor at which the export continues, or undefined after
+   * the last rows.
+   */
   copiedRows({ table, afterKey }: CopyCursor, maxKeys: number) {
     const { table: source, keyColumn, isDeployed }: TableExport = EXPORTED_TABLES[table];
     const lowest = isDeployed ? 0 : makeKey(this.partitionId, 0);

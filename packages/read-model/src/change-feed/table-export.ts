@@ -49,7 +49,7 @@ export interface TableExport<Column extends string = string> {
   mask?(row: ExportedRow<Column>, context: ExportContext): void;
   /** An SQL condition that selects the rows for which `prepare` must be called. */
   readonly isIncomplete?: string;
-  /** Completes a row before it is masked. */
+  /** Adds missing values to an exported row, before the row is masked. */
   prepare?(row: ExportedRow<Column>, context: ExportContext): void;
   /** Gives a row its final form after it is masked. */
   finish?(row: ExportedRow<Column>): void;

@@ -201,7 +201,7 @@ export class Tables {
     return this.#elementId.get(element)?.elementId;
   }
 
-  /** Drops the cached ids of rows that a sweep may remove. */
+  /** Clears the cached row ids of processes, elements, names and the like, because a cleanup may remove those rows. */
   forgetIds(): void {
     for (const cache of [this.processes, this.elements, this.names, this.actors, this.joins]) cache.clear();
   }

@@ -28,17 +28,21 @@ export interface Gaps {
    */
   announce(partitionId: number, firstPosition: number): Promise<void>;
   /**
-   * Fills the gap. It must be called before the partition's exporter opens. If the disk is full, it throws and can be repeated.
+   * Fills the partition's gap from `past`. Call it before the read model's exporter opens for that partition. If the disk is
+   * full, it throws, and can be called again later.
    */
   restore(partitionId: number, past: Past): Promise<void>;
-  /** Projects records as the exporter would. The exporter must not be open, and the records must continue where the file ends. */
+  /**
+   * Projects log records into the database file, as the read model's exporter would. That exporter must not be open, and the
+   * records must follow directly on those that the file has.
+   */
   catchUp(partitionId: number, records: Past['records']): Promise<void>;
   /** Records that an operator has accepted that the history in the partition's current gaps is lost. */
   acceptLoss(partitionId: number): Promise<Progress>;
 }
 
 /**
- * Returns the gap operations of a file.
+ * Returns the operations that detect and fill gaps in the history of a read model's database file.
  * @param file a file that `startReadModel` has opened
  */
 export function gapsOf(file: string, runtime: Runtime, requireSpace?: RequireSpace): Gaps {
@@ -55,8 +59,8 @@ export function gapsOf(file: string, runtime: Runtime, requireSpace?: RequireSpa
     restore: (partitionId, past) =>
       withProjection(file, partitionId, async (projection) => {
         const purpose = `filling the gap in the history of partition ${partitionId}`;
-        // Estimate the file's growth from the size of the engine's state. If the estimate is too low, the check at each step
-        // catches that.
+        // Check that the disk has enough free space. The database file's growth is estimated from the size of the engine's state.
+        // If that is too low, the further checks during the restore will notice.
         const growthBytes = Math.max(0, (past.stateBytes ?? 0) - statSync(file).size);
         await requireSpace?.(growthBytes + RESTORING_STEP_SPACE_BYTES, purpose);
         // Announce that the history is incomplete before restoring begins, so that queries do not take a partly restored history

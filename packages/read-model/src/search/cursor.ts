@@ -7,7 +7,7 @@ import type { Reference } from './field.js';
 
 /** One criterion of an order; the last one is always unique. */
 export interface Criterion {
-  /** SQL of the value. */
+  /** The SQL expression by which the rows are sorted. */
   readonly value: string;
   readonly isDescending: boolean;
   readonly isRequired: boolean;

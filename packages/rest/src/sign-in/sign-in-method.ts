@@ -20,7 +20,7 @@ export interface BrowserRequest {
 }
 
 export interface Session extends Credentials {
-  /** The value that the browser's cookie should have from now on. */
+  /** The sealed session, which the browser's cookie should contain from now on. */
   readonly sealed: string;
 }
 

@@ -67,7 +67,7 @@ async function accept(options: AcceptLossOptions, cluster: Cluster, barrier: Bro
   const { nodeId } = options.cluster.settings;
   const scratch = join(dataDirectory, 'snapshot-to-check');
   report('Waiting until all brokers run this command.');
-  // A broker with an empty directory learns the configuration when it is admitted.
+  // Wait until this broker is admitted. If its data directory is empty, it only then learns the cluster configuration.
   await cluster.admitted;
   await barrier.reach(STEPS.present);
   const { current } = cluster.configuration;

@@ -115,8 +115,8 @@ export class PartitionSteps {
   }
 
   /**
-   * Runs a read with limited concurrency. A signal or a common timeout wakes thousands of waits at once, which must not crowd out
-   * other queries.
+   * Runs a query, or queues it if too many are running. A signal or a common timeout can wake thousands of waiting clients at
+   * once, and their queries must not crowd out all others.
    */
   async #inTurn<Result>(read: () => Promise<Result>): Promise<Result> {
     if (this.#readsInFlight < STEP_READS_IN_FLIGHT) this.#readsInFlight += 1;

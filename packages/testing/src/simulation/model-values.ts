@@ -104,7 +104,10 @@ export class ModelValues {
     );
   }
 
-  /** Returns a value that is relevant to the expressions which read this field, or undefined if they reveal nothing about it. */
+  /**
+   * Returns a random value for the field at `path` that suits the expressions which read it, such as a constant that they compare
+   * it with. Returns undefined if the models say nothing about the field.
+   */
   valueAt(path: readonly string[], random: Random): JsonValue | undefined {
     const domain = path.reduce<Domain | undefined>((outer, key) => outer?.partAt(key), this.#variables);
     return domain?.isUnknown === false ? domain.valueFor(random) : undefined;

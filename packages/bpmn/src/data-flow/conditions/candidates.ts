@@ -21,7 +21,9 @@ import { allows, optionsOf, type Shape } from '../shape.js';
 import type { Comparison } from './comparisons.js';
 
 export interface Candidate {
-  /** The value as a variable would store it. It is undefined for an object, whose entries have candidates of their own. */
+  /**
+   * The sample value. It is undefined if the sample is an object, because the fields of an object get sample values of their own.
+   */
   readonly value: FeelValue | undefined;
   /** A FEEL comparison that describes the value, such as `total = 5`. */
   readonly text: string;
@@ -39,7 +41,7 @@ const TIME_STEP = '@"PT1H"';
 
 /** The sample values to try for one variable. Each list begins with the simplest values. */
 export interface Candidates {
-  /** The sample values of the types that the conditions compare the variable with. */
+  /** The sample values of those types that the variable is compared with in conditions. */
   readonly usual: readonly Candidate[];
   /** The `usual` values, plus null and an object. The object represents all other types. */
   readonly all: readonly Candidate[];

@@ -2,7 +2,10 @@
 import type { Budget } from '../budget.js';
 import { differenceOf, intersectionOf, type Interval, type Intervals } from './intervals.js';
 
-/** The inputs that a rule matches: for each input column (axis), the set of value classes that its cell accepts. */
+/**
+ * The input values that a decision table rule matches. For each input column, it has the intervals of values that the rule's cell
+ * accepts.
+ */
 export type Region = readonly Intervals[];
 
 export interface RuleRegion {

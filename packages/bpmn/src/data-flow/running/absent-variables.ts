@@ -56,8 +56,8 @@ function lacks(need: Need, after: Outlook, before: Outlook): boolean {
 }
 
 /**
- * Whether the variable is the output element of an enclosing loop. Each iteration initialises it to null, so its presence proves
- * nothing.
+ * Returns whether the variable is the output element of an enclosing multi-instance activity. Each iteration initialises it to
+ * null, so its existence does not show that anything has written it.
  */
 function isLoopResult({ name, by }: Need): boolean {
   for (let scope = by.element; 'flowScope' in scope; scope = scope.flowScope)

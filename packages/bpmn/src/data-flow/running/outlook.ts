@@ -121,7 +121,7 @@ export class Outlook {
   }
 
   /**
-   * Whether a new deployment can no longer change this variable write, because it belongs to the form of an open task or to a
+   * Returns whether a variable write is unaffected by a new deployment, because it comes from the form of an open task or from a
    * called process that has already started.
    */
   isFixed({ by, source }: Write): boolean {
@@ -148,8 +148,8 @@ export class Outlook {
   }
 
   /**
-   * Returns the points of this process at which a write takes effect. The writes of a called process take effect at the end of
-   * its call activities.
+   * Returns the points in this process's control flow at which a variable write takes effect. For a write in a called process,
+   * those are the ends of the call activities that call it.
    */
   #pointsOf({ point, by }: Write): readonly Point[] {
     const calls = this.version.callsTo(by.process);

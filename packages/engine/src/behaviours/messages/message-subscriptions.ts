@@ -70,9 +70,9 @@ export function evaluateIdentifier(
 }
 
 /**
- * Opens message subscriptions (spec 11 §11.3.3). If several events share a message name, the instance keeps only the last
- * subscription, while the message partition keeps the first one that it receives. To make both sides agree, every command for
- * that name describes the last event.
+ * Opens message subscriptions (spec 11 §11.3.3). If several events wait for the same message name, the instance's partition keeps
+ * the last subscription, but the message's partition keeps the first. To make them agree, all commands that are sent for that
+ * name describe the last event.
  */
 export function openMessageSubscriptions(context: ElementContext, awaited: readonly AwaitedMessage[]): void {
   const subscriptions = awaited.map((each) => subscriptionOf(context, each));

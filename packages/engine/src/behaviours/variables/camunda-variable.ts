@@ -21,9 +21,9 @@ export interface SecretTexts {
 }
 
 /**
- * Returns the `camunda` context of a scope.
- * @param scopeKey an element instance or, for a start event of a process, its definition
- * @param secrets given only for input mappings
+ * Returns the value of the built-in FEEL variable `camunda` for expressions in a scope.
+ * @param scopeKey the key of an element instance or, for a start event of a process, of its definition
+ * @param secrets the placeholders for `camunda.secrets`; only input mappings have them
  */
 export function camundaOfScope(
   state: EngineState,

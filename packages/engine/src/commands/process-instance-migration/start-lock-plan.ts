@@ -9,7 +9,8 @@ import type { MessageStartLock } from '../../state/message-start-event-subscript
 import { eventValue, type MappedInstance, type Migration, type Violation } from './migration.js';
 
 /**
- * Returns the message start lock that the migration has to move, undefined if there is none, or a violation if its key is taken.
+ * An instance that was started by a message holds a lock on the message's correlation key. Returns that lock if the migration has
+ * to move it to the target process. Returns a violation if another instance already holds the key there.
  */
 export function planStartLock(
   { processing, source, target }: Migration,
@@ -27,7 +28,10 @@ export function planStartLock(
   );
 }
 
-/** Moves the start lock to the target process. In the source process, a buffered message can then start the next instance. */
+/**
+ * Moves the instance's lock on the correlation key of its start message to the target process. In the source process, a buffered
+ * message with that key can then start the next instance.
+ */
 export function migrateStartLock(context: ElementContext, lock: MessageStartLock): void {
   context.processing.event(
     'PROCESS_INSTANCE_MIGRATION',

@@ -35,7 +35,7 @@ export interface ReachedVariable extends Influence {
   readonly edits?: readonly Edit[] | undefined;
 }
 
-/** The variables that a scope sees without and with the change. */
+/** The variables that are visible in a scope, both before and after a correction. */
 export interface ChangedView {
   readonly reached: ReadonlyMap<string, ReachedVariable>;
   readonly before: Lookup;

@@ -162,7 +162,10 @@ export class KeptValues {
     );
   }
 
-  /** Builds the list of kept values, with one entry for all instances of an element. */
+  /**
+   * Builds the report of the places that still have an old value after the correction. All instances of one element share an
+   * entry.
+   */
   report(): { readonly kept: readonly ReportedKeptValue[]; readonly hasMoreKept: boolean } {
     const groups = groupBy(this.#values.values(), ({ kind, name, elementId, isRefreshable = false, rows }) =>
       JSON.stringify([kind, name, elementId, isRefreshable, rows]),

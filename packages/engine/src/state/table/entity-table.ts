@@ -54,7 +54,7 @@ export abstract class EntityTable<K extends number | string, S extends number | 
 
   #generation: Generation = 0;
   readonly #dirtyPages: [Page<S, V>[], Page<S, V>[]] = [[], []];
-  /** Index of the next frozen page to encode; `undefined` when no checkpoint is being written. */
+  /** While a checkpoint is being written, the index of the next changed page to encode for it. Otherwise it is `undefined`. */
   #nextFrozenPage: number | undefined;
   /**
    * While a checkpoint is being written, the changed entities of the current page that have yet to be encoded, in reverse order.

@@ -98,7 +98,8 @@ export class SchemaReader {
     }
     const entries = Object.keys(value).map((key) => [key, this.#keyword(key, value, path)] as const);
     const { nullable, ...schema } = Object.fromEntries(entries.filter(([, read]) => read !== undefined));
-    // OpenAPI 3.0 uses `nullable` instead of the type `null`. It is ignored on a whole payload, which is never null.
+    // Convert OpenAPI 3.0's `nullable: true` to an alternative with the type `null`. This is skipped for the top-level schema of
+    // a job's or message's variables, which as a whole are never null.
     const isPayload = path.length === rootLength(path) && KEYWORDS.get(path[0] ?? '') !== 'definitions';
     return nullable === true && !isPayload ? { anyOf: [schema, { type: 'null' }] } : schema;
   }

@@ -28,14 +28,16 @@ export class CurrentBlock {
   }
 
   /**
-   * Records whether a partition lags behind its log.
-   * @param lagRecords the number of committed records that the partition has yet to project
+   * Notes whether the read model lags far behind a partition's log, which may cause a new index block to be started.
+   * @param lagRecords the number of committed records that have yet to be projected
    */
   noteLag(lagRecords: number): void {
     this.#isBehind ||= lagRecords >= BLOCK_LAG_RECORDS;
   }
 
-  /** Assigns the rows to a block. It must run inside the transaction that inserts the rows. */
+  /**
+   * Assigns new variable rows to the current block of the value index. It must run inside the transaction that inserts the rows.
+   */
   assign(rows: readonly VariableRow[]): void {
     const isBehind = this.#isBehind;
     this.#isBehind = false;

@@ -17,7 +17,7 @@ export interface JobQueue extends JobGroup {
   readonly isPaused: number;
   /** When the holder last activated or extended one of the jobs. */
   readonly heldSinceMs: number | null;
-  /** Each job has a time at which its worker last activated it or extended its timeout. This is the earliest of those times. */
+  /** The time at which the longest-held of these jobs was last activated or had its timeout extended. */
   readonly longestHeldSinceMs: number | null;
 }
 

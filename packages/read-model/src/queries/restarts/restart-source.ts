@@ -96,7 +96,7 @@ const FLOWS = `
   SELECT elementId, taken, since FROM takenFlows f CROSS JOIN elements e ON e.id = f.element
   WHERE instance = ? AND e.definition = ?`;
 
-/** Reads the source of a restart. The result is empty if the history lacks the instance. */
+/** Reads the ended process instance that is to be restarted. The result is empty if the history does not have it. */
 export const RESTART_SOURCE: QueryDefinition<RestartSourceQuery, readonly RestartSource[]> = {
   ...internalQuery((database, { processInstanceKey, from }: RestartSourceQuery) => {
     const row = database.prepare<SourceRow>(SOURCE).get(keyOf(processInstanceKey));

@@ -41,7 +41,7 @@ export async function salvage(damagedFile: string, target: string, purgeId: numb
         .all()) {
         positions.set(id, position);
         if (damagedTables.length === 0) continue;
-        // The gap covers the whole history, because the period of the lost rows is unknown.
+        // Mark the partition's whole history as a gap, because it is unknown from which period the lost rows were.
         const until = { untilPosition: position, untilMs: recordTimeMs };
         replaceGaps(database, id, [{ fromPosition: 0, fromMs: 0, ...until, isAccepted: false }]);
       }
@@ -101,7 +101,7 @@ function copyReadableTables(damaged: Database, target: string): readonly string[
       const has = (table: string) =>
         damaged.prepare('SELECT 1 FROM sqlite_master WHERE name = ?').get(table) !== undefined;
       return inTransaction(database, () => {
-        // Damage in the tables of sums is not reported, because they can be counted again.
+        // Damage in the tables of counters is not reported, because their values can be recomputed from the other tables.
         for (const table of SUM_TABLES.filter(has)) copyTable(damaged, database, table);
         return SAVED_TABLES.filter((table) => has(table) && !copyTable(damaged, database, table));
       });

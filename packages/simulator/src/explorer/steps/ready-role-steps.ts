@@ -34,7 +34,7 @@ const TRIED = [
  * one at a time.
  */
 const SUBJECT = /Key$|^(bpmnProcessId|processDefinitionId|version|tenantId|assignee|requestTimeout)$/;
-/** The nested objects whose fields are also tried one by one. */
+/** The names of nested request objects whose optional fields are tested one at a time, like those at the top level. */
 const WRAPPERS = ['request', 'changeset', 'metadata'];
 
 export function* readyRoleSteps(situation: Situation): Generator<Action, undefined> {

@@ -66,7 +66,7 @@ export function faultIn(
     if (length === 0 && (present.some((row) => row.id === id) || !isNamed)) return 'no row is skipped';
   }
   // A loop item may be processed with its old values if the correction's report has announced that. This happens if the item's
-  // local copy was not recomputed, or if the item had already been moved in the list before the correction.
+  // local copy was not recomputed, or if its rank in the sorted list was changed both before the correction and by it.
   const keepsValues = kept.some(
     ({ kind, isRefreshable }) =>
       isRefreshable === true || (kind === 'COPY' && drawn.rerankedRows !== undefined),
