@@ -1,4 +1,4 @@
-/** An erasure in words, for the API, the command line and the monitor. */
+/** Formats the description of an erasure of history, for the API, the command line and the monitor. */
 import type { ErasurePreview, SkippedInstance } from './grevy/erasure.js';
 import { formatUnknownKind } from './unknown-kind.js';
 
@@ -11,7 +11,7 @@ export function formatErased(
   return `${counted(cases, 'case')} with ${counted(calledInstances, 'called instance')}, ${counted(messages, 'message')} and ${counted(documents, 'document')}`;
 }
 
-/** One sentence for each kind of data that stays. */
+/** Returns one sentence for each kind of data that an erasure would leave in place. */
 export function formatRemains(preview: ErasurePreview, counted: Counted): readonly string[] {
   const { kept, skipped } = preview;
   const remains = [
@@ -30,7 +30,10 @@ export function formatRemains(preview: ErasurePreview, counted: Counted): readon
   ];
 }
 
-/** Describes the instances that restarts link to the erased cases. A server before 1.7 does not report these instances. */
+/**
+ * Describes the instances that an erasure keeps although they have copies of the erased data, because a restart links them to an
+ * erased case. A server before 1.7 does not report these instances.
+ */
 export function formatLinked({ linked = [] }: Partial<ErasurePreview>, counted: Counted): readonly string[] {
   if (linked.length === 0) return [];
   const keysOf = (instances: typeof linked) => instances.map((each) => each.processInstanceKey).join();

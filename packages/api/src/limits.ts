@@ -66,8 +66,8 @@ export const DEFAULT_REQUESTS = 50;
 export const MAX_REQUEST_KEYS = 1_000;
 
 /**
- * The default number of messages and subscriptions in one overview. The number is limited because each is compared with its
- * candidates.
+ * The default number of messages and subscriptions that the message overview lists. It is small because each entry is compared
+ * with the messages or subscriptions that almost match it.
  */
 export const DEFAULT_LISTED_MESSAGES = 50;
 export const MAX_LISTED_MESSAGES = 500;
@@ -75,7 +75,7 @@ export const MAX_LISTED_MESSAGES = 500;
 /** The maximum number of usernames, and of group IDs, in one request for their display names. */
 export const MAX_DIRECTORY_IDS = 200;
 
-/** The maximum number of tasks for which one request finds the recipients. */
+/** The maximum number of user tasks in one request that asks to whom the tasks can be reassigned. */
 export const MAX_REASSIGNED_TASKS = 1_000;
 
 /** The maximum number of characters of `taskContextDisplayName` that are used as the name of a case. */

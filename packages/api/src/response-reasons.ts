@@ -1,4 +1,7 @@
-/** The reasons that a service gives in a response, which an error message quotes as JSON or as an object of the worker's language. */
+/**
+ * Extracts error codes and reasons from a service's response that is quoted in an error message. The response may be quoted as
+ * JSON, or as an object printed by the worker's programming language.
+ */
 
 export interface Reasons {
   /** The error codes, such as `E1042`. Unlike other numbers in a message, they distinguish causes. */
@@ -18,7 +21,10 @@ const CODE_KEY = /^(?:(?:err|error|fault|reason|result|decline|sub)[_-]?)?code$|
 const CODE = /^[a-z_.-]*\d{1,5}$/i;
 const REASON_KEY =
   /(?:message|msg|error|reason)s?$|^(?:error|fault|decline)[_-]?(?:code|description|details?|string|text|type)$|^(?:code|details?|title|type|status|cause|field|param)$/i;
-/** Matches a constant such as `CARD_EXPIRED`. Under an unknown key, only such a constant or a phrase counts as a reason. */
+/**
+ * Matches a constant such as `CARD_EXPIRED`. A value under an unknown key counts as an error reason only if it is such a constant
+ * or a phrase.
+ */
 const CONSTANT = /^[a-z]+(?:_[a-z]+)+$/i;
 const SENTENCE = /\p{L}{2} \p{Ll}{2}/u;
 

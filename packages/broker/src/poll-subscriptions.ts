@@ -3,7 +3,7 @@ import type { JobStreamSpec, PushedJob } from '@grevy/protocol';
 import { JOB_OFFERS } from './limits.js';
 
 export interface PollSubscription extends JobStreamSpec {
-  /** Resolves to whether the gateway has sent an activation. */
+  /** Offers a job to the gateway. Resolves to whether the gateway has answered with a command that activates jobs. */
   push(job: PushedJob): Promise<boolean>;
 }
 

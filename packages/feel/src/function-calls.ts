@@ -18,13 +18,13 @@ export function callsInText(text: string, kind: TextKind): readonly CallNode[] {
   return parsed.ok && parsed.node.kind === 'tests' ? freeCallsOf(parsed.node.tests) : [];
 }
 
-/** The calls of the functions that have a value only in a process instance. */
+/** Returns the calls of `started by`, `completed by` and `caught error`, which have a value only inside a process instance. */
 export function instanceCalls(text: string, kind: TextKind): readonly CallNode[] {
   const names = [STARTED_BY, COMPLETED_BY, CAUGHT_ERROR].filter((name) => text.includes(name));
   return names.length === 0 ? [] : callsInText(text, kind).filter(({ name }) => names.includes(name));
 }
 
-/** The calls of `started by` and `completed by`. */
+/** Returns the calls of the FEEL functions `started by` and `completed by` in a text. */
 export function actorCalls(text: string, kind: TextKind): readonly CallNode[] {
   return instanceCalls(text, kind).filter(({ name }) => name !== CAUGHT_ERROR);
 }

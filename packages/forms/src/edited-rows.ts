@@ -12,7 +12,10 @@ export type RowProblem = 'MOVED_ROWS' | 'UNRECOGNIZED_ROW';
 /** The scalar fields of a row. Each string is a field's JSON Pointer followed by its value. */
 type Fields = ReadonlySet<string>;
 
-/** The stored and the edited fields at one index of the list, excluding the fields that have a placeholder. */
+/**
+ * One row of a list in a form, with its fields before (`stored`) and after (`edited`) the user's edit. Fields whose values are
+ * masked are left out.
+ */
 interface Row {
   readonly index: number;
   readonly stored: Fields;

@@ -121,8 +121,8 @@ export class FormFeel {
   }
 
   /**
-   * Converts a result to the value that a variable would store. An object that was only passed through keeps its masked
-   * properties.
+   * Converts a FEEL result to the value that it would have after being stored in a variable. Masked values inside the result stay
+   * masked.
    */
   #stored(value: FeelValue, depth: number): FeelValue {
     const { budget } = this;

@@ -1,6 +1,6 @@
 /** @grevy/forms: what a form shows, computes, requires and submits (ADR 139). */
 
-// Reading a form
+// Exports for reading a form's definition.
 export { CONDITIONS, FEEL_PROPERTIES, feelIn } from './form-expressions.js';
 export {
   fieldsOfForm,
@@ -16,7 +16,7 @@ export {
 } from './form-fields.js';
 export { formProblems, syntaxErrorOf } from './form-problems.js';
 
-// Filling in a form
+// Exports for filling in a form.
 export { fillIn } from './fill-in.js';
 export type { FilledField, FilledRow } from './filled-field.js';
 export { FilledForm } from './filled-form.js';
@@ -26,6 +26,6 @@ export { contentKey, isEmpty, itemsOf, Masked } from './form-values.js';
 export { HiddenPartSent, OutdatedForm, sentVariables } from './sent-variables.js';
 export type { BrokenRule } from './validation-rules.js';
 
-// Checking a submission
+// Exports for checking a submitted form.
 export { checkSubmission, formatViolations, withKeptValues, type Violation } from './check-submission.js';
 export { type Masks, withStoredValues } from './stored-values.js';

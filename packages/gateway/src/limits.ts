@@ -99,8 +99,8 @@ export const MIN_LONG_POLL_MS = 1_000;
 export const SUBSCRIPTION_LINGER_MS = 100;
 
 /**
- * How long before a long poll times out the partitions are queried at the latest, so that the poll still gets an unannounced job,
- * in ms.
+ * At the latest this long before a long poll times out, in ms, the gateway asks the partitions for jobs. The poll then still gets
+ * a job whose announcement has not arrived.
  */
 export const PROBE_LEAD_MS = 500;
 
@@ -117,8 +117,8 @@ export const MAX_CALLS_PER_CONNECTION = 10_000;
 export const MAX_UNREAD_PUSH_BYTES = 32 * 1024;
 
 /**
- * The unread bytes that a fast client may have, so that bursts of jobs are absorbed. The allowance equals the bytes that the
- * client has just read, but lies between this minimum and `MAX_BURST_PUSH_BYTES`.
+ * A client that reads pushed jobs quickly may have as many bytes unread as it has just read, which absorbs bursts of jobs. This
+ * is the lower limit of that allowance, and `MAX_BURST_PUSH_BYTES` is the upper limit.
  */
 export const MIN_BURST_PUSH_BYTES = 128 * 1024;
 export const MAX_BURST_PUSH_BYTES = 2 * 1024 * 1024;
@@ -172,8 +172,8 @@ export const NEXT_POLL_WAIT_MS = 500;
 export const CROSSING_POLL_MS = 100;
 
 /**
- * How often the gateway asks a partition whether a worker's job has ended, in ms. It does so while further jobs for that worker
- * have to wait for that job.
+ * How often the gateway asks a partition whether a job that a worker holds has ended, in ms. The gateway asks only while it is
+ * holding back further jobs from that worker until the job ends.
  */
 export const HELD_JOB_CHECK_MS = 250;
 
@@ -238,8 +238,8 @@ export const MAX_REQUEST_HEADER_BYTES = 8 * 1024;
 export const MAX_SETTINGS_FRAMES = 1_000;
 
 /**
- * How many open or reset streams a connection may have if its client resets every stream. Beyond this budget, the client is asked
- * to open a new connection, because `node:http2` fails all calls after 1,000 resets.
+ * `node:http2` fails all calls of a connection after 1,000 stream resets. To stay below that, the client is asked to open a new
+ * connection once its reset streams, plus the open ones that it may still reset, exceed this number.
  */
 export const MAX_STREAM_RESETS = 900;
 
@@ -262,8 +262,8 @@ export const OPEN_CALLS_HEAP_SHARE = 1 / 4;
 export const DECODED_REQUESTS_HEAP_SHARE = 1 / 8;
 
 /**
- * The maximum total size of the requests that are being served. One caller may use half of it. That half must stay below the 256
- * MB that each port has for request bodies.
+ * The maximum total size of all requests that are being served at once, in bytes. One caller may use half of it. That half must
+ * stay below each port's limit of 256 MB for request bodies.
  */
 export const MAX_DECODED_REQUEST_BYTES = 384 * 1024 * 1024;
 
@@ -309,11 +309,14 @@ export const REFUSALS_PER_CALLER = 150;
 export const REFUSALS_IN_TOTAL = 1_000;
 /** The maximum number of callers whose refusals are counted separately in a period. Further callers are counted together. */
 export const MAX_REFUSED_CALLERS = 1_000;
-/** How long after an audit entry is omitted the number of omitted entries is written. */
+/**
+ * Audit entries for refused requests are rate-limited. This long after the first entry is omitted, in ms, an entry with the
+ * number of omitted ones is written.
+ */
 export const OMITTED_REFUSALS_DELAY_MS = 10_000;
 /**
- * The timing of the audit budget for failed sign-ins. Anybody can cause those, so they all share one caller's limits, over a
- * longer period.
+ * The timing of the rate limit on audit entries for failed sign-ins. Anybody can cause those entries, so they all count as coming
+ * from a single caller, and the period is longer than usual.
  */
 export const FAILED_SIGN_IN_TIMES = { periodMs: 3_600_000, omittedDelayMs: 60_000 } as const;
 /** The maximum lengths of an id and of a refusal's reason in an audit entry. Longer texts are truncated. */
@@ -397,7 +400,10 @@ export const DISTRIBUTION_WAIT_MS = 2_000;
 /** The maximum number of a batch operation's items in one record, which is then about 50 KB. */
 export const MAX_CHUNK_ITEMS = 500;
 
-/** How many times a chunk, or the start of a batch operation, is sent while its outcome stays unknown. */
+/**
+ * The maximum number of attempts to send a command that adds items to a batch operation or starts it. The command is sent again
+ * only if its outcome is unknown.
+ */
 export const MAX_CHUNK_ATTEMPTS = 3;
 
 /** The maximum length of the id and of the job type of a global task listener. */
@@ -503,14 +509,14 @@ export const MAX_JOBS_WITH_SECRETS = 100_000;
 export const MAX_JOBS_WITHOUT_SECRETS = 200_000;
 
 /**
- * When a worker reports on a job, the job's secrets are masked in the report. A leader older than 1.5 cannot say which secrets a
- * job had. For a job that the gateway does not know, it then masks all of the tenant's secrets of at least this length.
+ * The gateway masks a job's secrets in the worker's result or error. If it does not know the job, and the leader is older than
+ * 1.5 and cannot name the job's secrets, it masks all of the tenant's secrets that have at least this length.
  */
 export const MIN_MASKED_TENANT_SECRET_LENGTH = 12;
 
 /**
- * How long the list of a tenant's secrets is cached, in ms. It is used to mask a worker's report if the gateway does not know
- * which secrets the job had.
+ * How long the list of a tenant's secrets is cached, in ms. If the gateway does not know which secrets a job received, it uses
+ * this list to mask secrets in the worker's result or error.
  */
 export const SECRET_LISTING_TTL_MS = 1000;
 
@@ -524,7 +530,8 @@ export const MAX_RESOLVED_SECRETS = 20;
 export const REVEAL_AUDIT_INTERVAL_MS = 3_600_000;
 
 /**
- * The maximum size of a contract file. The next constant is the maximum number of its schemas after YAML aliases are expanded.
+ * The maximum size of a contract file, in bytes. `MAX_CONTRACT_SCHEMAS` limits the number of schemas in the file, counted after
+ * YAML aliases are expanded.
  */
 export const MAX_CONTRACT_BYTES = 8 * 1024 * 1024;
 export const MAX_CONTRACT_SCHEMAS = 500_000;

@@ -13,7 +13,7 @@ import { GrpcError, StatusCode } from './grpc/status.js';
 export function refuseConnectorsOfCopy(worker: string, bus: Pick<Bus, 'topology'>): void {
   if (worker !== CONNECTOR_WORKER) return;
   const topology = bus.topology();
-  // Without a topology, the cluster might be a copy, so the request is rejected.
+  // Without a topology, the gateway cannot rule out that the cluster is a copy restored from a backup, so it rejects the request.
   if (topology === undefined) throw new GrpcError(StatusCode.UNAVAILABLE, 'No broker is reachable.');
   if (topology.isCopy === true) throw new GrpcError(StatusCode.FAILED_PRECONDITION, COPY_NOTICE);
 }

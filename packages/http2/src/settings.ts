@@ -34,7 +34,8 @@ export function readSettings(payload: Buffer, mayTakePushes: boolean): PeerSetti
         settings.streamWindow = value;
         break;
       case Setting.MAX_FRAME_SIZE:
-        // The value is only validated, because this side never sends frames above the smallest allowed maximum.
+        // The peer's maximum frame size is validated but not stored. This side never sends frames above 16 KiB, which every peer
+        // must accept.
         if (value < MAX_FRAME_BYTES || value > LARGEST_FRAME_BYTES) {
           throw notAllowed(ErrorCode.PROTOCOL_ERROR, 'largest frame', value);
         }

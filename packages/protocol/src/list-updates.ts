@@ -16,7 +16,10 @@ export function isListUpdate(record: AnyRecord): record is ListUpdate {
   return valueType === 'VARIABLE' && (intent === 'LIST_UPDATED' || intent === 'ITEM_UPDATED');
 }
 
-/** Returns the first position of the log window that contains `position`. */
+/**
+ * The log is divided into windows of `LIST_WINDOW_RECORDS` positions. Returns the first position of the window that contains
+ * `position`.
+ */
 export function listWindowStart(position: number): number {
   return position - (position % LIST_WINDOW_RECORDS);
 }

@@ -33,8 +33,8 @@ export const MASKED_PREFIX_LENGTH = 16;
 export const MAX_SHOWN_SENTENCE_LENGTH = 1000;
 
 /**
- * The maximum number of comparisons between the sentences in an instance's connector errors and its masked values. If more would
- * be needed, the sentences stay hidden.
+ * An error text from a connector is shown only after checking that it contains no masked value of the instance. This is the
+ * maximum number of such comparisons. If more would be needed, the texts stay hidden.
  */
 export const MAX_COMPARED_SENTENCE_VALUES = 100_000;
 
@@ -79,13 +79,16 @@ export const WRITE_PAUSE_MS = 50;
  */
 export const MAX_WRITES_FOR_POSITION = 20;
 
-/** The milliseconds for which changes are collected before they are announced to readers. Every later query sees them. */
+/**
+ * How long changes to the read model are collected before they are announced to readers, in ms. A query that starts after the
+ * announcement sees these changes.
+ */
 export const ANNOUNCEMENT_PAUSE_MS = 50;
 
 /**
- * The maximum number of pauses for which announcing changes to readers is postponed while records keep arriving and no reader
- * waits. A short-lived instance is then written only once, after it has ended. With at most `FEW_ROWS` unwritten rows, nothing is
- * postponed.
+ * While records keep arriving and no reader waits, writing and announcing changes is postponed by up to this many
+ * `ANNOUNCEMENT_PAUSE_MS`. A short-lived instance is then written only once, after it has ended. Nothing is postponed while at
+ * most `FEW_ROWS` rows are unwritten.
  */
 export const MAX_ANNOUNCEMENT_PAUSES = 10;
 export const FEW_ROWS = 50;
@@ -158,23 +161,31 @@ export const MAX_LOG_PAGES = 4_000;
 export const PAGE_CACHE_KIB = 8_192;
 
 /**
- * The oldest supported version of SQLite; the Dockerfile repeats it. Before 3.51.3, two writing connections can corrupt a
- * database (https://sqlite.org/wal.html#walresetbug). Version 3.53.0 also distinguishes damage from an index entry that another
- * version has rounded differently.
+ * The oldest supported version of SQLite, which the Dockerfile also names. Before 3.51.3, two writing connections can corrupt a
+ * database (https://sqlite.org/wal.html#walresetbug). Since 3.53.0, SQLite does not mistake an index entry for corruption when
+ * another version has merely rounded its number differently.
  */
 export const MIN_SQLITE_VERSION = '3.53.0';
 
-/** A file of up to this size gets SQLite's integrity check when it is opened or sent as an image. Larger ones are left to the scrub. */
+/**
+ * A database file of up to this size gets SQLite's integrity check when it is opened or copied to another broker. Larger files
+ * are only checked in the background (scrubbed).
+ */
 export const MAX_CHECKED_FILE_BYTES = 4 * 1024 * 1024;
 
 /** An open image checks the size of the write-ahead log with this period, and waits this long for the write lock. */
 export const IMAGE_CHECK_PERIOD_MS = 100;
 export const IMAGE_LOCK_TIMEOUT_MS = 1_000;
 
-/** The maximum number of write-ahead log pages that an image preserves or checkpoints while it blocks writers. */
+/**
+ * An image is a consistent copy of the database file that is read while writing continues. This is the maximum number of
+ * write-ahead log pages that it preserves or checkpoints while it blocks writers.
+ */
 export const MAX_LOCKED_PAGES = 2 * MAX_LOG_PAGES;
 
-/** A gap is filled in steps of this many restored bytes or checked rows. The thread does other work between the steps. */
+/**
+ * Missing history is restored in steps of this many restored bytes or checked rows. The thread does other work between the steps.
+ */
 export const RESTORING_STEP = { bytes: 2 * 1024 * 1024, rows: 2_000 } as const;
 
 /**
@@ -225,7 +236,10 @@ export const VARIABLES_PER_BLOCK = 130_000;
 export const LATE_VARIABLES_PER_BLOCK = 20_000;
 export const BLOCK_LAG_RECORDS = 1_000;
 
-/** An older file with up to this many variables gets index blocks when it is opened, which takes less than a second. */
+/**
+ * A database file from an older release gets its variable index split into blocks when it is opened, if it has at most this many
+ * variables. That takes less than a second.
+ */
 export const MAX_REINDEXED_VARIABLES = 200_000;
 
 /**
@@ -276,7 +290,10 @@ export const QUERY_TIMEOUT_MS = 30_000;
 /** The timeout for a total that is counted in the background. */
 export const COUNT_TIMEOUT_MS = 300_000;
 
-/** How long a query may run on the first and on the second query thread if others wait. It then starts again on the next thread. */
+/**
+ * How long a query may run while other queries wait: `QUICK_TIME_SLICE_MS` on the first query thread, and `LONG_TIME_SLICE_MS` on
+ * the second. A query that takes longer is interrupted and restarted on the next thread.
+ */
 export const QUICK_TIME_SLICE_MS = 100;
 export const LONG_TIME_SLICE_MS = 2_000;
 
@@ -327,8 +344,8 @@ export const MAX_CONNECTION_INPUT_LENGTH = 4_000_000;
 export const MIN_COUNTED_PARAMETER_LENGTH = 10_000;
 
 /**
- * SQLite matches a pattern against a value only if the product of their lengths is at most this, because the match cannot be
- * interrupted.
+ * SQLite cannot be interrupted while it matches a pattern against a value. So the match is left to SQLite only if the pattern's
+ * length times the value's length is at most this number.
  */
 export const MAX_GLOB_STEPS = 200_000;
 
@@ -340,7 +357,9 @@ export const MAX_IN_MEMORY_STEPS = 20_000_000;
 export const STEPS_PER_COMPARISON = 5;
 export const STEPS_PER_PATTERN_CHARACTER = 50;
 
-/** The number of rows that a query may read while other queries wait, which takes about a tenth of a second. */
+/**
+ * The number of rows that a query may read while other queries are waiting. Reading this many takes about a tenth of a second.
+ */
 export const MAX_QUICKLY_READ_ROWS = 100_000;
 
 /**
@@ -370,32 +389,42 @@ export const ENTRIES_PER_ROW = 8;
 /** Looking up a variable costs as much as reading this many adjacent rows, because the variable is on a separate page. */
 export const ROWS_PER_LOOK_UP = 3;
 
-/** The number of rows that a search with a full page may read to count an optional total, which the caller only displays. */
+/**
+ * The number of rows that a search may read to count its total, if its page is already full and the caller only displays the
+ * total.
+ */
 export const MAX_ROWS_FOR_OPTIONAL_TOTAL = 60_000;
 
-/** An optional total stops at this number if nothing narrows the search, because each counted match may cost a disk read. */
+/**
+ * A search's total is optional if the caller only displays it. Without a filter that narrows the search, counting such a total
+ * stops at this number, because each counted match may cost a disk read.
+ */
 export const MAX_OPTIONAL_TOTAL = 1_000;
 
 /** A query that has read this many rows counts as a scan of the history, whatever its filter is. */
 export const MAX_ROWS_WITHOUT_SCAN = 2_000_000;
 
 /**
- * If a filter names a variable that very many instances have, a search scans this many rows before it switches to the index of
- * variables.
+ * If a filter names a variable that very many instances have, the search first scans this many rows for matches. Only then does
+ * it switch to the index of variables.
  */
 export const FEW_TRIED_ROWS = 500;
 
 /**
- * After this many rows, a count that starts from a frequent variable also tries to start from the other conditions of its filter.
+ * A count with a filter on a very common variable first reads the matches of that variable. After this many rows, it also tries a
+ * plan that starts from the filter's other conditions.
  */
 export const MAX_ROWS_COUNTED_BY_VARIABLE = 30_000;
 
-/** The maximum number of instances that are examined for one page if the filter names a frequent variable. */
+/**
+ * The maximum number of process instances that a search examines for one page of results, if its filter names a variable that
+ * very many instances have.
+ */
 export const MAX_LISTED_OWNERS = 20_000;
 
 /**
- * To choose the instances to examine (at most `MAX_LISTED_OWNERS`), a search first samples this many matching variables for each
- * instance that it needs.
+ * If a filter names a variable that very many instances have, the search samples matching variables to choose which instances to
+ * examine. This is the sample size for each instance that it needs.
  */
 export const SAMPLES_PER_OWNER = 20;
 
@@ -443,7 +472,10 @@ export const BUSY_CLEANUP_PAUSE_MS = 200;
 /** The number of rows that belong to no instance and that one cleanup step removes from a table. */
 export const ROWS_PER_CLEANUP = 5_000;
 
-/** The number of rows that one cleanup step checks in a table whose expired rows no index finds. Each may cost a disk read. */
+/**
+ * The number of rows that one cleanup step checks in a table that has no index for finding expired rows. Each row may cost a disk
+ * read.
+ */
 export const CHECKED_ROWS_PER_CLEANUP = 100;
 
 /** The bounds for the period of the cleanup. Within them, the cleanup runs twice per shortest retention. */
@@ -463,8 +495,8 @@ export const MAX_FREE_PAGE_SHARE = 0.1;
 export const MAX_FREE_PAGES = 65_536;
 
 /**
- * Under load, the database file keeps free pages for reuse: one page for this many records that arrive in a cleanup period. The
- * rate of records is measured over at least `LOAD_WINDOW_MS`.
+ * Under load, the database file keeps some free pages for reuse. It keeps one page per this many records that arrive during one
+ * cleanup period. The rate of records is measured over at least `LOAD_WINDOW_MS`.
  */
 export const RECORDS_PER_KEPT_PAGE = 16;
 export const LOAD_WINDOW_MS = 5_000;
@@ -482,8 +514,8 @@ export const ROWS_PER_SWEEP = 200;
 export const TRIMS_PER_RETENTION = 8;
 
 /**
- * Trimming deletes the old history of a running instance. This is how many characters of old variable values it keeps in memory
- * while it searches for copies of them.
+ * The old history of a running instance is deleted in batches. This is the number of characters of old variable values that one
+ * batch holds in memory.
  */
 export const CHARACTERS_PER_TRIM = 4 * 1024 * 1024;
 
@@ -498,7 +530,7 @@ export const ERASURE_LOCK_TIMEOUT_MS = 50;
 export const INCIDENT_COUNTS_RETENTION_MS = 90 * 86_400_000;
 export const USAGE_RETENTION_MS = 730 * 86_400_000;
 
-/** The maximum number of elements, variables or positions in the point-in-time state of one instance. */
+/** The maximum number of elements, variables or log positions in the view of an instance's state at an earlier time. */
 export const MAX_POINT_IN_TIME_ENTRIES = 5_000;
 
 /** The maximum number of callers that are followed up a call hierarchy. */
@@ -526,8 +558,8 @@ export const SLOWEST_ELEMENTS = 3;
 export const MAX_ELEMENTS_OF_SLOW_INSTANCE = 2_000;
 
 /**
- * The length of the list of busiest instances. They are found among each partition's newest `BUSY_ELEMENTS_PER_PARTITION`
- * elements within `BUSY_PERIOD_MS`.
+ * The number of entries in the list of the busiest process instances. The list is computed from the element instances of the last
+ * `BUSY_PERIOD_MS`, of which each partition reads at most `BUSY_ELEMENTS_PER_PARTITION`.
  */
 export const BUSIEST_INSTANCES = 10;
 export const BUSY_ELEMENTS_PER_PARTITION = 5_000;
@@ -560,15 +592,17 @@ export const SELECTION_WAIT_MS = 10_000;
 export const MAX_CACHED_DEADLINES = 100_000;
 
 /**
- * The sample of retried jobs for the list of problems. It takes an element's `atEachEnd` oldest and newest retried jobs, and
- * searches up to `followingJobs` later jobs for the successor of each.
+ * How the problem report samples retried jobs. For each element, it takes the `atEachEnd` oldest and the `atEachEnd` newest
+ * retried jobs. For each of them, it searches up to `followingJobs` later jobs for its successor.
  */
 export const RETRIED_JOB_SAMPLE = { atEachEnd: 20, followingJobs: 100 } as const;
 
 /** The number of a job type's latest completions from which the list of problems judges its pace and its timeouts. */
 export const COMPLETED_JOB_SAMPLE = 200;
 
-/** The number of a type's latest finished jobs that the list of problems searches for a job of a worker that may be hung. */
+/**
+ * The number of recently finished jobs of a job type that are searched when the problem report checks whether a worker is hung.
+ */
 export const FINISHED_JOB_SAMPLE = 20_000;
 
 /** The number of latest job timeouts whose job types the list of problems examines. */
@@ -620,8 +654,9 @@ export const MAX_SCOPES_OF_EVENT = 5;
 export const MAX_TARGETS_OF_EVENT = 100;
 
 /**
- * The maximum number of missed messages in an instance's list of events. The next two constants limit the search to the newest
- * messages of each name and correlation key, and to the instance's newest subscriptions.
+ * The maximum number of messages that an instance's event list shows as missed by the instance. The search for them reads only
+ * the newest `MAX_MESSAGES_OF_ADDRESS` messages of each name and correlation key, and the instance's newest
+ * `MAX_SUBSCRIPTIONS_WITH_EVENTS` subscriptions.
  */
 export const MAX_MISSED_MESSAGES = 100;
 export const MAX_MESSAGES_OF_ADDRESS = 100;
@@ -680,8 +715,8 @@ export const CASES_PER_READ = 2_000;
 export const MAX_QUICKLY_SEARCHED_CASES = 4 * CASES_PER_READ;
 
 /**
- * The number of characters that a match of `contains:` shows after its word; it shows half as many before the word.
- * `MAX_MATCH_PATH_LENGTH` limits the name of its variable and fields.
+ * The number of characters that a `contains:` search shows after the matched word. It shows half as many before the word.
+ * `MAX_MATCH_PATH_LENGTH` limits the displayed path of the matching value.
  */
 export const MATCH_CONTEXT_LENGTH = 40;
 export const MAX_MATCH_PATH_LENGTH = 200;
@@ -722,7 +757,10 @@ export const MAX_INSTANCE_STATES = 10_000;
 /** The maximum number of items in each list of an instance's next step. The result indicates if there are more. */
 export const MAX_ITEMS_OF_STEP = 1_000;
 
-/** A loop is fast if its last `rounds` took at most `withinMs`, and its current element has begun within `idleMs`. */
+/**
+ * The thresholds for detecting a process instance that loops too fast. Its last `rounds` iterations must have taken at most
+ * `withinMs`, and its current element must have started within the last `idleMs`.
+ */
 export const FAST_LOOP = {
   rounds: 200,
   withinMs: 100_000,

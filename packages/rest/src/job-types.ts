@@ -1,4 +1,7 @@
-/** Compares the open jobs with the workers that ask for them. A worker counts only for the jobs that it may activate. */
+/**
+ * Lists the job types with their open jobs and the workers that poll for them. A worker is counted only for jobs that it is
+ * permitted to activate.
+ */
 import type { JobType, JobTypeStatus } from '@grevy/api';
 import { isThere } from '@grevy/api/worker-presence';
 import type { SeenWorker } from '@grevy/gateway';

@@ -74,8 +74,8 @@ function chainOf(port: ServedCertificate['port'], pem: string): readonly ServedC
     return { expiresMs: Date.parse(validTo), lifeMs: Date.parse(validTo) - Date.parse(validFrom) };
   });
   return chain.map(({ expiresMs, lifeMs }, index) => {
-    // A certificate is overdue when only a share of its lifetime is left. The chain is renewed together with its leaf
-    // certificate, so an issuer with a shorter lifetime is judged by the leaf's lifetime.
+    // A certificate is overdue when only a certain fraction of its lifetime is left. The whole chain is renewed together with the
+    // leaf certificate. So if an issuer's lifetime is shorter than the leaf's, the leaf's lifetime is used.
     const leftMs = Math.max(lifeMs, chain[0]?.lifeMs ?? 0) * OVERDUE.shareLeft;
     return {
       port,

@@ -77,7 +77,10 @@ export class SimulatedBrokers {
   /** The number of replicas that had to start from a snapshot. */
   restored = 0;
 
-  /** @param onError is called with each error that a broker logs or fails with */
+  /**
+   * Creates the simulated brokers.
+   * @param onError is called with each error that a broker logs or fails with
+   */
   constructor(
     private readonly size: ClusterSize,
     private readonly runtime: Runtime,

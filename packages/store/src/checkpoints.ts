@@ -8,7 +8,7 @@ import type { EntityChange } from './change-batch.js';
 import type { EntityKey } from './checkpoint-error.js';
 
 export interface NextCheckpointOptions {
-  /** Whether the index tables of the previous checkpoint are deleted first. */
+  /** Whether the index tables of the previous checkpoint are deleted before the new checkpoint is written. */
   readonly dropsIndexes?: boolean;
 }
 

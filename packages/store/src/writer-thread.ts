@@ -55,8 +55,8 @@ export class WriterThread {
     const checkpointId = (this.#lastCheckpointId += 1);
     this.#checkpoints.set(checkpointId, checkpoint);
     this.#worker.ref();
-    // The changes are copied, not transferred: the first buffer that a thread gives away makes V8 discard all compiled code
-    // that uses typed arrays, which costs a busy server half a second.
+    // The buffers with the changes are copied instead of transferred. The first time that a thread transfers a buffer, V8
+    // discards all compiled code that uses typed arrays. That costs a busy server half a second.
     return (request) => this.#worker.postMessage({ checkpointId, request } satisfies ToWriterThread);
   }
 

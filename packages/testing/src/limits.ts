@@ -1,8 +1,8 @@
 /** Every bound of the test engine, in one place. */
 
 /**
- * The default number of records that may be written while no time passes. A process that writes more counts as endless, and the
- * engine stops instead of filling the memory.
+ * The default number of log records that may be written without the clock advancing. A process that writes more is taken to loop
+ * endlessly, and the engine stops instead of filling the memory.
  */
 export const MAX_RECORDS_WITHOUT_REST = 200_000;
 
@@ -65,8 +65,8 @@ export const MAX_CONDITION_GUESSES = 200;
 export const MAX_MISSED_MESSAGES = 5;
 
 /**
- * The maximum number of instants at which a replay compares time zone offsets, so that it tries only one of several equivalent
- * zones.
+ * A replay has to guess the recorded run's time zone, and tries only one of the zones that have equal offsets. This is the
+ * maximum number of instants at which it compares the offsets.
  */
 export const MAX_COMPARED_ZONE_INSTANTS = 20;
 

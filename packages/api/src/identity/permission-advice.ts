@@ -1,4 +1,7 @@
-/** Advice on how to get a permission that the server requires for checking a release or a migration. */
+/**
+ * Adds advice on how to grant the missing permission to a permission error. It is used when a deployment or a migration is
+ * checked in advance.
+ */
 import { READY_ROLES } from '@grevy/identity';
 
 /** Appends the role that has the missing permission to a permission error. Any other message is returned unchanged. */

@@ -35,7 +35,7 @@ export const messageSubscriptionResource = resource(
     processDefinitionVersion: { result: nullable(integer), filter: integerComparisons, sort: true },
     toolName: { result: nullable(text), filter: textComparisons, sort: true },
     toolProperties: { result: mapOf(text) },
-    /** The name under which version 9 of the Python client requires `toolProperties`. */
+    /** A copy of `toolProperties`. Version 9 of the Python client requires the field under this name. */
     extensionProperties: { result: mapOf(text) },
     inboundConnectorType: { result: nullable(text), filter: textComparisons, sort: true },
   },

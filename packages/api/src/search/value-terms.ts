@@ -50,7 +50,10 @@ export function anyValueFilter(value: string, isDeep: boolean): Filter {
   return { values: [{ ...(isDeep && { isDeep }), value: equality(operandOf(value), value) }] };
 }
 
-/** `var.NAME` with its operator and value. @throws SearchError */
+/**
+ * Converts the search term `var.NAME`, with its operator and value, to a filter.
+ * @throws SearchError if the term is invalid
+ */
 export function variableFilter(name: string, operator: Operator | undefined, value: string): Filter {
   if (operator === undefined) {
     throw new SearchError(`var.${name} needs a comparison, such as var.${name}=VALUE or var.${name}=*`);
@@ -80,7 +83,8 @@ export function variableFilter(name: string, operator: Operator | undefined, val
     const isExact = operand.kind === 'json' && !isPlainString(operand.json);
     if (isPath || !isExact) return inPath({ $notIn: textsOf(operand, value) }, hasDate);
   }
-  // The published filter compares JSON text, in which a pattern cannot match both numbers and strings.
+  // The standard filter `variables` compares JSON text, where strings have quotes and numbers do not. A pattern such as `12*` has
+  // to match both, so it uses the filter `values` instead.
   const isNumberPattern = operand.kind === 'pattern' && /^(?=.*\d)[\d.*?-]+$/.test(operand.pattern);
   if (isPath || isNumberPattern || hasDate) return inPath(equality(operand, value), hasDate);
   return { variables: [{ name, value: jsonCondition(operand, operator) }] };

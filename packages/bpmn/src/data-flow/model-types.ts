@@ -16,8 +16,8 @@ import { TypedVariables, type VariableSet } from './typed-variables.js';
 export type ByName<Entry> = ReadonlyMap<string | undefined, Entry>;
 
 /**
- * The variables that a program exchanges with an element: those that the contract declares, or else all that the models have
- * there.
+ * The variables that client code exchanges with a message, signal or user task. They are taken from the contract file if it
+ * declares them, and are otherwise inferred from the models.
  */
 export type Exchanged = ObjectShape | VariableSet;
 

@@ -49,7 +49,8 @@ export async function replayToEnd(
       throw new Error(`The log of partition ${partitionId} lacks position ${replay.position + 1}.`);
     replay.apply(batch);
     const isDue = tables.hotBytes > limitBytes || checkpoints.wantsCheckpoint === true;
-    // The log may begin before the checkpoint, so the replay may not have advanced yet.
+    // The first batches may precede the checkpoint and leave the replay's position unchanged. No new checkpoint is needed in that
+    // case.
     if (!isDue || replay.position === checkpoints.position) continue;
     await requireSpace?.(tables.hotBytes, `the state of partition ${partitionId}`);
     await checkpointing.take({

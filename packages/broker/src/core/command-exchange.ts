@@ -65,7 +65,7 @@ export class CommandExchange {
     return Math.max(this.engine.state.featureLevel.current, this.clusterFeatureLevel());
   }
 
-  /** Whether every broker can read a command. */
+  /** Whether every broker runs a version that can read this command, so that it may be written to the log. */
   mayWrite(command: Parameters<typeof requiredFeatureLevel>[0]): boolean {
     const level = this.writableFeatureLevel;
     return level === LATEST_FEATURE_LEVEL || requiredFeatureLevel(command) <= level;
@@ -111,8 +111,8 @@ export class CommandExchange {
       const { fromPartitionId: partitionId } = sequence;
       this.#peerOf(partitionId)?.receiver.logged({ position, sequence: sequence.sequence });
       attachment = { ...attachment, received: [{ partitionId, sequence: sequence.sequence }] };
-      // A sender numbers its commands only if every broker supports exactly-once delivery, so this number proves that feature
-      // level.
+      // A partition numbers its commands only if every broker supports exactly-once delivery. So receiving a numbered command
+      // proves that the cluster has reached that feature level.
       level = Math.max(level, FEATURE_LEVELS.EXACTLY_ONCE_DELIVERY);
       if (level < LATEST_FEATURE_LEVEL) level = Math.max(level, requiredFeatureLevel(command));
     }
@@ -126,8 +126,8 @@ export class CommandExchange {
   }
 
   /**
-   * Tags the commands that the last batch has added to the outbox with their chain of follow-up commands, so that a loop budget
-   * can span partitions.
+   * Tags the commands that the last batch has queued for other partitions with the chain of commands that caused them. This lets
+   * the engine detect an endless loop that spans partitions.
    */
   trace(chain: Chain): void {
     for (const { sender } of this.#peers) sender.trace(chain);
@@ -192,8 +192,8 @@ export class CommandExchange {
 }
 
 /**
- * Builds a probe, which asks another partition to send an acknowledgement. That acknowledgement also tells the prober which
- * command it should have received last from the other partition.
+ * Builds a probe, which asks another partition to send an acknowledgement. From that acknowledgement, this partition also learns
+ * which command the other partition has sent to it last.
  * @param missingSequence the sequence number of a command that has not arrived, to request its retransmission
  */
 export function probeTo(partitionId: number, fromPartitionId: number, missingSequence = 0): CommandRequest {

@@ -30,7 +30,10 @@ export class RestingWork {
     this.#retry.instances.add(processInstanceKey);
   }
 
-  /** Returns whether a process instance with skipped work has changed since the last `wake`. */
+  /**
+   * Notes which process instances with skipped due work, such as a blocked timer, are changed by the records. Returns whether any
+   * has changed since the last `wake`.
+   */
   noteChanges(records: readonly AnyRecord[]): boolean {
     if (this.#keys.size === 0) return false;
     for (const { recordType, value } of records) {
@@ -45,7 +48,10 @@ export class RestingWork {
     return this.#retry?.pause.restMs(at) ?? Infinity;
   }
 
-  /** Lets the scheduled checks retry the skipped work that can take effect again, and forgets the work that no longer exists. */
+  /**
+   * Reviews the due work that is being skipped, such as timers that could not be triggered. Work that is no longer blocked
+   * becomes eligible again, and work that no longer exists is forgotten.
+   */
   wake(at: Moment): void {
     if (this.#retry?.pause.isOver(at) === true) {
       for (const key of this.#retry.instances) this.#review(key);

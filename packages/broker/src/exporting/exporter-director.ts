@@ -41,7 +41,10 @@ export interface ExporterDirectorOptions {
   readonly log:
     ({ readonly kind: 'directory' } & ExportingDirectories) | ({ readonly kind: 'shared' } & SharedLog);
   readonly exporters: readonly ExporterSpec[];
-  /** Is used instead of a dedicated thread if all exporters allow sharing one. */
+  /**
+   * An exporter thread that is shared with other partitions. It is used instead of a dedicated thread if all exporters allow
+   * that.
+   */
   readonly sharedThread?: ExporterThread | undefined;
   /** Position of the last record that is committed now. */
   readonly committedPosition: number;
@@ -50,7 +53,9 @@ export interface ExporterDirectorOptions {
   readonly settings?: ExportingSettings | undefined;
   /** The first position and the fill level of the log. The default describes an uncompacted log on a disk. */
   readonly extent?: () => Omit<LogExtent, 'committedPosition'>;
-  /** Applies only to a log that this thread reads. An exporter thread uses the system's runtime. */
+  /**
+   * The clock and timers for exporters that run on this thread. Exporters on a separate thread always use the system's runtime.
+   */
   readonly runtime?: Runtime;
 }
 
@@ -189,7 +194,7 @@ export class ExporterDirector {
     return this.#changePhase(PHASE_AFTER[kind]);
   }
 
-  /** See `PartitionExporting.resolveRefused`. */
+  /** Retries or forgets the records that an exporter's target has refused. See `PartitionExporting.resolveRefused`. */
   async resolveRefused(operation: RefusedRecordsOperation): Promise<void> {
     if (this.#host === undefined || this.#status.failure !== undefined)
       throw new Error('The exporter has stopped.');

@@ -22,7 +22,7 @@ export interface RefusedEntry {
 }
 
 export interface RefusedRecords {
-  /** The location of the records, for messages. */
+  /** A description of where the refused records are stored, for use in messages. */
   readonly place: string;
   add(entries: readonly RefusedEntry[], now: number): Promise<void>;
 }

@@ -28,7 +28,7 @@ export class VegasLimit implements ConcurrencyLimit {
     const shortestMs = this.#shortest.observe(sample.latencyMs);
     if (!isUsed(this.#limit, sample)) return;
     const queued = sample.hasSpareCapacity ? 0 : Math.ceil(this.#limit * (1 - shortestMs / sample.latencyMs));
-    // Large limits move in larger steps.
+    // The step grows with the limit, so that a large limit adapts faster.
     const step = Math.max(1, Math.floor(Math.log10(this.#limit)));
     const { alpha, beta } = this.settings;
     if (queued < alpha) this.#limit = clamped(this.#limit + step, 1, MAX_ADAPTIVE_LIMIT);

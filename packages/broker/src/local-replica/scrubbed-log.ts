@@ -1,4 +1,7 @@
-/** The log of a single broker as the scrubber reads it. The state in memory is intact, so compacting a damaged segment repairs the log. */
+/**
+ * Lets the background integrity check (the scrubber) verify a single broker's log. If a segment is damaged, the state in memory
+ * is still intact. So a checkpoint is taken, after which compaction can delete that segment.
+ */
 import { CorruptLogError, type SegmentLog } from '@grevy/log';
 import type { ScrubbedStore } from '../disk/scrubber.js';
 

@@ -28,7 +28,7 @@ export class ServingThread {
   readonly #jobStreams = new OpenJobStreams();
   readonly #hosts = new Map<number, PartitionPort>();
   readonly #opening = new Map<number, AbortController>();
-  /** The exporter thread, whose young generation has the same size as this thread's. */
+  /** The thread that runs the exporters. Its V8 young generation has the same size as that of the serving thread. */
   readonly #exporterThread = new ExporterThread({
     maxYoungGenerationSizeMb: resourceLimits.maxYoungGenerationSizeMb,
   });

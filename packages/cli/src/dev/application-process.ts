@@ -13,7 +13,7 @@ export class ApplicationProcess {
   readonly #child: ChildProcess;
 
   constructor([program = '', ...args]: readonly string[], variables: NodeJS.ProcessEnv) {
-    // Windows spells it `Path`, and a copy of the environment is case-sensitive.
+    // Find the actual spelling of `PATH`. Windows spells it `Path`, and a copy of the environment is case-sensitive.
     const pathName = Object.keys(process.env).find((name) => name.toUpperCase() === 'PATH') ?? 'PATH';
     const path = [resolve('node_modules/.bin'), process.env[pathName] ?? []].flat().join(delimiter);
     this.#child = spawn(program, args, {

@@ -121,8 +121,8 @@ function readForm(path: string, bytes: Uint8Array, findings: readonly PreviewFin
 }
 
 /**
- * Returns whether a BPMN file can be drawn. A file without a diagram is laid out automatically, and is drawn only if it has no
- * dangling references, because those would rearrange the layout.
+ * Returns whether the preview can draw a BPMN file. A file without a diagram is laid out automatically. That is done only if all
+ * its references resolve, because a missing element would rearrange the whole layout.
  */
 function isDrawable(root: XmlElement): boolean {
   if (root.namespace !== BPMN) return false;

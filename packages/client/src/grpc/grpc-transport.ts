@@ -49,7 +49,10 @@ export class GrpcTransport implements Transport {
   /** The headers of each RPC, including its path, keyed by the RPC's name. */
   readonly #headersOfCalls = new Map<string, CallHeaders>();
 
-  /** @throws Error for certificates that cannot be read */
+  /**
+   * Creates the transport.
+   * @throws Error if the certificates cannot be read
+   */
   constructor(
     private readonly settings: ClientSettings,
     { framing = FRAMINGS[settings.http2], lookup }: GrpcTransportOptions = {},

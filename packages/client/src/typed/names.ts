@@ -3,8 +3,8 @@
 import type { Variables } from '../json-mapper.js';
 
 /**
- * Selects `Typed` if the program has generated types, and otherwise `Untyped`. The compiler resolves it at the declaration, so an
- * untyped program never sees `Typed`.
+ * Selects `Typed` if types have been generated from the models, and otherwise `Untyped`. TypeScript resolves this where a type is
+ * declared, so a program without generated types never sees `Typed`.
  */
 export type IfTyped<Typed, Untyped> = [keyof Grevy.Processes | keyof Grevy.Decisions] extends [never]
   ? Untyped
@@ -13,7 +13,10 @@ export type IfTyped<Typed, Untyped> = [keyof Grevy.Processes | keyof Grevy.Decis
 /** Like `IfTyped`, for the checks that only a program with a contract gets. */
 export type IfContract<With, Without> = [keyof Grevy.Contract] extends [never] ? Without : With;
 
-/** The result of `unchecked`. It is only meant to be passed to a call. */
+/**
+ * The type that `unchecked()` returns: a name or variables that are exempt from the generated types. Such a value is only meant
+ * to be passed to a client method.
+ */
 export type Unchecked = string & { readonly unchecked: true };
 
 /**

@@ -31,7 +31,7 @@ interface HeldJob {
   isRenewed?: true;
   /** Aborted when the job has ended, whatever its outcome. */
   readonly done: LazyAbort;
-  /** Aborted when the handler's result is of no use any more. */
+  /** The signal that is aborted when the job handler's result is no longer needed. */
   readonly useless: LazyAbort;
   /** The failure to report because the handler's first report was rejected. It is dropped if the handler makes another report. */
   rejection?: JobFailure;
@@ -173,7 +173,7 @@ export class JobRunner {
       if (!(await restartLease(job, this.gateway, this.settings, leaseStartMs))) return 'lost';
       this.#keepLease(held);
     }
-    // The lease was lost before the handler began: another worker has the job.
+    // The job's lease was lost before the handler began, so another worker may have the job.
     if (useless.aborted) return 'lost';
     let hasReturned = false;
     const onRejected = async (failure: JobFailure): Promise<void> => {

@@ -75,8 +75,8 @@ function isUnidentified(name: string, brokers: readonly BrokerConfiguration[]): 
 }
 
 /**
- * Derives the Raft ID from a server name, as `nats-server` does. A leader that has started since a broker went down knows that
- * broker only by this ID, and not by name. A test against the real server guards the algorithm.
+ * Derives the Raft ID from a server name, as `nats-server` does. If the JetStream leader started after a broker went down, it
+ * knows that broker only by this ID. A test checks the algorithm against the real server.
  */
 export function raftIdOf(serverName: string): string {
   const digits = '0123456789ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz';

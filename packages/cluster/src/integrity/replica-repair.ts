@@ -58,8 +58,8 @@ export class ReplicaRepair {
         await store.damaged.keep(replica, (await store.verify(replica, Infinity)).damagedFiles);
       else if (store.isQuarantined) await this.#setAside(replica);
       else {
-        // While the server runs with streams, the replica may store more messages and so outdate the verdict. Restart it in
-        // quarantine, without streams, and throw so that the next attempt decides again.
+        // The decision to discard the replica may become outdated while nats-server keeps storing messages in it. So restart the
+        // server without its streams, and throw, which makes the next attempt decide again.
         await restartServer();
         throw new Error('nats-server has been restarted without streams');
       }
@@ -74,8 +74,8 @@ export class ReplicaRepair {
   }
 
   /**
-   * Decides how to repair a replica. The peers are asked to verify all their files only when nothing else prevents the repair,
-   * because that may take long.
+   * Decides how to repair a replica. A full verification of the peers' files may take long, so it is requested only when nothing
+   * else prevents the repair.
    */
   async #verdictOn(replica: ReplicaFiles): Promise<RepairVerdict> {
     const { store, peers } = this.options;
@@ -117,8 +117,8 @@ export class ReplicaRepair {
 
   async #setAside(replica: ReplicaFiles): Promise<void> {
     const { store, server } = this.options;
-    // Pad the route list before the server loses its meta group. Otherwise two such empty servers could form a majority and
-    // bootstrap a new cluster, which would delete all streams as orphans.
+    // This server is about to lose its JetStream metadata, so make it assume a larger cluster than the real one. Otherwise two
+    // servers without metadata could form a majority and bootstrap a new cluster, which would delete all streams as orphans.
     if (replica.name === META_GROUP && server.role !== undefined)
       await server.setRole(withPaddedRoutes(server.role));
     await store.damaged.setAside(replica);

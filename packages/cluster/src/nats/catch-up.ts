@@ -12,7 +12,10 @@ export class CatchUp {
   #isDone = false;
   #isClosed = false;
 
-  /** @param onWaiting is called periodically with the reason why the server has not caught up */
+  /**
+   * Creates a monitor of whether the NATS server has caught up with the cluster.
+   * @param onWaiting is called periodically with the reason why the server has not caught up
+   */
   constructor(
     private readonly server: Pick<SystemAccount, 'healthProblem'>,
     private readonly runtime: Runtime,

@@ -9,7 +9,8 @@ import type { ClusterSettings } from '../cluster-settings.js';
 
 /** The name of the server that has written the JetStream data in the directory; undefined when there is none. */
 export async function dataOwnerOf(directory: string): Promise<string | undefined> {
-  // A configuration file alone proves nothing, because a broker that was refused leaves that file but no data.
+  // Check for the data first. A broker that was refused by the cluster leaves a configuration file behind, but has written no
+  // data.
   if (!existsSync(join(directory, 'jetstream'))) return undefined;
   const configuration = await readFile(join(directory, 'server.conf'), 'utf8').catch(() => '');
   return /"server_name": "([^"]*)"/.exec(configuration)?.[1];

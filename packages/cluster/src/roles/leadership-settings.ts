@@ -4,7 +4,7 @@
  */
 
 export interface LeadershipSettings {
-  /** Silence of a leader after which another broker tries to lead. */
+  /** How long a leader may be silent before another broker tries to take over, in ms. */
   readonly electionTimeoutMs: number;
   /**
    * How long the preferred replica must be caught up before it gets the leadership back. If this is undefined, leadership never

@@ -30,7 +30,7 @@ export function fingerprintOf(password: string, clusterName: string): Promise<st
   });
 }
 
-/** Returns undefined if the text is not an announcement. */
+/** Parses the announcement of a secret rotation. Returns undefined if the text is not such an announcement. */
 export function decodeAnnouncement(text: string): RotationAnnouncement | undefined {
   const value = tryParseJson(text);
   return isAnnouncement(value) ? value : undefined;

@@ -27,7 +27,10 @@ export interface AnsweredCall extends Omit<Answer, 'message'> {
 
 const JSON_INSTRUCTION = 'Give your final answer as one JSON object, without any other text.';
 
-/** The keys of the jobs that have called the model, by element instance and revision of its memory. */
+/**
+ * The keys of the jobs that have called the language model, by element instance and by the revision of the agent's conversation
+ * memory.
+ */
 const CALLING_JOBS = new WeakMap<DeployedElement, RecentCache<string, Set<string>>>();
 
 export async function askModel(
@@ -55,8 +58,9 @@ export async function askModel(
 }
 
 /**
- * Counts a call of the language model against the agent's limit. An event can replace the sub-process's job before that job has
- * saved its call. Such calls are counted too, because otherwise a fast timer would cause endless calls.
+ * Counts a call of the language model against the agent's limit. A BPMN event can cancel and replace the agent's job before the
+ * job has saved its call count. Such interrupted calls are counted too, because otherwise a frequent timer event would cause
+ * endless calls.
  */
 function countCall({ metrics, revision }: Memory, { data, context: { element, job } }: AgentJob): void {
   const watched = CALLING_JOBS.get(element) ?? new RecentCache<string, Set<string>>(MAX_WATCHED_AGENTS);

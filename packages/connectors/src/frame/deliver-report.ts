@@ -47,8 +47,8 @@ export async function deliver(
 }
 
 /**
- * Returns the result that ends an ad-hoc sub-process after `ignoreError`. Without a result, the sub-process would wait and get no
- * further job.
+ * Returns the job result that ends an ad-hoc sub-process when the connector's error expression ignores an error (`ignoreError`).
+ * Without a result, the sub-process would wait for ever, because it would get no further job.
  */
 function defaultAdHocResult({ kind }: ActivatedJob): AdHocResult | undefined {
   if (kind !== 'AD_HOC_SUB_PROCESS') return undefined;

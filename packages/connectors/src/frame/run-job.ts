@@ -126,8 +126,8 @@ async function readInputs(
 ): Promise<Readonly<Record<string, unknown>>> {
   const { element } = given;
   const { variables } = credential ?? given;
-  // Only the model may call a document function. If the element's mappings name none, a context that looks like a call is plain
-  // data.
+  // Document functions are executed only if an input mapping in the model mentions one. Otherwise a variable value that merely
+  // looks like such a function call is treated as plain data.
   const hasFunctions = element.inputs.some(({ source }) => namesDocumentFunction(source));
   const targets = element.inputs.map(({ target }) => target);
   const inputs: Record<string, unknown> = {};

@@ -14,7 +14,10 @@ export interface WebhookOptions {
   readonly webhookPort?: number | undefined;
   /** The public base URL in front of `/inbound`, if a proxy changes it. Signatures with the scope `URL` cover this URL. */
   readonly webhookPublicUrl?: string | undefined;
-  /** Tenants by webhook ID. Each ID is moved to its tenant, and stays there when the entry is removed. */
+  /**
+   * Assigns webhook IDs to the tenants that own them, as a map from webhook ID to tenant ID. An assignment stays in effect after
+   * its entry is removed.
+   */
   readonly webhookTenants?: Readonly<Record<string, string>> | undefined;
 }
 

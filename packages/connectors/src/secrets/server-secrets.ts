@@ -30,7 +30,10 @@ export function replaceReferences(expression: string, valueOf: (name: string) =>
   );
 }
 
-/** The secrets that a property names: in its FEEL, or as its whole text. */
+/**
+ * Returns the names of the secrets that a property refers to. The property is either a single secret reference or a FEEL
+ * expression that contains references.
+ */
 export function referencedNames(property = ''): readonly string[] {
   const names: string[] = [];
   const whole = nameInSecretReference(property.trim());
@@ -39,7 +42,7 @@ export function referencedNames(property = ''): readonly string[] {
   return names.filter((name) => name !== '');
 }
 
-/** The names and values that the gateway has put into the variables of a job. */
+/** Returns the name and value of each secret that the gateway has inserted into a job's variables. */
 export function injectedSecretsOf(
   headers: Readonly<Record<string, string>>,
   variables: JsonObject,

@@ -11,7 +11,7 @@ export interface OutputColumn {
   readonly priorities: readonly string[];
 }
 
-/** Zeebe prints a map of up to this many entries under a shorter type name. */
+/** Zeebe prints a map of up to this many entries as `Map(…)`, and a larger one as `HashMap(…)`. */
 const SMALL_MAP_SIZE = 4;
 
 export class RuleOutput {
@@ -70,8 +70,8 @@ export class RuleOutput {
 }
 
 /**
- * Returns the results of several rules. The first rule decides whether all results are single values or contexts. This matters
- * only if some rules have fewer outputs than the table has columns.
+ * Returns the result of each matched rule. If the first rule has at most one output, every result is a single value. Otherwise
+ * every result is a context.
  */
 export function results(outputs: readonly RuleOutput[]): readonly FeelValue[] {
   const isSingle = (outputs[0]?.values.size ?? 0) <= 1;

@@ -39,7 +39,10 @@ export class Chains {
     return chain;
   }
 
-  /** Lets a timer continue the chain that created it. A timer that is due at its creation does not count as waiting. */
+  /**
+   * Makes a timer that is already due at its creation continue the chain of commands that created it. Such a timer does not
+   * really wait, so it does not end the chain.
+   */
   continueAtTimer(timerKey: Key, chain: Chain): void {
     this.#byDueTimer.set(timerKey, chain);
   }

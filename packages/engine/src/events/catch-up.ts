@@ -1,4 +1,7 @@
-/** CATCH_UP events (ADR 106). */
+/**
+ * Applies CATCH_UP events. With them, a resumed instance works through the timers and commands that it missed while it was
+ * suspended (ADR 106).
+ */
 import { type Key, NO_KEY } from '@grevy/protocol';
 import type { MissedEvent } from '../state/catch-ups.js';
 import type { EngineState } from '../state/engine-state.js';

@@ -1,6 +1,7 @@
 /**
- * Fills the tables with a hierarchy that has been validated, and derives what its entries leave out (spec 37 §5). Like every
- * applier, this must never change for entries that a release could write.
+ * Writes a validated call hierarchy from an import to the engine's tables, and derives the data that the import entries omit
+ * (spec 37 §5). Logs are replayed through this code, so its effect must never change for entries that a released version could
+ * have written.
  */
 import {
   elementsFromRoot,
@@ -197,7 +198,10 @@ const WRITERS: { readonly [T in InstanceEntry['type']]: (target: Target, entry: 
 
   TIMER: ({ state }, { key, value, createdMs }) => timerCreated(state, key, value, createdMs),
 
-  /** The subscription on the message partition is opened later, when the import is released. */
+  /**
+   * Stores only the process instance's side of a message subscription. The message partition's side is opened later, when the
+   * imported instances start to run.
+   */
   MESSAGE_SUBSCRIPTION({ state, routingPartitionCount }, { key, value, createdMs }) {
     const subscriptionPartitionId = subscriptionPartition(value.correlationKey, routingPartitionCount);
     processMessageSubscriptionCreated(state, key, { ...value, subscriptionPartitionId }, createdMs);
@@ -231,8 +235,8 @@ const WRITERS: { readonly [T in InstanceEntry['type']]: (target: Target, entry: 
     if (element.elementType === 'PROCESS' && element.startEvents.some(({ id }) => id === targetElementId))
       return state.processStartTriggers.table.insert(key, { processDefinitionKey, trigger });
 
-    // The trigger of an event sub-process may date from before a migration, when its start event was defined differently. Whether
-    // the scope is interrupted is therefore taken from the scope's own entry, and not from the model.
+    // The model may not tell whether an event sub-process has interrupted its scope, because a migration may have changed the
+    // start event since it was triggered. So this is taken from the scope's own import entry.
     const isDecidedByScope =
       state.featureLevel.has('GREVY_1_1') &&
       'eventSubProcesses' in element &&

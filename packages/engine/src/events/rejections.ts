@@ -1,4 +1,7 @@
-/** Remembers facts that rejections reveal. They change no table, and are kept only in memory (state/ended-subscriptions.ts). */
+/**
+ * Remembers when a command to delete a message subscription was rejected because the subscription did not exist yet. This is kept
+ * only in memory, and changes no table (state/ended-subscriptions.ts).
+ */
 import type { AnyRecord } from '@grevy/protocol';
 import type { EngineState } from '../state/engine-state.js';
 

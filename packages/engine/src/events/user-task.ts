@@ -30,7 +30,10 @@ export const userTaskChanged: Applier<'USER_TASK'> = ({ jobs, userTasks }, key, 
   else userTasks.native.put(key, { state: 'CREATED', value: withoutChange(value), change: NO_CHANGE });
 };
 
-/** Version 2 of MIGRATED: the change that waits for a listener goes on in the target process. */
+/**
+ * Applies version 2 of USER_TASK MIGRATED. A pending change of the task, which waits for a listener, continues in the target
+ * process.
+ */
 export const changingTaskMigrated: Applier<'USER_TASK'> = (state, key, value) => {
   const task = state.userTasks.native.getOrThrow(key);
   const { action, changedAttributes, variables } = task.change.value;

@@ -50,8 +50,8 @@ export const IMPORT_RULES = {
   'message-subscriptions': 'derived',
   'tagged-versions': 'derived',
 
-  // These tables are not moved. A banned instance is only reported by the export, and no message correlation is in progress while
-  // the partitions are idle.
+  // The import does not transfer these tables. An export only reports banned instances. It runs while the partitions are idle, so
+  // no message correlation is in progress.
   'banned-instances': 'not moved',
   'deleted-resources': 'not moved',
   'idempotency-keys': 'not moved',
@@ -59,7 +59,8 @@ export const IMPORT_RULES = {
   'catch-ups': 'not moved',
   'missed-events': 'not moved',
   'queued-messages': 'not moved',
-  // An export reports an instance with a deferred command as a finding, and does not begin while a definition is draining.
+  // These tables need no transfer. An export reports any instance that has a deferred command as a finding, and does not start
+  // while a process definition is draining.
   repairs: 'not moved',
   'deferred-commands': 'not moved',
   'draining-definitions': 'not moved',
@@ -76,7 +77,7 @@ export const IMPORT_RULES = {
   'identity-entries': 'untouched',
   'identity-summary': 'untouched',
 
-  // The policies of the target apply to the imported jobs.
+  // Job policies are not imported. The policies that the target installation already has apply to the imported jobs.
   'job-permit-accounts': 'untouched',
   'job-permit-ledgers': 'untouched',
   'job-policies': 'untouched',

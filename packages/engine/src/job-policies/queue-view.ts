@@ -39,7 +39,8 @@ export class QueueView {
   }
 
   /**
-   * Whether the queue is unrestricted and empty. An activated job keeps the queue open, because the job may still return to it.
+   * Whether the queue can be closed, because it is unrestricted and has no jobs. Activated jobs count too, because they may
+   * return to the queue.
    */
   get canClose(): boolean {
     const groups = [this.#id, activatedGroup(this.#id)];
@@ -51,8 +52,8 @@ export class QueueView {
   }
 
   /**
-   * Returns this partition's report on a job policy, or undefined if the coordinator is already up to date. With the report, the
-   * partition gives back the permits that it does not need.
+   * Returns the report that this partition sends to the coordinator of a job policy, or undefined if there is nothing new to
+   * report. The report also gives back the permits for activating jobs that the partition does not need.
    */
   reportOf(policy: JobPolicyValue, isForced = false): PermitBalance | undefined {
     const { balance, owesReport } = this.#state.jobPolicies.accounts.getOrThrow(policy.limitKey);
@@ -77,8 +78,9 @@ export class QueueView {
   }
 
   /**
-   * Counts the waiting jobs that need a permit of this policy, and already have the permits of all narrower policies. Because
-   * every partition acquires permits in this order, two partitions cannot deadlock.
+   * Counts the waiting jobs that need a permit of this policy, and for which the permits of all policies with a narrower scope
+   * are already available. Every partition acquires permits from the narrowest policy to the widest, so two partitions cannot
+   * deadlock.
    */
   #demandFor(policy: JobPolicyValue, waiting: readonly JobCount[]): number {
     const budget = new PermitBudget(this.#state.jobPolicies);

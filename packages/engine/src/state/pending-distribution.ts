@@ -7,7 +7,7 @@ const pendingPartition = object((field) => ({ partitionId: field.int() }));
 export const pendingDistribution = object((field) => ({
   /** The value of the COMMAND_DISTRIBUTION STARTED event, which contains the whole command. */
   started: field.object(VALUE_TYPES.COMMAND_DISTRIBUTION.value),
-  /** Partitions that have not acknowledged it, ascending. */
+  /** The partitions that have not yet acknowledged the distributed command, in ascending order. */
   pending: field.listOf(pendingPartition),
 }));
 export type PendingDistribution = Infer<typeof pendingDistribution>;

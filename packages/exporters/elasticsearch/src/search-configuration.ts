@@ -82,7 +82,8 @@ export function readSearchConfiguration(
   const { index, retention, bulk } = given;
   if (index.prefix.includes('_'))
     throw new Error(`${name} prefix must not contain underscore. Current value: ${index.prefix}`);
-  // In an index pattern, such a prefix would match unrelated indices. It is not valid in an index name either.
+  // Reject a prefix that is empty, starts with `-` or `+`, or contains `*`, `?` or `,`. In an index pattern it would match
+  // unrelated indices, and it is not valid in an index name.
   if (/^$|^[-+]|[*?,]/.test(index.prefix)) {
     throw new Error(
       `${name} prefix must not be empty, begin with - or +, or contain *, ? or a comma. Current value: ${index.prefix}`,

@@ -179,7 +179,10 @@ function indexOfPosition(list: FeelList, position: FeelNumber): number {
   return Math.min(Math.max(index, 0), list.length);
 }
 
-/** Returns the parts of the list before and after a position. For position 0, both parts are the whole list. */
+/**
+ * Returns the sublists before and after the item at a 1-based position. A negative position counts from the end. The position 0
+ * is a special case, which returns the whole list twice.
+ */
 function withoutPosition(list: FeelList, position: number): FeelList {
   if (position === 0) return [list, list];
   const index = position > 0 ? position - 1 : list.length + position;

@@ -18,7 +18,10 @@ export class JobLocations {
   /** The job supply of each partition, by partition id. */
   readonly #supplies = new Map<number, JobSupply>();
 
-  /** @param query asks a partition whether it has jobs; if it has, the function calls `found` and then resolves to true */
+  /**
+   * Creates the tracker of which partitions have jobs.
+   * @param query asks a partition whether it has jobs. If it has, the function must call `found` and then resolve to true.
+   */
   constructor(readonly query: (partitionId: number) => Promise<boolean>) {}
 
   announced(partitionId: number): void {
@@ -56,7 +59,10 @@ export class JobLocations {
     if (supply.state === 'CONTESTED') for (const other of this.#supplies.values()) other.verifyAnnouncement();
   }
 
-  /** Marks a partition as unreachable, so that rounds skip it until it announces jobs or a query finds some. */
+  /**
+   * Marks a partition as unreachable. Job activation then skips it until it announces new jobs, or until a query finds jobs
+   * there.
+   */
   unreachable(partitionId: number): void {
     this.#supplies.get(partitionId)?.activated('unreachable');
   }

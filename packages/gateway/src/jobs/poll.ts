@@ -39,7 +39,10 @@ export function isOfStream({ waitMs }: PollRequest): boolean {
 /** Caches `scopeIdOf`, which is called several times per round and may have to serialize a long list of processes. */
 const scopeIds = new WeakMap<PollRequest, string>();
 
-/** Returns the id of a request's scope. Requests that can get the same jobs have the same scope. */
+/**
+ * Returns a string that is equal for all poll requests that can get the same jobs. It combines the job type, tenants, permitted
+ * processes and lease option.
+ */
 export function scopeIdOf(request: PollRequest): string {
   const known = scopeIds.get(request);
   if (known !== undefined) return known;

@@ -24,7 +24,10 @@ export interface FeedDependencies {
   readonly heldJobs: HeldJobs;
   readonly undelivered: UndeliveredJobs;
   readonly runtime: Runtime;
-  /** How often to check whether the streams' jobs have ended, while no job is waiting for a stream with capacity. */
+  /**
+   * How often to check whether the jobs that were sent to the streams have ended, in ms. This interval applies while no new job
+   * is waiting for a stream to have capacity.
+   */
   readonly probeMs: number;
   readonly runRound: RunRound;
 }
@@ -246,8 +249,8 @@ export class StreamFeed {
 }
 
 /**
- * Returns the capacity trackers of the worker's streams on the poll's connection. If there are none, as for a REST poll, it
- * returns those of all the worker's streams.
+ * Returns the capacity trackers of the worker's job streams that share a connection with the poll request. If no stream shares
+ * it, as for a REST poll, it returns the trackers of all the worker's streams.
  */
 function roomsBeside({ peer }: PollRequest, worker: Worker | undefined): readonly StreamRoom[] {
   const rooms = [...(worker?.rooms ?? [])];

@@ -1,4 +1,4 @@
-/** Finds the parts of a DMN file that deploy but are not executed. */
+/** Finds the parts of a DMN file that are accepted in a deployment but never executed. */
 import { type IgnoredPart, ZEEBE_NAMESPACE } from '@grevy/bpmn';
 import { instanceCalls, missingFunctions, type TextKind } from '@grevy/feel/syntax';
 import { descendantsOf, type XmlDocument, type XmlElement } from '@grevy/xml';

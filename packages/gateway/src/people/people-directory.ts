@@ -66,13 +66,14 @@ export class PeopleDirectory {
   }
 
   /**
-   * Returns the strings that may be trusted as the user's e-mail address, best first. Their syntax is not checked.
-   * @param isNamed whether a task names the user. The username counts as an address only if a task or the identity data names it,
-   * because people may be able to choose their own usernames.
+   * Returns the strings that may be trusted as the user's e-mail address, best first, without checking their syntax. People may
+   * be able to choose their usernames, so a username counts as an address only if a task or the identity data mentions it.
+   * @param isNamed whether a user task mentions the username
    */
   trustedAddressesOf(username: string, isNamed: boolean): readonly string[] {
     const user = this.#users.get(username);
-    // With passwords, only stored users get mail, so that a process variable cannot make the server send mail to a stranger.
+    // If users sign in with passwords, all of them are stored, and only stored users get mail. Otherwise a process variable could
+    // make the server send mail to a stranger.
     if (user === undefined && this.isComplete) return [];
     const person = this.remembered.get(username);
     const { email = '', emailStatus = 'UNKNOWN' } = person === undefined ? {} : this.#asConfigured(person);

@@ -1,6 +1,6 @@
 /**
- * Infers the life cycle phase in which an element was canceled. The history has only the start and end of an element instance, so
- * the phase is inferred from its jobs, its incident and its children (spec 30 §7.6).
+ * Infers the life cycle phase that an element instance was in when it was canceled. The read model stores only when the instance
+ * started and ended, so the phase is inferred from the instance's jobs, incident and children (spec 30 §7.6).
  */
 import type { CanceledElement, SourceJobs } from '@grevy/api';
 import type { ExecutableProcess, FlowNode } from '@grevy/bpmn';
@@ -89,8 +89,9 @@ function isActivatedByEvent(element: ExecutableProcess | FlowNode): boolean {
 }
 
 /**
- * Whether the element can complete only with data from the event that triggered it, which the history lacks. Such data is a
- * caught error, the event that an event-based gateway received, or an event's variables while its start listeners run.
+ * Whether the element needs data from the BPMN event that triggered it in order to complete. The read model does not store that
+ * data. It may be a caught error, the event that an event-based gateway received, or the variables of an event whose start
+ * listeners are still running.
  */
 function needsItsTrigger(element: ExecutableProcess | FlowNode): boolean {
   if (element.elementType === 'PROCESS') return false;
@@ -106,7 +107,10 @@ function waitsForEvent(element: ExecutableProcess | FlowNode): boolean {
   return element.elementType === 'RECEIVE_TASK' || element.elementType === 'EVENT_BASED_GATEWAY';
 }
 
-/** Whether the element's work leaves a trace in the history that `hasDoneItsWork` can detect. */
+/**
+ * Whether the read model records when this kind of element does its work, for example as a job or a child instance.
+ * `hasDoneItsWork` looks for that evidence.
+ */
 function leavesEvidence(element: FlowNode): boolean {
   if ('job' in element || 'task' in element) return true;
   if ('event' in element)

@@ -19,7 +19,8 @@ export function recordsIn(text: string): readonly FoundRecord[] | undefined {
 /** The number of hits in all pages, if the text is the response of a search; otherwise 0. */
 export function totalHitsOf(text: string): number {
   const total = /"hits"\s*:\s*\{\s*"total"\s*:\s*(?:\{\s*"value"\s*:\s*)?(\d+)/.exec(text);
-  // The top-level `hits` member is checked, because a record's variable may also contain a search response.
+  // Check that `hits` is a top-level member. The regular expression alone could also match a search response that is stored in a
+  // record's variable.
   return total === null || membersOf(objectJson(text) ?? '{}').get('hits') === undefined
     ? 0
     : Number(total[1]);

@@ -35,8 +35,9 @@ export class Selection {
   }
 
   /**
-   * Returns the resources in deployment order. A skipped version counts as deleted, so that its number is not reused.
-   * `superseded` lists the skipped versions that were the latest of their id.
+   * Returns the resources to import, in deployment order. A skipped version that is newer than all imported ones is added as a
+   * deleted version, so that its number is not reused. `superseded` lists these skipped versions if an older version with the
+   * same id is imported.
    */
   async resources(
     bundle: Bundle,

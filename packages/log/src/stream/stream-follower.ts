@@ -39,8 +39,8 @@ export async function* followStream(
         if (signal.aborted) return;
       }
       if (pause !== undefined && next !== undefined && tail.last < chain.nextEntry) await pause();
-      // Whether the reader has caught up with the last announced entry. If so, it waits for the next announcement, and also polls
-      // in case that announcement gets lost.
+      // Whether this follower has read the last entry that the stream has announced. If so, it waits for the next announcement,
+      // and also polls in case that announcement gets lost.
       const isLevel = next !== undefined && tail.last < chain.nextEntry;
       if ((entries.length > 0 && !isLevel) || signal.aborted || access.closed.aborted) continue;
       if (tail.last >= chain.nextEntry) await waitForProgress(access, progress, BEHIND_READ_MS);

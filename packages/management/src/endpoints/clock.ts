@@ -1,4 +1,4 @@
-/** `/actuator/clock`: the time of the server, and for tests its control (spec 01 §8.7). */
+/** The endpoint `/actuator/clock`, which returns the server's time and lets tests change it (spec 01 §8.7). */
 import { MAX_EPOCH_MS } from '@grevy/protocol';
 import { SYSTEM_RUNTIME } from '@grevy/runtime';
 import type { ManagedBroker, ManagedClock } from '../managed-broker.js';

@@ -3,8 +3,8 @@ import type { Box, CanvasService } from './services.js';
 
 const MAX_SCALE = 1.15;
 /**
- * The zoom limits of each framing. If the whole diagram would need a scale below `min`, only a part is shown, at a scale of at
- * most `cropped`.
+ * The zoom limits for each way of fitting a diagram into its container. If the whole diagram would need a scale below `min`, only
+ * a part is shown, at a scale of at most `cropped`.
  */
 const SCALES = {
   whole: { min: 0, cropped: 0 },

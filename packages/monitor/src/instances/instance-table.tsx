@@ -69,7 +69,10 @@ interface InstanceTableProps {
   readonly jobTypes: readonly JobType[] | undefined;
   readonly problems: readonly ListedProblem[] | undefined;
   readonly concerns: Concerns;
-  /** The token count in the selected element's badges. It is set only if the list shows all instances at that element. */
+  /**
+   * The number of tokens that the diagram shows at the selected element. It is set only if the table lists all instances at that
+   * element, without other filters.
+   */
   readonly tokens?: number | undefined;
 }
 

@@ -38,8 +38,8 @@ const shown = new SharedValue<Shown>({ dialog: null, notice: undefined, pending:
 addEventListener('pagehide', sendPending);
 document.addEventListener('visibilitychange', () => document.hidden && sendPending());
 
-// Sends the pending action and makes the browser ask whether to leave. A quitting browser drops its requests, and the question
-// gives this request time to arrive.
+// Sends the pending action, and makes the browser ask whether to leave the page. A browser that quits aborts its requests, so the
+// prompt gives this request time to reach the server.
 function sendAndWarn(event: BeforeUnloadEvent): void {
   sendPending();
   event.preventDefault();

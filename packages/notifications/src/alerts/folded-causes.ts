@@ -1,6 +1,6 @@
 /**
- * Merges the many incident causes of one element into one condition. If error messages name customers, every incident would
- * otherwise be its own cause.
+ * Merges the many incident causes of one element into one alert condition. Otherwise error messages that contain, for example, a
+ * customer's name would make every incident a separate cause.
  */
 import { createHash } from 'node:crypto';
 import { ALERT_GROWTH_FACTOR, MAX_CAUSES_PER_ELEMENT } from '../limits.js';
@@ -15,8 +15,8 @@ export function placeKey(tenantId: string, processDefinitionId: string, elementI
 }
 
 /**
- * Merges the causes of each element that has many. A cause with a firing alert stays separate, because that alert would otherwise
- * clear while its incidents are open.
+ * Merges the incident causes of an element into one alert condition if the element has many different causes. A cause whose alert
+ * is already firing stays separate, because that alert would otherwise clear while its incidents are still open.
  */
 export function foldCauses(
   causes: readonly Condition[],

@@ -184,8 +184,8 @@ export const INSTANCE_ENTRIES = {
     ...entityFields(field),
     value: field.object(processMessageSubscription),
     /**
-     * The source's key of the counterpart on the message's partition, if known. Nothing refers to this key, so the target issues
-     * a new one.
+     * The key that the source system gave to the subscription on the message's partition, if known. Nothing refers to this key,
+     * so the target system issues a new one.
      */
     messageSideKey: field.key(NO_KEY),
   })),

@@ -21,8 +21,8 @@ export const jobRecovery = object((field) => ({
   /** The worker whose jobs are released. An empty name selects the workers that gave no name. */
   worker: field.identifier(''),
 
-  // The engine sets the remaining fields. They carry the first command's intent and its sender's permissions over to the CONTINUE
-  // commands.
+  // The engine sets the remaining fields when it splits the work over CONTINUE commands. They record whether the client's command
+  // was RETRY or RELEASE, and the permissions of that client.
   isRelease: field.boolean(false),
   permittedTenantIds: field.identifiers(),
   permitsAllProcesses: field.boolean(false),

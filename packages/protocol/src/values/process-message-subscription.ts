@@ -33,8 +33,8 @@ export const processMessageSubscription = object((field) => ({
   /** The business ID that the process instance had when the subscription was opened. */
   businessId: field.identifier('', SINCE_8_10),
   /**
-   * The fingerprint of an inbound connector element (ADR 160). In CORRELATE, the fingerprint for which a connector has produced
-   * `variables`.
+   * A hash of the catch event's inbound connector settings (ADR 160). In CORRELATE, it identifies the settings with which a
+   * connector has produced `variables`.
    */
   fingerprint: field.identifier('', STORED_ONLY_SINCE_8_10),
   /** In CORRELATE and REOPEN, the time at which a buffered message was published (ADR 106). */

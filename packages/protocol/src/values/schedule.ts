@@ -10,7 +10,10 @@ import { timer } from './timer.js';
 /** Only this partition runs start timers. */
 export const SCHEDULE_PARTITION_ID = 1;
 
-/** The due date of a timer whose cycle could not be evaluated again (ADR 129). It is the start of the year 3000. */
+/**
+ * The due date at which a start timer is parked if re-evaluating its cycle expression fails (ADR 129). It is the start of the
+ * year 3000, so the timer does not fire.
+ */
 export const PARKED_MS = 32_503_680_000_000;
 
 const scheduleEntry = object((field) => ({
@@ -44,8 +47,8 @@ export const schedule = object((field) => ({
   cursorKey: field.key(NO_KEY),
   entries: field.listOf(scheduleEntry),
   /**
-   * The start timers of one process. A query for one `bpmnProcessId` returns this field, the fields after it and
-   * `pausedElementIds`, and no `entries`.
+   * The start timers of one process. Only a query for a single `bpmnProcessId` fills this field, the fields after it and
+   * `pausedElementIds`. Such a query leaves `entries` empty.
    */
   timers: field.listOf(timer, STORED_ONLY_SINCE_1_4),
   /** The MD5 of the latest version's file in hexadecimal; empty if the process is not deployed. */

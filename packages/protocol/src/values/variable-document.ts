@@ -59,7 +59,10 @@ export const variableDocument = object(
     variables: field.document(EMPTY_DOCUMENT),
     /** In CORRECT, the local variables to set on the element with the incident and on its enclosing scopes. */
     localVariables: field.listOf(scopeVariables, STORED_ONLY_SINCE_1_3),
-    /** In CORRECT, further incidents of the same call hierarchy that the correction applies to. */
+    /**
+     * In a CORRECT command, the keys of further incidents to which the correction applies. They belong to the same call hierarchy
+     * as the main incident.
+     */
     otherIncidentKeys: field.keys(STORED_ONLY_SINCE_1_4),
     /** In CORRECT, the ID of the element or process in whose scope `variables` are set. */
     scopeId: field.string('', STORED_ONLY_SINCE_1_4),
@@ -73,7 +76,7 @@ export const variableDocument = object(
     changes: field.listOf(variableChange, STORED_ONLY_SINCE_1_5),
     /**
      * The names of the variables that are masked for the sender. A 1.6 gateway sends them only if the command has a placeholder
-     * for a masked value that was repeated in another variable.
+     * that stands for a copy of a masked value in another variable.
      */
     maskedVariables: field.identifiers(STORED_ONLY_SINCE_1_6),
     /** The edits by path. This field and the next four are only set in commands, and in UPDATE they require `reportsResult`. */

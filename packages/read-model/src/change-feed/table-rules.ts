@@ -8,8 +8,8 @@ export const CHANGE_FEED_RETENTION: TableRules<ChangeFeedTables> = {
   changeFeeds: { partition: 'partition', kept: 'The table has one row for each partition.' },
   feedChanges: { partition: 'partition', kept: 'The exporter removes the rows that it has followed.' },
   feedSkips: { partition: 'partition', kept: 'The table has one row for each restore.' },
-  // Deletions are kept even after their export, because they have to be repeated if the export's target is restored from a
-  // backup.
+  // A deletion stays in the change feed after it has been exported. It has to be exported again if the target database is
+  // restored from a backup.
   feedDeletions: {
     partition: 'partition',
     expired: 'deletedMs < ?1',

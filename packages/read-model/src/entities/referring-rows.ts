@@ -24,8 +24,8 @@ export function ownerIn(table: string, keyColumn = 'key'): string {
 }
 
 /**
- * Returns a key field that narrows an equality search to the key's process instance. The rows are scanned if the key's own row is
- * gone, or belongs to no instance.
+ * Defines a search field for a column that holds another entity's key. A search for one key first looks up that entity's process
+ * instance, and reads only the rows of that instance. It falls back to a scan if the entity is gone or belongs to no instance.
  */
 export function referringKey(source: string, { owner, ofInstance, sharesPartition }: Referral): Field {
   const field = key(source);

@@ -52,8 +52,8 @@ const VALUE_COLUMNS: Columns<ValueRow> = {
 };
 
 /**
- * Returns the FROM clause for current and former values.
- * @param mayBeMasked returns the condition for the current or the former value of the variable `v`
+ * Builds a FROM clause that selects the current and former values of variables that might need masking.
+ * @param mayBeMasked builds the SQL condition for such a value, given the alias of the table that holds it
  */
 const valuesWhere = (mayBeMasked: (row: string) => string) => `FROM (
     SELECT v.instance, v.name, v.value, v.isTruncated FROM ${VARIABLES} WHERE ${mayBeMasked('v')}
@@ -75,8 +75,8 @@ function valuesOfNames({ plainParts }: MaskedNames): string {
 }
 
 /**
- * Returns the distinct masked values of each instance and its callers, as JSON text. An instance is left out if its masking
- * depends on anything but short variables of its own and of its callers.
+ * Returns, for each process instance, the distinct values to mask, as JSON text. They come from the variables of the instance and
+ * of its callers. Instances with truncated values, or with other sources of masked values, are left out of the result.
  */
 export function plainValuesOf(
   database: Database,
@@ -106,7 +106,10 @@ export function plainValuesOf(
   return found;
 }
 
-/** Reads the rows of values. Returns undefined if there are so many that one of the instances might be too large to be masked. */
+/**
+ * Reads the variable values that might need masking in the given process instances. Returns undefined if they exceed the size or
+ * row limit for reading several instances together.
+ */
 function valueRowsOf(
   database: Database,
   names: MaskedNames,

@@ -15,7 +15,7 @@ export interface ElementDurationsQuery {
 /** The number of instances of an element whose duration is in one bucket. The counts of several partitions can be added. */
 export interface DurationCounts {
   readonly elementId: string;
-  /** `durationOf` converts a bucket to milliseconds. */
+  /** The number of the duration's histogram bucket, which `durationOf` converts to milliseconds. */
   readonly bucket: number;
   readonly n: number;
 }

@@ -24,7 +24,10 @@ export const FIRST_WAITING_REASONS: QueryDefinition<FirstWaitingReasonsQuery, re
       masking.ofEach(await maskEachEntry(reasons, query, masking), ({ place }) => shownInstanceOf(place)),
   };
 
-/** Returns the results in the order of the query's keys. */
+/**
+ * Returns the most important wait state of each process instance, and the number of its other wait states, in the order of the
+ * query's keys.
+ */
 export function firstWaitingReasons(
   database: Database,
   { processInstanceKeys }: FirstWaitingReasonsQuery,

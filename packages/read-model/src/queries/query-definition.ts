@@ -20,7 +20,10 @@ export type QueryDefinition<Query, Result> = Execution<Query, Result> & {
   readonly maskQuery?: (query: Query, masking: Masking) => Promise<Query>;
 };
 
-/** `run` is called on the query thread, and must leave out the rows that the access does not include. */
+/**
+ * How a query is executed. `run` is called on the query thread, and must leave out the rows that `access` does not permit the
+ * caller to read.
+ */
 type Execution<Query, Result> =
   | {
       readonly run: (database: Database, query: Query, access: Access) => Result;
@@ -47,7 +50,7 @@ export interface QueryShards<Query, Result> {
   askPartition(partitionId: number, query: Query): Promise<Result>;
   /** Queries the shard that receives deployments first. */
   askDefinitions(query: Query): Promise<Result>;
-  /** Returns the same shards for sending another query. */
+  /** Returns an interface that sends a different kind of query to the same shards. */
   of<OtherQuery, OtherResult>(
     other: QueryDefinition<OtherQuery, OtherResult>,
   ): QueryShards<OtherQuery, OtherResult>;

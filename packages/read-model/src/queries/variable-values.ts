@@ -33,7 +33,8 @@ export const VARIABLE_VALUES: QueryDefinition<VariableValuesQuery, readonly Vari
         processInstanceKeys,
       }))
     ).flat(),
-  // A caller with masks gets an empty result, because these are exactly the values that masking hides.
+  // A caller for whom variables are masked gets an empty result, because this query returns exactly the values that masking
+  // hides.
   mask: () => Promise.resolve([]),
 };
 

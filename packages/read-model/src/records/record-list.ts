@@ -12,7 +12,7 @@ import {
 /** The input of a value type's `create` function. */
 type InputOf<V extends ValueType> = Parameters<(typeof VALUE_TYPES)[V]['value']['create']>[0];
 
-/** The order of the records at one position: causes come before their effects. */
+/** The sort order of rebuilt records that share one log position: a cause comes before its effect. */
 export const Order = { CAUSE: -1, EFFECT: 0, FOLLOWING: 1 } as const;
 
 export interface RecordDraft<V extends ValueType> {

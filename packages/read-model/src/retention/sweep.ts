@@ -42,7 +42,8 @@ export class Sweep {
   step(write: () => void): number {
     const { projection, cleanup, runtime } = this;
     const { tables } = projection;
-    // A purge replaces the tables, and with them everything that the pass has read.
+    // A purge of all data replaces the tables. Rows that a running pass has read from the old tables are then outdated, so that
+    // pass is not continued.
     const pass = this.#running?.tables === tables ? this.#running.pass : this.#duePass();
     this.#running = undefined;
     if (pass === undefined) return cleanup.periodMs;
@@ -54,13 +55,14 @@ export class Sweep {
       const { done, value } = pass.next();
       if (value === 'removed') write();
       const afterMs = runtime.monotonicMs();
-      // Removals are not slowed down, because they have to keep up with any load.
+      // Only time spent reading lengthens the pause after this step. Time spent removing rows does not, because removals have to
+      // keep up with any load.
       if (value !== 'removed') readingMs += afterMs - beforeMs;
       beforeMs = afterMs;
       const isIdle = done === true || value === 'waiting';
       if (!isIdle && afterMs - startMs < SWEEP_STEP_MS) continue;
       if (done !== true) this.#running = { pass, tables };
-      // The time in which the thread has waited for a lock or for the processor must not lengthen the pause.
+      // The pause is based on CPU time, so that time spent waiting for a lock or for the processor does not lengthen it.
       const { user, system } = process.cpuUsage(startUsage);
       const pauseMs = this.#charge({ cpuMs: Math.min(readingMs, (user + system) / 1_000) });
       return Math.max(pauseMs, isIdle ? cleanup.periodMs : MIN_HOUSEKEEPING_PAUSE_MS);

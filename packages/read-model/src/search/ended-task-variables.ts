@@ -12,9 +12,9 @@ const IS_DELAYED = `(place.until IS NULL OR place.isOutcomeUnknown
     AND kind = ${JOB_KINDS.indexOf('EXECUTION_LISTENER')}))`;
 
 /**
- * Returns the SQL condition that a value was written no later than the end of a user task. The cut-off is the end of the task's
- * element instance, because submitted variables are written after the task's last record. The task's local variables always
- * count.
+ * Builds the SQL condition that a variable value was written no later than the end of a user task. The end of the task's element
+ * instance is used as the limit, because the variables that the user submits are written after the task's last record. The task's
+ * local variables always meet the condition.
  */
 function isWrittenBy(task: string, variable: string, write: string): string {
   return `EXISTS (

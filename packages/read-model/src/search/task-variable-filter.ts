@@ -20,8 +20,9 @@ const FORMER_BY_VARIABLE = 'CROSS JOIN formerValues former ON former.variable = 
 const FORMER_BY_VALUE = 'formerValues former CROSS JOIN variables ON variables.key = former.variable';
 
 /**
- * Returns the condition that a user task has a matching variable. Normally the variables are looked up first. If there are few
- * candidate tasks, each task is checked instead, unless few former values match.
+ * Builds the SQL condition that a user task has a matching variable. If the other filters leave few tasks, it checks each task's
+ * variables. If they leave many, or if few former variable values match, it finds the matching variables first and then their
+ * tasks.
  * @param found the result of `lookedUpVariables`
  */
 export function taskVariableCondition(
@@ -86,7 +87,8 @@ function taskHasVariable(variable: Condition, filter: VariableFilter): Condition
 }
 
 /**
- * Defines the table `found`, which has one row for each matching value of a variable. `valueSince` distinguishes these values.
+ * Builds the SQL for the table `found`, which has one row for each current or former variable value that matches the filter. The
+ * column `valueSince` distinguishes the values of one variable.
  */
 function matchingValues(
   { sql, parameters }: Condition,

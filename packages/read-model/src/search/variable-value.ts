@@ -34,8 +34,9 @@ export function readingValue(condition: Condition): Condition {
 }
 
 /**
- * Returns a test of the whole value. The index contains short values in full, so it rules them out without reading their rows.
- * @param test builds the condition for an SQL expression of the value
+ * Builds an SQL condition on a variable's complete value. The index holds short values in full, so a short value that does not
+ * match is ruled out without reading its table row.
+ * @param test builds the condition, given an SQL expression for the value
  */
 export function testingValue(test: (value: string) => Condition, value = WHOLE_VALUE): Condition {
   const { sql, parameters } = test(INDEXED_VALUE);

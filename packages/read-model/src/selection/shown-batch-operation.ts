@@ -17,7 +17,7 @@ interface Waiter {
   reachedBy(readModel: ReadModel, timeoutMs: number): Promise<unknown>;
 }
 
-/** Whether the operation has started with all its items, or will never start. */
+/** Returns a check of whether a batch operation has started with all `itemCount` items, or has failed. */
 export function hasWholeSelection(itemCount: number): BatchOperationCheck {
   return ({ state, operationsTotalCount }) =>
     state === 'FAILED' || (state !== 'CREATED' && operationsTotalCount >= itemCount);

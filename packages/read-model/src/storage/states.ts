@@ -9,7 +9,7 @@ export const TERMINATED = 2;
 /** The states of process instances and element instances. */
 export const LIFE_STATES = ['ACTIVE', 'COMPLETED', 'TERMINATED'] as const;
 
-/** The additional state under which the counters count running instances with an incident. */
+/** The extra state number under which statistics count running instances that have an incident. */
 export const WITH_INCIDENT = 3;
 
 /** The kinds of actors that change something. Index 0 is the process itself, and the others act from outside. */
@@ -35,7 +35,10 @@ export interface UnknownOutcome {
   readonly isOutcomeUnknown: number;
 }
 
-/** The state under which the counters count a process instance or an element instance. */
+/**
+ * Returns the state under which statistics count a process instance or an element instance. An active instance with an incident
+ * counts as `WITH_INCIDENT`.
+ */
 export function countedState({
   state,
   incidents,

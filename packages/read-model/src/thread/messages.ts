@@ -4,7 +4,7 @@ import type { EntityKind, Filter } from '../query.js';
 import type { Request } from '../requests/request.js';
 import type { ErasureCursor } from '../storage/erasure.js';
 
-/** The requests for images; see `PinnedFile`. */
+/** The requests that open, read and close an image, which is a consistent copy of the database file. See `PinnedFile`. */
 type ImageRequest =
   | { readonly kind: 'open-image'; readonly id: number; readonly descriptor: number }
   | { readonly kind: 'read-image'; readonly id: number; readonly offset: number; readonly maxLength: number }
@@ -15,7 +15,7 @@ type ImageRequest =
 /** The requests to a query thread. They are sent only within this process. */
 export type ThreadRequest =
   | Request
-  /** A request without a time slice, because no other request waits for it. */
+  /** A request that may run without a time limit for yielding to others, because no other request is waiting for this thread. */
   | { readonly kind: 'long'; readonly request: Request }
   | ImageRequest
   /** The requests that divide a file by partition; see `restoring/divide-file.ts`. */
@@ -41,8 +41,8 @@ export interface ThreadData {
 export interface ThreadQuery {
   readonly id: number;
   /**
-   * An id that is shared by the parts of one query, each of which reads a different file. A running part is not interrupted for a
-   * waiting part with the same id.
+   * An id that is shared by the sub-queries of one query, each of which reads a different database file. A running sub-query is
+   * not interrupted in favour of a waiting one with the same id.
    */
   readonly groupId: number;
   readonly file: string;

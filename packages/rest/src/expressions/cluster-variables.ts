@@ -1,4 +1,7 @@
-/** Cluster variables with their whole values, from the read model. A masked one has the placeholder as its value. */
+/**
+ * Reads cluster variables with their untruncated values from the read model. The value of a masked variable is replaced with the
+ * masking placeholder.
+ */
 import { type ClusterVariable, MAX_PAGE_ITEMS } from '@grevy/api';
 import type { ClusterVariableTexts } from '@grevy/gateway';
 import { type Access, narrowedToTenant } from '@grevy/protocol';

@@ -9,7 +9,10 @@ import { Problem } from '../problem.js';
 import type { StreamedResponse } from '../response.js';
 import { attachment } from './downloads.js';
 
-/** @throws any error of the content. If the headers were already sent, the caller must then destroy the response. */
+/**
+ * Sends a response whose content is streamed.
+ * @throws any error from reading the content. If the headers were already sent, the caller must then destroy the response.
+ */
 export async function sendStreamed(
   request: IncomingMessage,
   response: ServerResponse,
@@ -23,7 +26,7 @@ export async function sendStreamed(
       'content-type': file.contentType,
       'content-disposition': attachment(file.fileName),
       'cache-control': 'no-store',
-      // A proxy that buffers the response would defeat the back-pressure.
+      // Tell proxies such as nginx not to buffer the response, because buffering would defeat the back-pressure.
       'x-accel-buffering': 'no',
     });
   };

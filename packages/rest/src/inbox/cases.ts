@@ -36,8 +36,9 @@ export async function withCases(
 }
 
 /**
- * Finds the tasks that have every word of the text in their name, or in the name of their process or case. The reference
- * of a request finds its tasks, also in called processes.
+ * Builds a filter for the user tasks that have every word of `text` in their own name, or in the name of their process or case.
+ * If the text is the reference number of a process instance, the filter also matches the tasks of that instance and of the
+ * instances that it has called.
  */
 export async function textFilter(
   text: string,

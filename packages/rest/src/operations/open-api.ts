@@ -1,4 +1,4 @@
-/** The description of the API, from its own table. */
+/** The operation that serves the OpenAPI description, which is generated from the table of REST operations. */
 import { document } from '@grevy/api';
 import { ok } from '../response.js';
 import { openApi } from '../open-api.js';

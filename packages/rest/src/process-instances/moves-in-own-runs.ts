@@ -15,9 +15,9 @@ import type { Call } from '../call.js';
 const SEVERAL_RUNS = 'more than one active instance';
 
 /**
- * Sends a modification. If the engine finds the flow scope ambiguous, it retries with each token's scope inferred from its source
- * element. The first attempt does not infer scopes, because a token could then not enter a sub-process instance that already
- * exists.
+ * Sends a process instance modification. If the engine rejects it because a target's scope has several active instances, it is
+ * sent again with each scope inferred from the moved token's source element. The first attempt does not infer scopes, because
+ * that would keep a token from entering an existing sub-process instance.
  */
 export async function modifyInOwnRuns(
   call: Call,

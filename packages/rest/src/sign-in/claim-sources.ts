@@ -1,6 +1,6 @@
 /**
- * Finds the claims that the token of a session lacks in the provider's other sources: the other token, and then the UserInfo
- * endpoint (spec 32 §2.2). The result travels in the cookie, so it has only the claims that this server reads.
+ * Looks up claims that are missing from a session's token: first in the session's other token (ID or access token), and then at
+ * the UserInfo endpoint (spec 32 §2.2). The result is stored in a cookie, so it is limited to the claims that this server uses.
  */
 import {
   claimsForRights,
@@ -36,8 +36,8 @@ interface AddedClaim {
 type Sources = Readonly<Record<AddedClaim['source'], object | undefined>>;
 
 /**
- * Returns the claims from other sources as an object whose property names are whole paths, such as `realm.roles`. When a claim is
- * read, such a property takes precedence over a nested one.
+ * Returns the claims that were added from the session's other token or the UserInfo endpoint. Each property name is a whole path,
+ * such as `realm.roles`. When a claim is read, such a property takes precedence over a nested one.
  */
 export function addedClaimsOf(supplement: Pick<Supplement, 'claims'> | undefined): object {
   return Object.fromEntries(supplement?.claims.map(({ path, values }) => [path, values]) ?? []);
@@ -54,7 +54,10 @@ export function restrictionsOf(supplement: Supplement | undefined): Supplement |
 }
 
 export class ClaimSources {
-  /** @param readUserInfo resolves to undefined while the endpoint is down */
+  /**
+   * Creates the lookup of claims.
+   * @param readUserInfo fetches the claims from the UserInfo endpoint, and resolves to undefined while that endpoint is down
+   */
   constructor(
     private readonly gateway: Pick<GatewayServices, 'identity' | 'settings' | 'tokenSignIn'>,
     private readonly groupsClaim: string | undefined,

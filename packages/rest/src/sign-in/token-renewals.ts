@@ -16,7 +16,10 @@ export interface TokenSession {
   /** Which token names the person. The access token of some issuers is opaque, or lacks the claim. */
   readonly proof: 'access' | 'id';
   readonly renewals: number;
-  /** The claims from other sources. They are missing in a cookie of an older version, and if they do not fit into the cookie. */
+  /**
+   * The claims that were added from the session's other token or the UserInfo endpoint. Undefined if an older version wrote the
+   * cookie, or if they did not fit into it.
+   */
   readonly supplement?: Supplement | undefined;
 }
 

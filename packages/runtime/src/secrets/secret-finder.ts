@@ -50,7 +50,10 @@ function occurrencesOfForm(text: string, form: string, spell: Spelling): readonl
   return found;
 }
 
-/** Returns the piece of a form that begins at `offset`. A piece never ends inside a surrogate pair. */
+/**
+ * Returns the next piece of an encoded secret (`form`), starting at `offset`. A long secret is matched piece by piece. A piece
+ * never ends inside a surrogate pair.
+ */
 function pieceAt(form: string, offset: number): string {
   return form.slice(offset, offset + SECRET_PATTERN_CHARACTERS).replace(/(?<=[^])[\ud800-\udbff]$/, '');
 }

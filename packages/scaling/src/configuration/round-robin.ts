@@ -17,7 +17,7 @@ export function roundRobin(
   return primary === undefined ? [] : [primary, ...(isDescending ? others : others.reverse())];
 }
 
-/** The brokers of a partition in a new cluster, whose ids have no gaps. */
+/** Returns the brokers that hold a partition's replicas in a new cluster, where the broker ids are consecutive. */
 export function replicasOf(
   partitionId: number,
   { clusterSize, replicationFactor }: ClusterDimensions,

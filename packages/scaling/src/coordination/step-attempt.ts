@@ -48,6 +48,7 @@ export class StepAttempt {
   readonly #observed: readonly ObservedBroker[];
 
   /**
+   * Creates one attempt at a step of a configuration change.
    * @param isCurrent rereads the stored configuration, and returns whether it is unchanged and this broker is still the
    * coordinator
    */
@@ -153,7 +154,8 @@ export class StepAttempt {
     const partition = partitionOfStep(this.configuration, step);
     const replica = replicaOf(this.configuration, partitionId, brokerId);
     const staying = brokersWithout(partition, brokerId);
-    // A remaining replica must have caught up first, because the leaving replica may have the only complete history.
+    // Wait until a replica that stays has caught up. Until then, the leaving replica may be the only one with the complete
+    // history.
     const unready = this.#awaitCaughtUp(partitionId, staying);
     if (unready !== undefined) return unready;
     if (replica?.state === 'ACTIVE') {

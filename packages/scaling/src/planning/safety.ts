@@ -53,7 +53,8 @@ function problemOfMajorities(configuration: ClusterConfiguration, up: readonly n
     return 2 * down.length < ids.length ? undefined : `${brokersAre(down)} down`;
   };
   for (const { id, state, placement, previousPlacement = placement } of configuration.partitions) {
-    // Both placements are checked, because streams that are moving may be on the brokers of either one.
+    // While a partition's streams move from the previous set of brokers to the new one, they may be on either set. Both sets must
+    // therefore have a majority of running brokers.
     const loss = lossOf(placement.brokerIds) ?? lossOf(previousPlacement.brokerIds);
     if (state === 'ACTIVE' && loss !== undefined) {
       return `${loss}, so partition ${id} has lost the majority of its replicas, and a change could lose acknowledged commands. ${RESTORE}`;

@@ -27,7 +27,9 @@ export type BackupStep = 'plan' | 'begin' | 'copy-read-model' | 'hold' | 'releas
 export interface ReadModelCopyRequest {
   readonly kind: 'history';
   readonly partitionId: number;
-  /** Letters and digits that identify the transfer. Its first request opens the image. */
+  /**
+   * An alphanumeric ID of the transfer. The first request with a new ID opens a consistent copy (image) of the read model's file.
+   */
   readonly asker: string;
   /** Offset of the piece in bytes. */
   readonly from: number;

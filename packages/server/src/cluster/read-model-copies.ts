@@ -104,8 +104,8 @@ export class ReadModelCopies {
 async function readPiece(transfer: Transfer, from: number): Promise<ReadModelPiece> {
   const image = await transfer.image;
   const bytes = await image.read(from, READ_MODEL_PIECE_BYTES);
-  // Close the image after its last piece, because an open image delays erasure. The transfer keeps that piece for a repeated
-  // request.
+  // Close the database image as soon as its last piece has been read, because an open image delays the erasure of deleted data.
+  // The last piece stays in memory in case the receiver requests it again.
   if (from + bytes.length === image.byteLength) await image.close();
   return { bytes: bytes.toString('base64'), byteLength: image.byteLength };
 }

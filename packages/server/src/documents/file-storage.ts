@@ -63,7 +63,8 @@ export class FileStorage implements ObjectStorage {
       if (systemErrorCode(error) !== 'ENOENT') throw error;
       return;
     }
-    // Only the removal of an entry is synced. If a power failure brings other objects back, the sweep removes them again.
+    // Only removals in the folder `entries` are synced to disk. If a power failure brings back a file in another folder, the
+    // periodic cleanup removes it again.
     if (folder === 'entries') await syncDirectory(join(this.directory, folder));
   }
 
@@ -101,7 +102,7 @@ async function publish(unfinished: string, path: string): Promise<boolean> {
     return true;
   } catch (error) {
     if (existsSync(path)) return false;
-    // Some mounted file systems have no hard links.
+    // Some mounted file systems have no hard links, so fall back to renaming the file.
     if (!['EPERM', 'ENOTSUP', 'ENOSYS'].includes(systemErrorCode(error) ?? '')) throw error;
     renameSync(unfinished, path);
     return true;

@@ -31,7 +31,8 @@ export async function listProblems(sources: ProblemSources, access: Access): Pro
     items: items.flat(),
     totals: kinds.map(({ kind, findings }, index) => ({
       kind,
-      // The listed items are counted instead of the findings, because some findings may have been merged.
+      // Several findings may have been merged into one listed problem. So the total is the number of listed problems plus the
+      // findings beyond the list's limit.
       problems: (items[index]?.length ?? 0) + Math.max(0, findings.length - MAX_LISTED_PROBLEMS),
       count: sumOf(findings, ({ count }) => count),
     })),
@@ -118,8 +119,8 @@ async function itemsOf(
     access.maskedVariables.length === 0
       ? incidents
       : await rowsOf('incidents', 'incidentKey', withoutMasks(access));
-  // Tasks are read without permission checks, because the waiting reasons already show a task's addressees to every reader of its
-  // instance.
+  // User tasks are read without checking task permissions. This reveals nothing new: anyone who may read an instance can already
+  // see the assignees and candidates of its tasks in its wait states.
   const tasks = await rowsOf('user-tasks', 'userTaskKey', {
     ...access,
     permissions: FULL_ACCESS.permissions,
@@ -164,8 +165,8 @@ async function itemsOf(
       if (causeId === undefined || errorMessage === undefined || whole === undefined) return problem;
       const withCause = { ...problem, causeId, search: `${finding.search} cause:${causeId}` };
       if (errorMessage === whole) return { ...withCause, hasOneMessage };
-      // A masked message is never reported as shared by several incidents, because that would reveal that their masked values are
-      // equal.
+      // If the error message has masked parts, do not tell whether several incidents have the same message. That would reveal
+      // whether their masked values are equal.
       const masked = isCauseMasked(causeOf(whole), errorMessage) ? problem : withCause;
       return { ...masked, hasOneMessage: finding.count === 1 };
     },
@@ -173,7 +174,10 @@ async function itemsOf(
   return kind === 'incidents' ? withMaskedCausesJoined(problems) : problems;
 }
 
-/** Merges the causes that differ only in masked values. Their cause IDs are withheld, so their searches are already equal. */
+/**
+ * Merges the incident problems whose error messages differ only in masked values. Such problems have no cause ID, so they already
+ * link to the same search.
+ */
 function withMaskedCausesJoined(problems: readonly ListedProblem[]): readonly ListedProblem[] {
   const joined = new Map<unknown, ListedProblem>();
   for (const problem of problems) {

@@ -39,14 +39,17 @@ export interface ServerReadModel extends PartitionCompanion {
   acceptLoss(partitionIds: readonly number[]): Promise<void>;
   /** Returns the reason why one of this broker's read models cannot be written or read, or undefined if all work. */
   failure(): string | undefined;
-  /** The files that this broker has now. */
+  /** Returns the read model database files that this broker currently has. */
   files(): readonly Pick<
     StartedReadModel,
     'file' | 'exporter' | 'schemaRevision' | 'scrub' | 'erase' | 'isDamaged'
   >[];
   /** Opens an image of the file that has a partition. */
   openImage(partitionId: number): Promise<ReadModelImage>;
-  /** Stops the repairs before the partitions close. It is missing if nothing is repaired while they run. */
+  /**
+   * Stops repairing the read models, and is called before the partitions close. The method is absent if this server does not
+   * repair read models while its partitions run.
+   */
   stopRepairs?(): Promise<void>;
   /** Closes the read models. The partitions must be closed first. */
   close(): Promise<void>;

@@ -46,7 +46,7 @@ export interface ScalingSimulationResult {
   readonly crashes: number;
   /** The number of instances whose creation and message were confirmed. */
   readonly instances: number;
-  /** How often two replicas were at the same position, and had the same state. */
+  /** How many times two replicas reached the same position, so that their states were compared and found equal. */
   readonly compared: number;
 }
 
@@ -221,7 +221,8 @@ class SimulatedChange {
         if (completed === stepIndex) versionsInStep += 1;
         if (this.#crashed !== undefined || (completed <= stepIndex && versionsInStep <= writes)) return;
         const nodeId = (this.#crashed = this.#brokerInRole(victim, steps[stepIndex]));
-        // The broker is killed either before any broker learns of this version, or while they are acting on it.
+        // The victim is killed either at once, before any broker learns of the new configuration, or a little later, while the
+        // brokers act on it.
         this.#runtime.after(this.#runtime.random() < 0.5 ? 0 : this.#upTo(2 * POLL_MS), () => {
           processes[nodeId]?.kill();
           resolve(nodeId);

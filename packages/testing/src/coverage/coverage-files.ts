@@ -11,13 +11,13 @@ import type { AnyRecord } from '@grevy/protocol';
 import type { ReadResource } from '../resources.js';
 import { passedFiles, type PassedFile } from './passes.js';
 
-/** The environment variable that names the folder. Test engines write nothing without it. */
+/** The environment variable that names the folder for coverage files. If it is not set, test engines write no coverage files. */
 export const COVERAGE_VARIABLE = 'GREVY_COVERAGE';
 
 const PASSES = '.jsonl';
 const CONTENT = '.model';
 
-/** One line in a file of pass counts, which covers one deployed file in one engine. */
+/** One line of a coverage file. It holds how often one test engine has passed each element of one deployed file. */
 interface PassLine {
   /** The file's path relative to the current directory if the test deployed it by path, or else the resource's name. */
   readonly name: string;

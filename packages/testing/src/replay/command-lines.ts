@@ -60,8 +60,8 @@ export function commandLine(command: Draft, context: LineContext): string {
       const { scopeKey, updateSemantics } = command.value;
       const variables = variablesCode(command.value.variables) ?? {};
       const options = given({ local: updateSemantics === 'LOCAL' });
-      // A user task's variables are not set through the client, which would wait for listeners that the test completes only
-      // afterwards.
+      // The generated test sets a user task's variables through `engine.userTasks`. A call through the client would block until
+      // the task's listeners complete, and the test completes them only in a later line.
       const [, task] =
         [...state.userTasks.native.entries()].find(
           ([, { value }]) => value.elementInstanceKey === scopeKey,
@@ -224,7 +224,10 @@ function keyCode(key: Key, { state, instanceOf }: LineContext): Code | undefined
   return new Code(call(`${instanceOf(processInstanceKey)}.keyOf`, elementId, number));
 }
 
-/** Returns the key's 1-based number among `keys`, or undefined for the first key, which is the default. */
+/**
+ * Returns the 1-based position of `key` in `keys`. Returns undefined for position 1, which is the default and so is left out of
+ * the generated call.
+ */
 function numberOf(key: Key, keys: readonly Key[]): number | undefined {
   const number = found(keys.indexOf(key) + 1 || undefined);
   return number === 1 ? undefined : number;

@@ -63,15 +63,16 @@ export class CaseSearch {
       met.every((each) => resultOf(each) === true) && isWanted(resultOf, values);
     const usual = this.#search(isFound, () => 'usual');
     if (typeof usual !== 'string') return usual;
-    // A null operand does not short-circuit an `and`, so trying null for each operand would take exponential time.
+    // The second search also tries null, but not for the variables that the conditions need in order to be true. A null operand
+    // does not short-circuit an `and`, so trying null for each of them would take exponential time.
     const required = new Set(met.flatMap(({ node }) => requiredPathsOf(node)));
     return this.#search(isFound, (path) => (required.has(path) ? 'usual' : 'all'));
   }
 
   #search(isWanted: Predicate, triedFor: (path: string) => keyof Candidates): Case | 'none' | 'unknown' {
     /**
-     * The chosen candidate of each path, in the order in which the paths were first read. The last choice advances first, like a
-     * counter's last digit.
+     * For each variable path, the index of the sample value that is being tried, in the order in which the paths were first read.
+     * The search enumerates all combinations by advancing the last entry first.
      */
     const choices: { readonly path: string; index: number }[] = [];
     const values = new Map<string, Candidate>();

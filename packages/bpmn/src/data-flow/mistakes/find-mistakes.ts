@@ -40,7 +40,10 @@ const GUESSES: readonly Mistake['kind'][] = [
   'wrong-type',
   'input-order',
 ];
-/** The kinds of mistakes that break a path. A contract is checked along the paths, so nothing after such a mistake is checked. */
+/**
+ * The kinds of mistakes that interrupt a path through the process. The contract is checked by following these paths, so the
+ * elements after such a mistake stay unchecked.
+ */
 const BROKEN_PATHS: readonly Mistake['kind'][] = ['unreachable', 'missing-flow'];
 
 /** Yields the mistakes in the models. The result is incomplete if the models' budget is exhausted afterwards. */
@@ -96,8 +99,8 @@ function* mistakesOfModels(flow: DataFlow): Generator<Mistake> {
     unreturnedVariables,
   ]) {
     for (const mistake of find(flow)) {
-      // An exhausted budget leaves writes and reads unknown, so correct variables would look misspelt. Only certain mistakes are
-      // reported then.
+      // If the analysis has run out of budget, it has missed some reads and writes, and correct variable names would look
+      // misspelt. In that case, report only the mistakes that are certain.
       if (mistake.isCertain === true || !models.budget.isExhausted) yield mistake;
     }
   }

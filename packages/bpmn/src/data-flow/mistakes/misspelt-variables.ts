@@ -182,8 +182,8 @@ class Finder {
   }
 
   /**
-   * Returns the literal or decision output that an unknown name probably means. Names that a decision reads are skipped, because
-   * a decision may read a variable and have an output of the same name.
+   * Returns the FEEL literal or decision output that the author probably meant by an unknown name. No output is suggested if a
+   * decision itself reads the name, because a decision may read a variable that has the same name as its output.
    */
   #otherMeaning(name: string, placed: PlacedRead): string | undefined {
     if (MISSPELT_LITERAL.test(name)) return name.toLowerCase();

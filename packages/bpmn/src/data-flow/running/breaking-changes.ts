@@ -23,7 +23,10 @@ interface RunningVersion {
   readonly after: ModelData;
   /** Whether a process belongs to the application that is released. */
   readonly isOwn: (processId: string) => boolean;
-  /** The latest deployed version. Without a contract, its models are the only record of which workers the application has had. */
+  /**
+   * The latest deployed version of the models. Without a contract file, only these models show which job types the application
+   * has had workers for.
+   */
   readonly latest: ModelData | undefined;
   /** The links that the analysis cannot follow. */
   readonly unfollowed: readonly {

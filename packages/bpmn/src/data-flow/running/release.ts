@@ -45,8 +45,8 @@ export class Release {
 }
 
 /**
- * A running version before and after a release. Both are analysed with the release's contract, because a server does not know the
- * earlier one.
+ * A process version with running instances, analysed before and after a planned deployment (`release`). Both analyses use the
+ * contract file of that deployment, because the server does not know the earlier contract.
  */
 export interface Comparison {
   readonly release: Release;
@@ -65,7 +65,7 @@ export interface BreakingChange {
   readonly missingVariable?: string;
 }
 
-/** A change that breaks only some instances, depending on which elements are active in them. */
+/** A change in a deployment that breaks only some running instances, depending on which of their elements are active. */
 export interface Hazard extends BreakingChange {
   readonly hits: (after: Outlook, before: Outlook) => boolean;
 }

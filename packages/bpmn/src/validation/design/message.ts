@@ -1,6 +1,6 @@
 /**
- * Checks that a message has the name and subscription that its users need. If it has several kinds of users, only the first
- * matching kind is checked.
+ * Checks that a BPMN message has the name and the `zeebe:subscription` that the elements referring to it need. If several kinds
+ * of elements refer to it, only one kind's rule applies: catch events first, then throw events, then start events of the process.
  */
 import { extensionsOf } from '../../document/bpmn-document.js';
 import type { Rule } from '../rule.js';

@@ -52,7 +52,8 @@ export async function deploy(
     gatewayOptions(flags),
     GREVY_CLIENT,
     async (client) => {
-      // The warnings are computed before the deployment, because afterwards the bindings would already select the new files.
+      // The warnings are computed before deploying, because they compare the old files with the new ones. Afterwards, running
+      // instances would already resolve their bindings to the new files.
       warnings = await releaseWarnings(read, flags, { ...client.settings, ...tenant });
       return progress.during(
         `Deploying ${files.length} files`,

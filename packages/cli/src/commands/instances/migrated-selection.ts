@@ -14,8 +14,9 @@ const SOURCE_TERMS: readonly string[] = ['process', 'tenant', 'version', 'versio
 const ELEMENT_TERMS: readonly string[] = ['element', 'at', 'blocked'];
 
 /**
- * Rewrites the search terms so that they name the target instead of the source. All other terms stay, so that a suggested remedy
- * selects no further instances.
+ * Rewrites the search terms that selected instances before a migration, so that they select the same instances afterwards. Only
+ * the process, version, tenant and element IDs change. The other terms stay, so that a command suggested to the user does not
+ * affect additional instances.
  */
 export function migratedWords(
   words: readonly string[],
@@ -40,8 +41,8 @@ function withMappedIds(term: Term, mappings: readonly MappingInstruction[]): Ter
   const ids = term.value.split(',').flatMap((id) => {
     const mapped = mappings.find(({ sourceElementId }) => sourceElementId === id.trim())?.targetElementId;
     if (!mapped) return id;
-    // After a migration, element instances that had already ended still have the old element ID. The term `element:` matches
-    // those too, so it needs both IDs.
+    // After a migration, element instances that had already ended still have the old element ID. The search term `element:` also
+    // matches ended element instances, so it needs both the old and the new ID.
     return term.name === 'element' ? [id, mapped] : mapped;
   });
   return { ...term, value: ids.join(',') };

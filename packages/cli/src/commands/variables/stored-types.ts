@@ -1,4 +1,7 @@
-/** Reads the variables of the selected instances: which types a path has there, and which instances have a variable. */
+/**
+ * Inspects the stored variables of process instances. It finds the JSON types of the values at a variable path, and the instances
+ * that have a given variable.
+ */
 import type { SearchPage, Variable } from '@grevy/api';
 import { HIDDEN } from '@grevy/api/search';
 import { tryParseJson } from '@grevy/protocol/try-parse-json';

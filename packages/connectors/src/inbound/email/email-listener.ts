@@ -131,7 +131,7 @@ class FolderReader {
       });
     } catch (error) {
       if (!isRead) context.history.failed(error);
-      // The gateway rejects a document or a message that is too large as an invalid argument.
+      // INVALID_ARGUMENT means that an attachment or the message is too large for the gateway, so a retry would fail again.
       const isLasting =
         error instanceof ConnectorInputError ||
         (error instanceof GatewayError && error.code === 'INVALID_ARGUMENT');
@@ -150,7 +150,8 @@ class FolderReader {
 function accountOf({ data: { imapConfig } }: Inputs, login: MailLogin): MailAccount {
   const { imapHost, imapPort, imapCryptographicProtocol: protocol } = imapConfig;
   const port = imapPort ?? (protocol === 'NONE' ? PLAIN_PORT : TLS_PORT);
-  // The template's default is `TLS` with port 993, so only the plain port can mean STARTTLS.
+  // The setting `TLS` means STARTTLS only on the unencrypted IMAP port. On other ports it means implicit TLS, because the element
+  // template's default is `TLS` with port 993.
   const encrypted = protocol === 'TLS' && port === PLAIN_PORT ? 'STARTTLS' : 'TLS';
   return {
     host: imapHost.trim(),

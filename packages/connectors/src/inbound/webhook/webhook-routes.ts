@@ -25,7 +25,10 @@ interface Claim {
   readonly path: string;
   context: ListenerContext;
   guardsOf?: GuardsOf | undefined;
-  /** Since which version the process has had the path. It is read only if several processes compete for the path. */
+  /**
+   * The process version since which the process has used the webhook path. It is looked up only if several processes compete for
+   * the path.
+   */
   since?: Seniority;
   /** Why the listener does not own the path. */
   problem?: string | undefined;

@@ -52,7 +52,8 @@ export function parameterOf(placeholder: Placeholder, type: ParameterType): Para
   if (isJsonList(value) && type.isArray) {
     return value.map((item) => {
       if (isJson && item !== null) return jsonText(item);
-      // An array's elements are treated like the items of IN: they are compared, so a context is not accepted as JSON text there.
+      // The items of an array are converted like the items of `IN (…)`. They are used in comparisons, so a FEEL context is not
+      // accepted as JSON text here.
       return parameterOf(
         { ...placeholder, value: item, isInList: true },
         { ...type, isArray: isJsonList(item) },

@@ -1,6 +1,6 @@
 /**
- * The message, signal and conditional subscriptions of a definition's start events (spec 12 §12.7.1, §12.13.3, spec 30 §3.3).
- * Their names can read only cluster variables, which the deployment has checked.
+ * Opens and closes the message, signal and conditional subscriptions of a definition's start events (spec 12 §12.7.1, §12.13.3,
+ * spec 30 §3.3). The expression for a message or signal name may read only cluster variables, which is checked at deployment.
  */
 import type { Expression } from '@grevy/bpmn';
 import { EMPTY_DOCUMENT, NO_KEY, type Key, type ValueOf } from '@grevy/protocol';

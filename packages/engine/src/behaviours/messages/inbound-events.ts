@@ -54,14 +54,14 @@ export function isMessageFor(message: MessageValue, fingerprint: string): boolea
 }
 
 /**
- * Whether an inbound message is a duplicate of an earlier one with the same id. It is not if it reaches an element that the
- * earlier message excluded. Otherwise a caller whom only an old process version admits could use up an event id, and so block
- * that event for a newer version.
+ * Whether an inbound message is a duplicate of an earlier message with the same id. It is no duplicate if it is meant for an
+ * element that the earlier message excluded. Without this exception, a sender that only an old process version accepts could use
+ * up an id, and block the real event for a newer version.
  */
 export function isRepetitionOf(earlier: MessageValue, { inbound }: MessageValue): boolean {
   const accepting = new Set([inbound, ...inbound.variants].flatMap(({ fingerprints }) => fingerprints));
-  // A fingerprint that the message both lists and excludes counts as excluded, as in `offerOf`. Otherwise such a message would
-  // never be recognized as a duplicate.
+  // A connector fingerprint that the new message both accepts and excludes counts as excluded, as in `offerOf`. Otherwise a
+  // repetition of such a message would always seem to reach a new element, and never count as a duplicate.
   for (const fingerprint of inbound.excludedFingerprints) accepting.delete(fingerprint);
   return !earlier.inbound.excludedFingerprints.some((fingerprint) => accepting.has(fingerprint));
 }

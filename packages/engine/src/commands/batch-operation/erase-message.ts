@@ -32,9 +32,10 @@ export function eraseMessage(
 }
 
 /**
- * Erases the remaining messages of an erasure that is being canceled. Messages are its first items. A later erasure could not
- * find them again, because it finds a message through its receiver, which another partition may already have erased.
- * @returns false if the batch has no capacity for all of the messages
+ * Erases the messages that an erasure operation has not reached when it is canceled. A later erasure could not find them, because
+ * messages are found through the process instance that received them, and another partition may already have erased that
+ * instance.
+ * @returns false if the record batch has no room for all of the messages
  */
 export function eraseRemainingMessages(processing: Processing, key: Key): boolean {
   const { state, batch } = processing;

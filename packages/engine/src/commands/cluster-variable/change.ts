@@ -22,7 +22,8 @@ export function changeClusterVariable(change: Change): CommandHandler<'CLUSTER_V
     process(processing, command) {
       const { value } = command;
       if (isDistributed(processing, command)) {
-        // A change is resent if its acknowledgement is late, and must then not undo later changes.
+        // A change is distributed again if its acknowledgement is late. Applying it a second time could undo later changes, so it
+        // is rejected.
         if (processing.state.clusterVariables.hasApplied(command.key)) {
           processing.reject(
             'ALREADY_EXISTS',

@@ -39,8 +39,8 @@ export function replaceStartTimers(processing: Processing, processDefinitionKey:
 }
 
 /**
- * Moves the start event subscriptions to this version, unless a newer version reached this partition first (spec 12 §12.7.1). A
- * version that is distributed twice closes its own subscriptions and reopens them (spec 12 §12.12.2).
+ * Moves the start event subscriptions to this process version, unless a newer version has reached this partition first (spec 12
+ * §12.7.1). If the same version arrives a second time, its subscriptions are closed and opened again (spec 12 §12.12.2).
  */
 export function replaceStartEventSubscriptions(processing: Processing, processDefinitionKey: Key): void {
   const { state } = processing;

@@ -1,6 +1,7 @@
 /**
- * GROUP_NAMES RESOLVE: once after an upgrade, a partition replaces the names of groups in the open tasks that an older version
- * has created (ADR 137). No listener runs, because the task is offered to the same people as before.
+ * GROUP_NAMES RESOLVE: replaces group names with group IDs in the open user tasks that an older version has created. Each
+ * partition does this once after an upgrade (ADR 137). No task listener runs, because each task is still offered to the same
+ * people.
  */
 import {
   isKey,
@@ -57,7 +58,7 @@ function resolveTask(processing: Processing, key: Key): void {
   const { userTasks, jobs, elementInstances } = processing.state;
   const native = userTasks.native.get(key);
   if (native !== undefined && native.state !== 'CREATED') return resolveChangingTask(processing, key, native);
-  // Skip a job whose element no longer exists, because it would fail the whole page.
+  // Skip a job whose element instance no longer exists. Otherwise it would make the command fail for all tasks of this page.
   if (native === undefined && !elementInstances.has(jobs.getOrThrow(key).value.elementInstanceKey)) return;
   const task = native?.value ?? jobBasedUserTask(processing, key);
   if (task === undefined) return;

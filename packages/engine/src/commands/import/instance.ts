@@ -83,8 +83,8 @@ export function importHierarchy(processing: Processing, lastPart: ImportValue): 
 }
 
 /**
- * Evaluates the input collection of a multi-instance body for which the source knew only the started items. An import evaluates
- * no other expression.
+ * Evaluates the input collection of an imported multi-instance body, if the source system provided only the items that had
+ * already started. This is the only expression that an import evaluates.
  */
 function evaluateCollection(processing: Processing, key: Key, findings: Findings): void {
   const { state, batch } = processing;
@@ -120,8 +120,8 @@ function evaluateCollection(processing: Processing, key: Key, findings: Findings
 }
 
 /**
- * Wakes the long polls that began before the import hold, because the end of the hold would not notify them. The woken polls are
- * rejected because of the hold, and their workers poll again.
+ * Wakes the long polls for the imported job types. Processing is on hold during an import, and polls from before the hold would
+ * not be notified when it ends. Once woken, they are rejected because of the hold, and their workers poll again.
  */
 function wakeWaitingWorkers(processing: Processing, entries: readonly InstanceEntry[]): void {
   const types = entries.flatMap(({ type, value }) => (type === 'JOB' ? [value.value.type] : []));

@@ -99,8 +99,8 @@ function deliveryOfToolCall(
 }
 
 /**
- * Explains why a message has no receiver. If it has a start event, an instance with its correlation key or business id blocks the
- * start.
+ * Explains why a message has no receiver. If a start event subscribes to the message, the only possible reason is that an active
+ * instance already has its correlation key or business id.
  */
 function noReceiverReason({ state }: Processing, message: MessageValue): string {
   const [locked] = state.messageStartEventSubscriptions.ofMessage(message.tenantId, message.name);

@@ -13,7 +13,7 @@ import { declaredHeaders, givesType, inheritedPriority, ownJobOf, storedOfJob } 
 import { restartOf, type MappedInstance, type Migration } from './migration.js';
 import { hasTargetAttribute } from './task-update-plan.js';
 
-/** The part of an element instance that holds a property once it has been evaluated. */
+/** For each property of a BPMN element, the part of a running element instance that stores its evaluated value. */
 const HOLDERS = {
   INPUT: 'variables',
   INPUT_ELEMENT: 'variables',
@@ -92,7 +92,8 @@ function remediesAtStage(
   const restart = restartOf(context);
   switch (mapped.instance.state) {
     case 'ELEMENT_ACTIVATING':
-      // An activating element without a start listener's job has an incident, and resolving that incident repeats the activation.
+      // An element that is still activating either waits for a start listener's job or has an incident. In the second case,
+      // resolving the incident repeats the activation.
       return { variables: job === undefined ? restart : 'RECREATE_JOB' };
     case 'ELEMENT_ACTIVATED':
       return { variables: restart, activation: restart, ...remediesOfWork(mapped, context, job) };
@@ -163,7 +164,7 @@ function isWithoutEffect(
   const { processing } = context;
   const native = processing.state.userTasks.ofElement(instance.key)?.value;
   if ('task' in target && native === undefined && SETTLED_BY_CONVERSION.includes(property)) return true;
-  // While a task is still being created, job-differences.ts compares its `creating` listeners instead.
+  // While a user task is still being created, its `creating` listeners are compared in job-differences.ts, and are skipped here.
   if (property === 'LISTENERS' && name === 'creating')
     return processing.state.userTasks.ofElement(instance.key)?.state === 'CREATING';
   const task = native ?? jobBasedUserTask(processing, instance.jobKey);

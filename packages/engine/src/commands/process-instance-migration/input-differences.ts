@@ -88,8 +88,8 @@ function withNotes(model: readonly MappedTarget[], notes: readonly Declaration[]
 }
 
 /**
- * Returns the declarations that a migration stores so that `withNotes` can later reconstruct the element's old input mappings.
- * Usually only the mappings that differ from the target's are needed. All are stored if their order would otherwise be lost.
+ * Returns the old input mappings that a migration must store, so that `withNotes` can reconstruct them later. Usually these are
+ * only the mappings that differ in the target process. All mappings are stored if their order would otherwise be lost.
  */
 function notesOf({ kept, wanted, findings }: InputComparison): readonly Declaration[] {
   if (findings.length === 0) return [];
@@ -117,7 +117,8 @@ function comparisonOf(kept: readonly MappedTarget[], wanted: readonly MappedTarg
 
   const isRewritten = (input: MappedTarget): boolean =>
     rewritten.has(input) || input.fields.some(isRewritten);
-  // An input that was added or removed is already a finding, so the inputs that read it are not reported too.
+  // An input mapping that was added or removed is reported on its own. Other mappings that merely read its variable are therefore
+  // not reported as well.
   const isMoved = ({ name }: Redirection) => keptByName.has(name) === wantedByName.has(name);
   const findings = [...new Set([...keptByName.keys(), ...wantedByName.keys()])].flatMap((name) => {
     const [former, input] = [keptByName.get(name), wantedByName.get(name)];

@@ -14,7 +14,10 @@ import { tokenConflictsOf, tooLarge } from './token-conflicts/token-conflicts.js
 const CREDENTIAL = /passw|secret|token|credential|auth|api.?key|access.?key|private.?key|:\/\/[^/\s]*@/i;
 const CHARACTERS_BEFORE_DIFFERENCE = 30;
 
-/** Adds the report to a migration's value. Each entry appears once, however many instances of its element are active. */
+/**
+ * Adds the report of what a migration changes and keeps to its record value. Each entry appears once, however many instances of
+ * its element are active.
+ */
 export function withReport(
   value: ProcessInstanceMigrationValue,
   { migration, elements }: MigrationPlan,

@@ -23,7 +23,7 @@ export interface SubscriptionPlan {
   readonly opened: readonly Awaited[];
   readonly closed: readonly Subscription[];
   readonly kept: readonly KeptSubscription[];
-  /** The differences between the kept subscriptions and their events in the target. */
+  /** The differences between each kept subscription and the definition of its catch event in the migration's target process. */
   readonly differences: readonly Difference[];
 }
 
@@ -101,8 +101,8 @@ export function migrateSubscriptions(
 }
 
 /**
- * Returns the differences between a subscription and its mapped event if the subscription is kept. Returns undefined if it is
- * replaced at the client's request (spec 30 §8.6).
+ * Decides whether a migration keeps a subscription. If so, it returns how the subscription differs from its catch event in the
+ * target process. It returns undefined if the subscription is replaced at the client's request (spec 30 §8.6).
  */
 function changesIfKept(
   migration: Migration,

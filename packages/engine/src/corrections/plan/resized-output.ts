@@ -6,8 +6,9 @@ import type { ChangedLoop } from './changed-loop.js';
 import type { ReachedVariable } from './reached-variables.js';
 
 /**
- * Returns the output collection with its new length, or undefined if the request cannot change the number of the loop's items.
- * @param own the variables of the loop's body that the request reaches
+ * Resizes the output collection of a multi-instance activity after a correction has changed its input collection. Returns
+ * undefined if the correction cannot change the number of items.
+ * @param own the variables of the multi-instance body that the correction affects
  */
 export function resizedOutput(
   loop: ChangedLoop,

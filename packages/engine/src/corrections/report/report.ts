@@ -76,8 +76,9 @@ class ReportedVariables {
   }
 
   /**
-   * Adds a variable to the report, and returns a reference to the given path within it. Returns undefined if the report is full.
-   * @param computed the variable's values, if it is the result of an input mapping and is not stored
+   * Adds a variable to the report of a correction, and returns a reference to the value at the given path in it. Returns
+   * undefined if the report is full.
+   * @param computed the variable's values before and after the correction, if an input mapping computes it and it is not stored
    */
   partOf(
     scope: ElementContext,
@@ -219,7 +220,10 @@ function readsOf({ incident, context, scopes }: FailedStep): readonly StepRead[]
   return [...new Map(reads.map((read) => [JSON.stringify(read.path), read])).values()];
 }
 
-/** Returns the copies that a step sees, innermost first. Variables that a worker has stored on the step count as copies. */
+/**
+ * Returns the editable local variables that a failed element sees, each with its scope, innermost scope first. These are the
+ * copies that input mappings have made, and the variables that a worker has stored on the element.
+ */
 function copiesSeenBy({
   context,
   scopes,

@@ -1,4 +1,7 @@
-/** Sets of slots of one page: which are dirty, which are in the checkpoint. */
+/**
+ * Sets of the slots in one page of a state table. A page uses them to track which of its entries are dirty, and which are in the
+ * checkpoint.
+ */
 
 /** The part of `Set` that a page needs; `Set<string>` fulfils it for pages of string keys. */
 export interface SlotSet<S> extends Iterable<S> {

@@ -59,8 +59,8 @@ export function upsertStatement(schema: string, name: ExportedTable): string {
   const insert = `INSERT INTO ${schema}.${name} AS t (${columns.map((column) => column.name).join(', ')})
     SELECT ${columns.map(({ type }, index) => FROM_JSON[type](index)).join(', ')}
     FROM jsonb_array_elements($1) AS batch (r)`;
-  // A definition's elements are replaced as a whole. This transaction has already written the definition's row, whose lock keeps
-  // other partitions out.
+  // All element rows of a process definition are deleted and inserted again. No other partition can do so at the same time,
+  // because this transaction has already written the definition's row and holds its lock.
   if (name === 'elements') {
     return `WITH former AS (DELETE FROM ${schema}.elements
       WHERE process_definition_key IN (SELECT (r ->> 0)::bigint FROM jsonb_array_elements($1) AS batch (r))) ${insert}`;

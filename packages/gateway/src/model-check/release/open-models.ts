@@ -19,10 +19,9 @@ export class OpenModels {
   ) {}
 
   /**
-   * Running instances keep the forms and called processes that they have opened. This returns those that differ from the ones
-   * that the new version would use. It compares contents instead of keys, because with a deployment binding even an unchanged
-   * file gets a new key.
-   * @throws Error if a kept model cannot be analysed
+   * Returns the forms and called processes that running instances still have open and that differ from those that the new process
+   * version would use. Files are compared by content, because with a deployment binding even an unchanged file gets a new key.
+   * @throws Error if such a form or process cannot be analysed
    */
   keptAgainst({ process, targets, files: current }: Linked, links: readonly OpenLink[]): readonly KeptLink[] {
     return links.flatMap(({ key, ...link }) => {

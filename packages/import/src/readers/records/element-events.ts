@@ -1,4 +1,7 @@
-/** Folds the life cycle of element instances, their tokens and their event triggers (spec 10 §2.5, spec 11 §11.2). */
+/**
+ * Reconstructs element instances, their tokens and their event triggers by applying exported records one by one (spec 10 §2.5,
+ * spec 11 §11.2).
+ */
 import type { ExecutableProcess, FlowNode } from '@grevy/bpmn';
 import { compareStoredText } from '@grevy/engine';
 import {
@@ -155,9 +158,9 @@ function addTokens(scope: RunningElement | undefined, sequenceFlowId: string, ad
 }
 
 /**
- * Drops the waiting tokens of a scope.
- * @param model if it is given, tokens at parallel joins are kept. They can still move if the scope was interrupted by an event
- * sub-process that a client has activated.
+ * Drops the tokens that wait at the joining gateways of a scope.
+ * @param model if it is given, tokens at parallel gateways are kept. That is for a scope that was interrupted by an event
+ * sub-process which a client has activated, because these tokens can still move.
  */
 function dropTokens(scope: RunningElement, model?: ExecutableProcess): void {
   for (const { sequenceFlowId } of entriesOfType(scope, 'WAITING_TOKENS')) {
@@ -264,9 +267,9 @@ function migrated(
 }
 
 /**
- * Whether a migrated multi-instance activity still reads its input collection for every item, although its new model reads it
- * only once. That happens if the migration left the expression unchanged. An imported instance would follow the new model instead
- * (spec 30 §8.3).
+ * Whether a migrated multi-instance activity still evaluates its input collection for every item, although its new model
+ * evaluates it only once. That happens if the migration left the expression unchanged. After an import, the activity would behave
+ * differently, because it would follow the new model (spec 30 §8.3).
  */
 function keepsRereadingInput(
   body: RunningElement,
@@ -292,8 +295,8 @@ function renameTriggers(element: RunningElement, renamed: (id: string) => string
 }
 
 /**
- * Folds a migration by renaming the ids of inactive elements that the process instance stores. No ELEMENT_MIGRATED event covers
- * them.
+ * Applies a migration record to the reconstructed state. It renames the ids that the process instance stores of elements that are
+ * not active, because no ELEMENT_MIGRATED record covers those.
  */
 export function foldMigration(
   { instances }: FoldedState,
@@ -316,8 +319,8 @@ export function foldModification(
   for (const { elementId, ancestorScopeKeys } of value.activateInstructions) {
     for (const scopeKey of ancestorScopeKeys)
       changeElement(instances.element(scopeKey), { interruptingElementId: '' });
-    // A token that is moved onto a join appears in the instructions as a sequence flow. It is skipped here, because taking that
-    // flow has its own record (ADR 221).
+    // If a modification moves a token to a joining gateway, the record lists an incoming sequence flow instead. Skip it, because
+    // a separate record reports that the flow was taken (ADR 221).
     if (model?.elementsById.get(elementId)?.elementType === 'SEQUENCE_FLOW') continue;
     // The innermost scope has the highest key, because it is younger than its enclosing scopes.
     const scopeKey = ancestorScopeKeys.reduce((a: Key, b) => (b > a ? b : a), value.processInstanceKey);
@@ -333,7 +336,8 @@ export function foldCreation(
   if (startInstructions.length + runtimeInstructions.length === 0) return;
   const root = instances.ensureElement(processInstanceKey, processInstanceKey);
   const model = resources.model(value.processDefinitionKey);
-  // A token at a join is listed as a sequence flow. It is skipped, because that flow has its own record (spec 10 §3.3).
+  // If a start instruction targets a joining gateway, the record lists an incoming sequence flow instead. Skip it, because a
+  // separate record reports that the flow was taken (spec 10 §3.3).
   for (const { elementId } of startInstructions)
     if (model?.elementsById.get(elementId)?.elementType !== 'SEQUENCE_FLOW') request(root, elementId);
   const terminateAfterElementIds = runtimeInstructions.map(({ afterElementId }) => afterElementId);
@@ -357,7 +361,8 @@ function request(scope: RunningElement | undefined, elementId: string): void {
 }
 
 /**
- * Folds an event trigger. The trigger of a start event names the definition as its scope, but is stored with the new instance.
+ * Applies a PROCESS_EVENT record, which reports a triggered BPMN event, to the reconstructed state. For a start event, the
+ * record's scope is the process definition, but the trigger is stored with the new process instance.
  */
 export function foldProcessEvent(state: FoldedState, { key, intent, value }: EventOf<'PROCESS_EVENT'>): void {
   const { instances, resources } = state;
@@ -383,8 +388,8 @@ export function foldProcessEvent(state: FoldedState, { key, intent, value }: Eve
 }
 
 /**
- * Folds a loop's input collection. Grevy omits the items if they do not fit into a record (ADR 271), and the import then
- * evaluates the collection again.
+ * Applies the record with a multi-instance body's input collection to the reconstructed state. Grevy omits the items if they do
+ * not fit into a record (ADR 271), and the import then evaluates the collection again.
  */
 export function foldInputCollection(
   { instances }: FoldedState,

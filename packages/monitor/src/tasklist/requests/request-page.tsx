@@ -1,4 +1,7 @@
-/** One request, as the person who has started it sees it: reference, state, current steps, outcome and history. */
+/**
+ * The page of a process instance for the person who started it. It shows the instance's reference number, state, current steps,
+ * outcome and history.
+ */
 import type { OwnRequest, RequestWithHistory } from '@grevy/api';
 import type { ComponentChildren } from 'preact';
 import { Loading } from '../../parts/loading.js';

@@ -34,7 +34,9 @@ export interface AuditRow {
   readonly operationType: number;
   /** The result of the command, or null while it has none. */
   readonly result: number | null;
-  /** The value type of the record that will give the result. Null if the next record gives it. */
+  /**
+   * The value type of the log record that will show whether the audited command succeeded. Null if the next log record shows it.
+   */
   readonly awaitedType: string | null;
   readonly actor: number | null;
   readonly tenantId: string | null;

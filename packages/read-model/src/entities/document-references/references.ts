@@ -16,8 +16,8 @@ export function digestOf(text: string): string {
 export function referencesIn(json: string): readonly Pick<DocumentReferenceRow, 'document' | 'proof'>[] {
   if (!json.includes(TYPE_FIELD)) return [];
   const references = [];
-  // Invalid JSON has no references, because imported history may have only the beginning of a value.
-  // The loop replaces recursion, because user data may be nested more deeply than the call stack allows.
+  // Invalid JSON is treated as having no references. It can occur because imported history may hold truncated values. A loop is
+  // used instead of recursion, because user data may be nested more deeply than the call stack allows.
   for (const pending = [tryParseJson(json)]; pending.length > 0;) {
     const value = pending.pop();
     if (typeof value !== 'object' || value === null) continue;

@@ -15,8 +15,8 @@ import { IS_OPEN_JOB, JOB_STATES, JobPhase, type JobTables } from './row.js';
 const CANCELED = JOB_STATES.indexOf('CANCELED');
 
 /**
- * A job that was restored from the engine's state (`n`) lacks its last event. This is the SQL condition under which that event is
- * taken from the job's row in the older file (`o`).
+ * A job that was restored from the engine's state (alias `n`) does not know its last event, such as a failure. This SQL condition
+ * decides whether that event is copied from the job's row in the older database file (alias `o`).
  */
 const LACKS_LAST_EVENT = `n.state = ${JOB_STATES.indexOf('CREATED')} AND n.updatedMs <= o.updatedMs
   AND n.phase = o.phase AND n.retries = o.retries`;

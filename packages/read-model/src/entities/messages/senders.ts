@@ -7,7 +7,7 @@ import type { AnyRecord } from '@grevy/protocol';
 
 /** Remembers the sender of each command until its result arrives, because the result records do not name the sender. */
 export class CommandSenders {
-  /** The senders by the position of their command. */
+  /** The sender of each message or signal, by the log position of its command. */
   readonly #senders = new Map<number, string>();
 
   remember({ position, sender, sourceRecordPosition }: AnyRecord): void {

@@ -40,7 +40,10 @@ export interface DeployedFileRow {
   readonly key: number;
 }
 
-/** The file of a process definition, a decision requirements graph, a form or an RPA script, under the same key. */
+/**
+ * The deployed file of a process definition, a decision requirements graph, a form or an RPA script. The row has the key of that
+ * entity.
+ */
 export interface ResourceRow {
   readonly key: number;
   /** The content of the file, compressed with deflate. */

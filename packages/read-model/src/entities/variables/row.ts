@@ -17,7 +17,10 @@ export interface VariableRow {
   readonly instance: number;
   readonly scope: number | null;
   readonly name: number;
-  /** The index block, which is chosen when the row is inserted; see `storage/value-blocks.ts`. */
+  /**
+   * The number of the block of the value index that this row belongs to. It is chosen when the row is inserted
+   * (`storage/value-blocks.ts`).
+   */
   valueBlock: number;
   value: string;
   isTruncated: number;
@@ -76,7 +79,10 @@ export interface ListItemRow {
   readonly item: string;
 }
 
-/** The whole text of a truncated former value that an ended user task or a request shows. */
+/**
+ * The full text of a variable's former value that is truncated in its own row. It is kept if it is shown with an ended user task,
+ * or as the input of an instance that a person has started.
+ */
 export interface LargeFormerValueRow {
   readonly variable: number;
   readonly since: number;
@@ -100,8 +106,8 @@ export interface RemovedCallerRow {
 export interface TrimmedInstanceRow {
   readonly instance: number;
   /**
-   * A JSON list of `WrittenValue` for the removed variable values. It keeps only the strings and numbers that also occur in the
-   * remaining history.
+   * The variable values that were removed from the history, as a JSON list of `WrittenValue`. Only the strings and numbers that
+   * also occur in the remaining history are kept.
    */
   readonly writtenValues: string;
 }

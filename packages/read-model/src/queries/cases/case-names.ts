@@ -16,8 +16,8 @@ export interface CaseNames {
 }
 
 /**
- * Returns the names of a row's case.
- * @param root the root of a called instance, if the reader may see it
+ * Returns the display name of the case that an instance or a user task belongs to, and the texts by which a search finds it.
+ * @param root the root instance, if the row belongs to a called instance and the user may see its root
  */
 export function caseNamesOf(
   kind: CaseKind,

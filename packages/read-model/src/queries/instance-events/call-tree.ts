@@ -24,7 +24,10 @@ export interface TreeInstance extends ProcessInstanceRow, UnknownOutcome {
 export interface CallTree {
   readonly top: number;
   readonly instances: ReadonlyMap<number, TreeInstance>;
-  /** The elements of processes that an instance has left by a migration, and that the caller may not read. */
+  /**
+   * The elements to hide from the user. They belong to processes that an instance ran before it was migrated, and that the user
+   * may not read.
+   */
   readonly hiddenElements: ReadonlySet<number>;
   /**
    * SQL that defines the common table expressions `tree` (the instance keys), `audit` (their readable audit entries),

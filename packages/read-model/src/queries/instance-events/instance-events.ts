@@ -31,7 +31,10 @@ export interface InstanceEventsQuery {
   readonly allSteps: boolean;
   /** The current time, which determines which messages have expired. */
   readonly nowMs: number;
-  /** The missed messages of all shards. By default, a shard finds only its own. */
+  /**
+   * The messages that the instance has missed, collected from all shards. If this is omitted, the queried shard uses only the
+   * messages that it stores itself.
+   */
   readonly misses?: readonly MissedMessage[];
 }
 

@@ -21,8 +21,8 @@ export interface SinceCancellationQuery {
 const PROCESS = '(SELECT id FROM processes WHERE processId = ?1 AND tenantId = ?2)';
 
 /**
- * Selects the first root instance with the source's business id that started after the source stopped. On the source's own
- * partition, positions also order the events within one millisecond.
+ * Selects the first root instance that has the same business id as the instance to restart, and that started after that instance
+ * stopped. If both are on one partition, their log positions are compared too, which is more exact than milliseconds.
  */
 const SAME_BUSINESS_ID = `
   SELECT key FROM processInstances i INDEXED BY instancesByBusinessId

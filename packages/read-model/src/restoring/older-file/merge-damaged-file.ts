@@ -11,8 +11,8 @@ import { salvage, type Salvaged } from './salvage.js';
 
 export interface SalvageOptions extends Omit<MergeOptions, 'deletions'> {
   /**
-   * Advances the new file at least to the positions of the damaged file.
-   * @returns the intentional deletions of history
+   * Advances the new database file at least to the log positions that the damaged file had reached.
+   * @returns the history that was deleted on purpose, and so must not be restored from the damaged file
    */
   readonly catchUp: (positions: Salvaged['positions']) => Promise<readonly HistoryDeletionValue[]>;
 }

@@ -31,7 +31,7 @@ export const createProcessInstance: RunTool = async (operation, given, call) => 
   const hasMasks = call.access.maskedVariables.length > 0;
   const result = await (hasMasks ? createMasked : create)(operation, given, call);
   if (textOf(result).length <= MAX_TOOL_RESULT_LENGTH) return result;
-  // A note is returned instead of an error, because an error would make the model start a second instance.
+  // A note is returned instead of an error, because after an error the language model would retry and start a second instance.
   const note = 'The instance has completed, but its variables are too large to return. Use searchVariables.';
   return { ...result, variables: undefined, note };
 };
@@ -55,8 +55,8 @@ function withKey(call: Call, json: JsonText | undefined): Call {
 }
 
 /**
- * Creates an instance and masks its result. It fetches all variables, because a copy of a masked value is recognized only next to
- * the original.
+ * Creates an instance and masks its result. It fetches all variables, even if the caller wants only some. Otherwise a copy of a
+ * masked value could not be recognized, because the original would be missing.
  */
 async function createMasked(
   operation: Operation,

@@ -1,4 +1,7 @@
-/** Correcting variables for the steps with incidents, and editing those of any scope, each with a dry run (spec 13 §9.7). */
+/**
+ * The REST operations that correct the variables of elements with incidents, and that edit the variables of any scope. Each has a
+ * dry run (spec 13 §9.7).
+ */
 import {
   type CorrectedVariable,
   correctionRequest,
@@ -88,12 +91,12 @@ async function correct(
     return { changes };
   };
   const isPlain = !(showsAll || force || refreshesCopies || requested.length > 0);
-  // The plain list of changes omits a variable that is set to its current value, so a caller could use it to confirm a guess of a
-  // masked value. Only callers who see all values get that list.
+  // The simple list of changes omits a variable that was set to the value it already had. A caller could use that to confirm a
+  // guess of a masked value. So only callers who see all values unmasked get this list.
   if (isPlain && (!reportChanges || seesAllValues(call))) return correctPlainly();
 
-  // A dry run without changes only lists the editable fields. It is sent as forced, so that outdated copies of variables are
-  // reported instead of causing a rejection.
+  // A dry run without changes is used only to list the editable fields. It is sent with `isForced`, so that outdated local copies
+  // of variables are reported instead of causing a rejection.
   const isEmpty =
     variables === EMPTY_DOCUMENT && localVariables.length + refresh.length + requested.length === 0;
   const isForced = force || (isDryRun && isEmpty);

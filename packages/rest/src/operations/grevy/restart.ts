@@ -1,4 +1,4 @@
-/** Starting an ended process instance again (ADR 320). */
+/** The REST operations that restart an ended process instance (ADR 320). */
 import { restartLinks, restartPreview, type RestartRefusal, restartRequest, restartResult } from '@grevy/api';
 import { restartProcessInstance } from '@grevy/gateway/commands/restart-process-instance';
 import { optionalJsonBody } from '../../http/request-body.js';

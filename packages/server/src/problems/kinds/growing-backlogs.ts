@@ -1,7 +1,7 @@
 /**
- * Finds job queues that have old waiting jobs and do not shrink. A queue has all jobs of one type and tenant, because one
- * process's jobs may wait behind another's bulk load. Jobs that a job policy limits form a separate queue, because other jobs
- * overtake them. The jobs of a hung worker count as a backlog too.
+ * Finds job queues that have old waiting jobs and are not shrinking. A queue consists of all jobs of one type and tenant, across
+ * processes, because one process's jobs may wait behind those of another. Jobs that a job policy throttles form a separate queue,
+ * because other jobs overtake them. Jobs held by a hung worker also count as waiting.
  */
 import { type BacklogReason, FEATURE_LEVELS } from '@grevy/protocol';
 import { groupBy } from '@grevy/protocol/group-by';
@@ -11,7 +11,10 @@ import type { Finding, ProblemCheck } from '../problem-check.js';
 import { findingOfJobs, maxBy, searchOf, summed, sumOf } from '../summed-groups.js';
 
 const HOUR_MS = 3_600_000;
-/** A queue is measured over half the age of its oldest job, within these limits, so that slow queues show a trend too. */
+/**
+ * The shortest and longest period over which the growth of a job queue is measured. Within these limits, the period is half the
+ * age of the queue's oldest job, so a slow queue is observed for longer.
+ */
 const PERIOD_MS = { min: 4 * 60_000, max: HOUR_MS };
 /** Jobs that arrive within this time are one burst. The period begins after the burst of the oldest job. */
 const BURST_MS = 60_000;
@@ -26,7 +29,10 @@ const MIN_LEFT_PER_JOINED = 1.1;
  * apply if a job policy limits the pace.
  */
 const MAX_DRAIN_MS = 24 * HOUR_MS;
-/** The thresholds of `mayBeLongJobs`. A round is the number of jobs that the workers hold at once. */
+/**
+ * The thresholds for deciding that a queue is explained by long-running jobs. The queue must drain within `maxDrainMs`. If jobs
+ * are finishing, it may hold at most `roundsByChance` times as many jobs as the workers process at once.
+ */
 const LONG_JOBS = { maxDrainMs: 6 * HOUR_MS, roundsByChance: 3 };
 
 interface Queue {
@@ -134,16 +140,16 @@ function reasonOf(queue: Queue, flows: readonly QueueFlow[], nowMs: number): Bac
   const isMoving = flows.some(({ left }) => left > 0);
   if (mayBeLongJobs(queue, isMoving, nowMs)) return undefined;
   if (isMoving) return isLimited ? 'LIMIT' : 'SLOW';
-  // With a low rate limit, such as 100 a day, no job may leave during the whole measured period.
+  // Under a low rate limit, such as 100 jobs a day, it is normal that no job leaves the queue during the measured period.
   const waitsForRate = flows.some(({ ratePeriodMs, sinceMs }) => 2 * ratePeriodMs > nowMs - sinceMs);
   if (!waitsForRate || queue.held.some((jobs) => jobs.isLimited === 1)) return 'STALLED';
   return flows.some(({ joined }) => joined > 0) ? 'LIMIT' : undefined;
 }
 
 /**
- * Whether the queue may be explained by jobs that simply take long, so that no problem is reported. Until such a job ends, its
- * worker looks hung, and a short queue may grow by chance. The result is false if the queue would take too long to drain even in
- * the best case.
+ * Whether a backlog may simply be due to long-running jobs, in which case no problem is reported. A worker with such a job looks
+ * hung until the job ends, and a short queue of such jobs may grow by chance. The result is false if the queue would take too
+ * long to drain even in the best case.
  */
 function mayBeLongJobs({ waiting, held }: Queue, isMoving: boolean, nowMs: number): boolean {
   if (held.length === 0) return false;

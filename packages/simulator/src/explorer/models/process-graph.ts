@@ -106,8 +106,8 @@ export class ProcessGraph {
   }
 
   /**
-   * Removes a node and everything that becomes unreachable. Removing a flow or a brake task cuts its path, while other elements
-   * are bypassed.
+   * Removes a node, and everything that becomes unreachable. An element is normally bypassed: its predecessors are connected to
+   * its successor. A sequence flow, or a task that slows down a loop (a brake), is removed without a bypass.
    */
   remove(node: ModelElement | ModelFlow): void {
     const scope = this.scopeOf(node);

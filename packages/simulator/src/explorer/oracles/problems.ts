@@ -35,7 +35,8 @@ export function problemsOracle(product: Product, random: () => number): Oracle {
       await product.advance(QUIET_MS - PACE_MS);
       const firstRecord = product.records.length;
       await product.advance(PACE_MS);
-      // According to the manual, a recently canceled job, as after a boundary timer, counts as progress of its queue.
+      // The problem report treats a queue as making progress if one of its jobs was recently canceled, for example by a boundary
+      // timer. This is documented behaviour.
       const shrinking = product.records
         .slice(firstRecord)
         .flatMap(({ valueType, intent, value }) =>

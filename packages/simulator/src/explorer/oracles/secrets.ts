@@ -34,7 +34,7 @@ export function secretsOracle(): Oracle {
 
 function checkActivatedJobs({ response }: Exchange): void {
   for (const job of objectsIn(response.body).filter((each) => 'customHeaders' in each)) {
-    // gRPC has the variables as JSON text.
+    // Over gRPC, a job's variables arrive as JSON text instead of as an object.
     const given = job['variables'];
     const { [SECRET_VARIABLE]: secret, ...others } = JSON.parse(
       typeof given === 'string' ? given : JSON.stringify(given),

@@ -67,7 +67,8 @@ export function startOf(start: RecordOf<'PROCESS_INSTANCE'>, { events, definitio
     tags: value.tags,
     businessId: value.businessId,
   };
-  // A start instruction for a waiting join is recorded with the id of a sequence flow (spec 10 §3.3).
+  // If a start instruction targets a joining gateway, the record holds the id of an incoming sequence flow. Convert it back to
+  // the gateway's id (spec 10 §3.3).
   const startInstructions = (creation?.value.startInstructions ?? []).map(({ elementId }) => {
     const element = model?.elementsById.get(elementId);
     return { elementId: element?.elementType === 'SEQUENCE_FLOW' ? element.target.id : elementId };
@@ -134,7 +135,8 @@ export function commandOf(input: AnyRecord, context: InputContext): Draft | unde
       return draft(input.valueType, 'MIGRATE', key, { ...input.value, processInstanceKey: key });
     }
     case 'PROCESS_INSTANCE_SUSPENSION':
-      // The command need not include called instances, because each of them has its own recorded event.
+      // The command does not ask to include called instances, because each of them has its own recorded suspension or resumption,
+      // which is replayed separately.
       return draft(
         input.valueType,
         input.intent === 'SUSPENDED' ? 'SUSPEND' : 'RESUME',
@@ -274,7 +276,8 @@ function modificationOf(
     );
   });
   const activateInstructions = modified.activateInstructions.map((instruction) => {
-    // The record names a token at a join by its sequence flow (spec 30 §9.1), whereas the command must name the join.
+    // If a modification moves a token to a joining gateway, the record lists an incoming sequence flow instead (spec 30 §9.1).
+    // The replayed command must name the gateway.
     const element = model?.elementsById.get(instruction.elementId);
     const elementId = element?.elementType === 'SEQUENCE_FLOW' ? element.target.id : instruction.elementId;
     return {

@@ -65,8 +65,8 @@ export function checkTenantsShown({ request, response }: Exchange, rights: Right
 }
 
 /**
- * Checks that the caller may read every item in the response to a read. Responses to changes are covered by the check of their
- * effects.
+ * Checks that the caller is permitted to read every item in the response to a read request. Requests that change data are not
+ * checked here, because another check covers their effects.
  */
 export function checkItemsShown({ request, response }: Exchange, rights: Rights, entities: Entities): void {
   if (THROUGH_TASK.test(request.operation) || request.operation === 'GET /openapi.json') return;

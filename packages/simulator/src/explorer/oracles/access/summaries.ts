@@ -1,7 +1,7 @@
 /**
- * Checks the statistics that aggregate several processes. Their items do not show their sources, so only the extremes can be
- * checked: the result is empty for a caller without the permission on any process, and equals the administrator's for a caller
- * who has it on all.
+ * Checks the permissions of statistics that aggregate several processes. An aggregate does not show which processes it includes,
+ * so only two cases can be checked. A caller with the permission on no process must get an empty result, and a caller with it on
+ * all must get the administrator's result.
  */
 import { type Exchange, Violation } from '../../oracle.js';
 import { ADMINISTRATOR, type Product } from '../../product.js';

@@ -13,7 +13,10 @@ export interface Variation {
   readonly installation: Installation;
   /** Whether the twin gets the request twice. `records` are the records that the request wrote in the original run. */
   isSentTwice(request: Request, records: readonly AnyRecord[]): boolean;
-  /** Whether the manual allows several outcomes for the last step. If so, a difference ends the twin's run without a finding. */
+  /**
+   * Whether the documentation allows several outcomes for the last step. If so, the second run of the scenario (the twin) may
+   * differ from the original, and then ends without reporting a bug.
+   */
   hadChoice(outcome: Outcome): boolean;
 }
 
@@ -21,8 +24,8 @@ const KEY_OR_TOKEN = /\w{16,}(-\w+-\w+)?/g;
 const TWIN_SEED = 1;
 const LISTED_DIFFERENCES = 6;
 /**
- * The reads whose request contains a log position, which has no counterpart in the twin. The key of an audit entry is such a
- * position.
+ * The operations whose request contains a log position, such as the key of an audit entry. Positions differ between the original
+ * run and its repetition (the twin), so these requests cannot be repeated.
  */
 const READS_BY_POSITION = [
   'GET /audit-logs/{auditLogKey}',
@@ -30,8 +33,8 @@ const READS_BY_POSITION = [
 ];
 
 /**
- * Whether a request has hit a timeout of one millisecond. Its command may still be in flight, so the outcomes can no longer be
- * compared.
+ * Whether a request with a timeout of one millisecond has timed out. Its command may still be in flight, so the original run and
+ * its repetition can no longer be compared.
  */
 function hasTimedOutAtOnce(action: Action, response: Response | undefined): boolean {
   const isTimeout = response?.status === 504 || response?.status === 'DEADLINE_EXCEEDED';
@@ -90,8 +93,8 @@ export class TwinRun implements Oracle {
   }
 
   /**
-   * Repeats an action on the twin. Restarts, failovers and added partitions are left out, because they must not change the
-   * outcome either.
+   * Repeats an action in the second run of the scenario (the twin). Restarts, failovers and added partitions are not repeated, so
+   * the comparison of both runs also checks that they do not change the outcome.
    */
   async #repeat(twin: Outcome, action: Action): Promise<Response | undefined> {
     const { product } = twin;
