@@ -5,7 +5,9 @@
 import type { CommandRequest } from '@grevy/protocol';
 
 export interface PartitionLinks {
-  /** Brings the command to its partition by calling `deliver`, once, never, later or several times. */
+  /**
+   * Carries the command to its partition by calling `deliver`. It may do so at once or later, and once, several times or never.
+   */
   carry(command: CommandRequest, deliver: (command: CommandRequest) => void): void;
 }
 

@@ -63,7 +63,7 @@ export function buildProgram(isJson: boolean, commandName?: string): Command {
     .showHelpAfterError('Run it with --help to see how it is used.');
   if (isJson) program.configureOutput({ writeErr: () => undefined });
   addServerCommands(program);
-  // Defining the other commands would delay the start of a server.
+  // The other commands are not defined for `grevy start`, because that would delay the start of the server.
   if (commandName !== 'start') addOtherCommands(program);
   addHelp(program);
   return program;

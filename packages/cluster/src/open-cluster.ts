@@ -115,8 +115,8 @@ export interface ClusterStreams {
    */
   importedHistory(partitionId: number): Promise<SnapshotStore>;
   /**
-   * Writes the record of the cluster's bootstrap configuration. A broker that is converting a single broker's data into a cluster
-   * postpones that record until this call. The method waits and throws as the method `log` does.
+   * Stores the cluster's bootstrap configuration. A broker that is converting a single broker's data into a cluster postpones
+   * this until it calls this method. It waits for a majority of replicas, and throws the same errors as `log`.
    */
   bootstrap(): Promise<void>;
   /** Returns the size of a partition's log. */

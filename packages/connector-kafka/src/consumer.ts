@@ -64,8 +64,8 @@ function subscriptionOf(inputs: InputValues<typeof INPUTS>, context: InboundCont
   const { additionalProperties: properties, offsets } = inputs;
   const topic = inputs.topic.topicName;
   const reset = propertyOf(properties, 'auto.offset.reset') ?? inputs.autoOffsetReset;
-  // The group id has no version, or each deployment would read the topic again (spec 34 §8). It includes the topic, because the
-  // library cannot assign partitions in a group whose members read different topics.
+  // The consumer group's id omits the process version, because otherwise each deployment would read the topic again (spec 34 §8).
+  // It includes the topic, because the library cannot assign partitions in a group whose members read different topics.
   const { tenantId, processDefinitionId, deduplicationId, elementId } = context;
   const ownGroup = ['grevy', tenantId, processDefinitionId, deduplicationId ?? elementId, topic].join(':');
   return {

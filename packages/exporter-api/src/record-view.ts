@@ -30,7 +30,9 @@ export class RecordView {
     this.#cutsJobVariables = !readsWholeLog && recordFormat === '8.10' && !hasJobVariables;
   }
 
-  /** The exporter's own filter, without the value types that it does not see. */
+  /**
+   * Narrows the exporter's own record filter, so that it also rejects the value types that the exporter's record format lacks.
+   */
   narrow(filter: RecordFilter): RecordFilter {
     if (this.readsWholeLog) return filter;
     const shown = new Set(valueTypesIn(this.recordFormat));

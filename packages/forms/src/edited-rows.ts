@@ -47,8 +47,9 @@ export function problemOfRows(
     rows.filter((row) => textOf(row.stored) !== textOf(row.edited) && !isIdentified(row)),
   );
   if (![...unknown].some(isMasked)) return undefined;
-  // Some edited rows cannot be identified by their visible fields. They may still keep their masked values under two conditions:
-  // they all look alike after the edit, so their order does not matter, and none of them looked like an identified row before.
+  // Some edited rows cannot be matched to a stored row by their visible fields. They may still keep their masked values if two
+  // conditions hold. They must all look alike after the edit, so that their order does not matter. And before the edit, none of
+  // them may have looked like a row that was matched.
   const others = new Set(rows.flatMap((row) => (unknown.has(row) ? [] : textOf(row.stored))));
   const looks = new Set([...unknown].map(({ edited }) => textOf(edited)));
   const isCertain = looks.size === 1 && [...unknown].every(({ stored }) => !others.has(textOf(stored)));

@@ -54,8 +54,8 @@ export class FormFeel {
   }
 
   /**
-   * Evaluates a "hide if" or "read-only" condition. These are unary tests of the input null, so a condition that yields null is
-   * met.
+   * Evaluates a field's "hide if" or "read-only" condition. A condition that yields no boolean is evaluated as FEEL unary tests
+   * against the input null. So a condition that yields null is met.
    * @returns undefined if the condition needs a masked value
    */
   isMet(condition: unknown, lookup: Lookup): boolean | undefined {
@@ -69,7 +69,10 @@ export class FormFeel {
     return value === UNKNOWN ? undefined : value === true;
   }
 
-  /** Evaluates one of the module's own formulas in the FEEL of processes. Its operands are `a` and `b`. */
+  /**
+   * Evaluates a formula that is built into the form validation, with the operands `a` and `b`. It uses the FEEL dialect of
+   * processes instead of that of forms.
+   */
   calculate(formula: string, a: FeelValue, b: FeelValue = null): FeelValue {
     const compiled = this.#rule(formula);
     if (!compiled.ok) throw new SyntaxError(compiled.failure.message);

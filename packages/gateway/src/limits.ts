@@ -53,18 +53,18 @@ export const INLINE_READ_BUDGET = {
 } as const;
 
 export const READER_THREAD_LIMITS = {
-  /** The maximum number of tasks that wait for one reader thread. Further requests get RESOURCE_EXHAUSTED. */
+  /** The maximum number of tasks that wait for one thread that parses models. Further requests get RESOURCE_EXHAUSTED. */
   maxWaiting: 1_000,
   /** The maximum number of waiting requests per user or client, so that no single caller can fill the queue. */
   maxWaitingPerCaller: 250,
   /**
-   * A task is stopped after this time, or after the request timeout if that is longer. Its work budget normally ends it much
-   * earlier.
+   * How long one task on a thread that parses models may run, in ms, unless the request timeout is longer. The task's work budget
+   * normally ends it much earlier.
    */
   timeoutMs: 10_000,
-  /** The idle time after which the thread exits to free its memory. */
+  /** How long a thread that parses models may be idle before it exits to free its memory, in ms. */
   idleMs: 30_000,
-  /** A task that needs more heap is stopped. */
+  /** The heap limit of a thread that parses models, in MB. A task that needs more is stopped. */
   heapMb: 1_024,
 };
 
@@ -90,8 +90,8 @@ export const MAX_SEEN_WORKERS = 10_000;
 export const MAX_WOKEN_POLLS_PER_TYPE = 64;
 
 /**
- * A poll with a shorter timeout than this, in ms, queries all partitions instead of relying on announcements and the periodic
- * query.
+ * A poll with a timeout below this, in ms, asks all partitions for jobs directly. Longer polls rely on the partitions'
+ * announcements of jobs, and on a periodic query.
  */
 export const MIN_LONG_POLL_MS = 1_000;
 
@@ -139,16 +139,16 @@ export const PUSH_QUEUE_CHECK_MS = 25;
 /** If a client has not read a pushed job within this time, in ms, it gets no more jobs until it has. */
 export const MAX_PUSH_RECEIPT_MS = 5_000;
 
-/** Once a worker behind a proxy has been pushed this many jobs without reporting on any, other workers are preferred. */
+/** Once a worker behind a proxy has been pushed this many jobs without completing or failing any, other workers are preferred. */
 export const MAX_UNREPORTED_JOBS = 32;
 
 /**
- * A worker that has been pushed `MAX_UNREPORTED_JOBS` jobs without reporting on any gets no more jobs once the first push is this
- * many ms old.
+ * If a worker has been pushed `MAX_UNREPORTED_JOBS` jobs and has completed or failed none of them, it gets no more jobs once the
+ * first of them is this many ms old.
  */
 export const MAX_UNREPORTED_MS = 1_000;
 
-/** The maximum number of jobs for which a gateway remembers the proxied worker that they were pushed to. */
+/** The maximum number of pushed jobs for which a gateway remembers which worker behind a proxy has received them. */
 export const MAX_TRACKED_PUSHED_JOBS = 100_000;
 
 /** The maximum number of unfinished jobs that a gateway polls for one stream. It equals the default capacity of most workers. */
@@ -158,8 +158,8 @@ export const MAX_STREAM_WINDOW = 32;
 export const STREAM_WINDOW_LEASE_SHARE = 0.5;
 
 /**
- * If the only worker of a job type is silent for `silenceMs`, it gets one more job, up to `maxJobs`, because its current jobs may
- * be slow or hang.
+ * If the only worker of a job type has not responded for `silenceMs`, its stream gets one more job, up to `maxJobs`. Otherwise a
+ * few slow or hanging jobs would block the queue.
  */
 export const SILENT_STREAM = { silenceMs: 1_000, maxJobs: 4 } as const;
 
@@ -167,7 +167,8 @@ export const SILENT_STREAM = { silenceMs: 1_000, maxJobs: 4 } as const;
 export const NEXT_POLL_WAIT_MS = 500;
 
 /**
- * Jobs sent on a stream within this time before a poll, in ms, are assumed not to have reached the worker when it sent the poll.
+ * A poll request and jobs on a stream can pass each other in the network. Jobs that were sent within this time before a poll
+ * arrived, in ms, are assumed not to have reached the worker when it polled.
  */
 export const CROSSING_POLL_MS = 100;
 
@@ -307,7 +308,10 @@ export const REFUSALS_PER_CALLER = 150;
  * The maximum audit entries per period for the refusals of all callers. Beyond it, only each caller's first refusal is written.
  */
 export const REFUSALS_IN_TOTAL = 1_000;
-/** The maximum number of callers whose refusals are counted separately in a period. Further callers are counted together. */
+/**
+ * Audit entries for refused requests are rate-limited per caller. This is the maximum number of callers that are counted
+ * separately in a period. Further callers share one count.
+ */
 export const MAX_REFUSED_CALLERS = 1_000;
 /**
  * Audit entries for refused requests are rate-limited. This long after the first entry is omitted, in ms, an entry with the

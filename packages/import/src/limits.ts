@@ -22,7 +22,7 @@ export const MAX_RETRY_MS = 120_000;
 /** The maximum concurrent requests for identity data and documents. A server hashes only a few passwords at a time. */
 export const SHARED_DATA_REQUESTS_IN_FLIGHT = 4;
 
-/** The page size of searches. */
+/** The number of items that the import requests per page of a search. */
 export const SEARCH_PAGE_ITEMS = 1_000;
 
 /** The maximum concurrent requests with instances. More requests would only queue in the server. */
@@ -49,7 +49,7 @@ export const MAX_SEARCH_READINGS = 3;
 /** The maximum number of differences that `verify` lists. It still counts all of them. */
 export const MAX_KEPT_DIFFERENCES = 1_000;
 
-/** How often the server is polled until all partitions have released the imported instances, in ms. */
+/** How often the server is polled until all partitions have begun to run the imported instances, in ms. */
 export const RELEASE_POLL_MS = 200;
 
 /** The number of hierarchy entries that `verify` collects before it compares them with the server. */

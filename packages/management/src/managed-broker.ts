@@ -26,7 +26,7 @@ export type ClockChange =
   | Exclude<CommandOutcome, { readonly kind: 'accepted' }>;
 
 export interface ManagedClock {
-  /** The time in epoch milliseconds, after the partitions have reported how their clocks are set. */
+  /** Returns the current time in epoch milliseconds, after asking the partitions how their clocks are set. */
   freshNow(): Promise<number>;
   /** Changes the clock of the whole cluster. */
   change(intent: ClockChangeIntent, value: Partial<ClockValue>): Promise<ClockChange>;
@@ -40,7 +40,7 @@ export interface ManagedBroker {
   readonly isReady: boolean;
   /** Whether all partitions accept commands, and no exporter is blocked or has failed. */
   readonly isHealthy: boolean;
-  /** One sentence for each lasting stall (see `ProgressMonitor.stalls`). */
+  /** One sentence for each part of the broker that has made no progress for a long time (see `ProgressMonitor.stalls`). */
   readonly stalls?: readonly string[];
   readonly partitions: readonly ManagedPartition[];
   /** The clock that tests can adjust, or undefined if the time cannot be changed. */

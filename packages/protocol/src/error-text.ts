@@ -42,7 +42,8 @@ function chainOf(thrown: unknown, textOf: (error: unknown) => string): readonly 
     }
     return [...errors].map(textOf);
   } catch {
-    // Reading the thrown value threw again, through a getter or a proxy. The job must still be failed.
+    // Reading the thrown value has itself thrown, through a getter or a proxy. Return a fixed text, so that the caller can still
+    // report the failure.
     return ['A value was thrown that cannot be read'];
   }
 }

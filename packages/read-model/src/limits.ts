@@ -28,7 +28,8 @@ export const MAX_MASKED_WORD_LENGTH = 5;
 export const MASKED_PREFIX_LENGTH = 16;
 
 /**
- * The maximum length of an error sentence that is shown under a masked name in a connector's error. Longer strings stay hidden.
+ * In a connector's error, a field whose name is masked may still be shown if it holds a plain error sentence. This is the maximum
+ * length of such a sentence. Longer strings stay hidden.
  */
 export const MAX_SHOWN_SENTENCE_LENGTH = 1000;
 
@@ -38,7 +39,7 @@ export const MAX_SHOWN_SENTENCE_LENGTH = 1000;
  */
 export const MAX_COMPARED_SENTENCE_VALUES = 100_000;
 
-/** A search pattern with more `?` wildcards than this matches no text that has a hidden part. */
+/** A search pattern with more `?` wildcards than this never matches a text that contains a masked value. */
 export const MAX_WILDCARDS_IN_MASKED_TEXT = 32;
 
 /** The number of process instances whose variables one query keeps in memory for masking. */
@@ -62,8 +63,8 @@ export const MAX_KEPT_MODEL_SOURCES = 64;
 export const MAX_KEPT_MODEL_BYTES = 256 * 1024;
 
 /**
- * The number of rows in which a search by an exact text checks whether that text is hidden. Each check reads all variables of an
- * instance.
+ * A search for an exact text must not reveal a masked value. This is the number of matching rows for which it checks whether the
+ * text is masked. Each check reads all variables of an instance.
  */
 export const MAX_CHECKED_EXACT_MATCHES = 50;
 
@@ -94,8 +95,8 @@ export const MAX_ANNOUNCEMENT_PAUSES = 10;
 export const FEW_ROWS = 50;
 
 /**
- * A partition counts as idle when this many announcement pauses have passed since its last record. Under load, records arrive
- * about once per pause.
+ * A partition counts as idle when its last record is older than this many times `ANNOUNCEMENT_PAUSE_MS`. Under load, records
+ * arrive about once per such interval.
  */
 export const IDLE_ANNOUNCEMENT_PAUSES = 3;
 
@@ -173,7 +174,10 @@ export const MIN_SQLITE_VERSION = '3.53.0';
  */
 export const MAX_CHECKED_FILE_BYTES = 4 * 1024 * 1024;
 
-/** An open image checks the size of the write-ahead log with this period, and waits this long for the write lock. */
+/**
+ * While an image (a consistent copy of the database file) is open, the size of the write-ahead log is checked at this interval.
+ * `IMAGE_LOCK_TIMEOUT_MS` is how long the image waits for the write lock.
+ */
 export const IMAGE_CHECK_PERIOD_MS = 100;
 export const IMAGE_LOCK_TIMEOUT_MS = 1_000;
 
@@ -230,8 +234,9 @@ export const INDEXED_VALUE_LENGTH = 64;
 export const VARIABLES_PER_BLOCK = 130_000;
 
 /**
- * A new index block begins only if the read model keeps lagging behind the log. A variable is late if it is written with a lag of
- * at least `BLOCK_LAG_RECORDS` records, and late variables must outnumber the others by this many.
+ * The index of variable values starts a new block only if the read model keeps lagging behind the log. A variable counts as late
+ * if it is written with a lag of at least `BLOCK_LAG_RECORDS` records. A new block starts when the late variables outnumber the
+ * others by this many.
  */
 export const LATE_VARIABLES_PER_BLOCK = 20_000;
 export const BLOCK_LAG_RECORDS = 1_000;
@@ -243,14 +248,14 @@ export const BLOCK_LAG_RECORDS = 1_000;
 export const MAX_REINDEXED_VARIABLES = 200_000;
 
 /**
- * The maximum number of rows that a search counts immediately if no counter has their number. A larger total is counted in the
- * background, for a client that repeats the query.
+ * The maximum number of rows that a search counts on the spot if no stored counter has its total. A larger total is counted in
+ * the background, and returned when the client repeats the query.
  */
 export const MAX_COUNTED_ROWS = 10_000;
 
 /**
- * The number of background totals that are cached. The next two constants limit the number and size of the searches that wait for
- * a count.
+ * The number of search totals that are cached after being counted in the background. The next two constants limit the number and
+ * size of the searches that wait for such a count.
  */
 export const MAX_KNOWN_TOTALS = 1_000;
 export const MAX_WAITING_COUNTS = 100;
@@ -279,8 +284,8 @@ export const MAX_CHAINED_CONDITIONS = 100;
 export const MAX_PAGE_SIZE = 10_000;
 
 /**
- * With at least this many rows, a list that is sorted by a field of another table is built in groups, one for each referenced row
- * in sort order.
+ * A search that sorts by a field of another table, and has at least this many rows, is run in groups. It goes through the other
+ * table's rows in sort order, and reads the matches that refer to each.
  */
 export const MIN_GROUPED_ROWS = 1_000;
 
@@ -330,8 +335,8 @@ export const MAX_RESULT_BYTES = 400 * 1024 * 1024;
 export const ROWS_PER_SIZE_CHECK = 500;
 
 /**
- * The maximum length of an SQL statement on the first query thread, and on any thread. SQLite cannot be interrupted while it
- * prepares a statement.
+ * The maximum length of an SQL statement on the thread for quick queries. The next constant is the maximum on any thread. The
+ * limits exist because SQLite cannot be interrupted while it prepares a statement.
  */
 export const MAX_QUICK_STATEMENT_LENGTH = 100_000;
 export const MAX_STATEMENT_LENGTH = 4_000_000;
@@ -369,8 +374,8 @@ export const MAX_QUICKLY_READ_ROWS = 100_000;
 export const MAX_TRIED_ROWS = 5_000;
 
 /**
- * Up to this many variables or other related rows are looked up without first counting the rows that match the rest of the
- * filter.
+ * If a filter matches at most this many variables or other related rows, the search starts from these rows right away. It does
+ * not first count the rows that match the rest of the filter.
  */
 export const FEW_LOOKED_UP_ROWS = 128;
 
@@ -466,7 +471,9 @@ export const MIN_REMOVAL_SHARE = 0.1;
 /** When the size of a removal is estimated in rows, this many bytes of text count as one more row. */
 export const BYTES_PER_REMOVED_ROW = 1_000;
 
-/** While records arrive, the cleanup pauses this long after a step, so that they are written between the steps. */
+/**
+ * While records are arriving, the cleanup pauses this long after each step, in ms, so that the records can be written in between.
+ */
 export const BUSY_CLEANUP_PAUSE_MS = 200;
 
 /** The number of rows that belong to no instance and that one cleanup step removes from a table. */
@@ -478,7 +485,7 @@ export const ROWS_PER_CLEANUP = 5_000;
  */
 export const CHECKED_ROWS_PER_CLEANUP = 100;
 
-/** The bounds for the period of the cleanup. Within them, the cleanup runs twice per shortest retention. */
+/** The minimum and maximum interval of the cleanup. Within them, the interval is half of the shortest retention time. */
 export const MIN_CLEANUP_PERIOD_MS = 1_000;
 export const MAX_CLEANUP_PERIOD_MS = 60_000;
 
@@ -504,13 +511,13 @@ export const LOAD_WINDOW_MS = 5_000;
 /** The maximum period of the sweep, which removes unused names and deleted resources. A shorter retention shortens the period. */
 export const MAX_SWEEP_PERIOD_MS = 3_600_000;
 
-/** The milliseconds for which one step of a sweep may run. */
+/** The time for which one step of a sweep may run, in ms. A sweep is a background pass that removes unused rows. */
 export const SWEEP_STEP_MS = 10;
 
 /** The number of names or deleted resources that a sweep removes in one transaction. */
 export const ROWS_PER_SWEEP = 200;
 
-/** How many times per retention period the old history of a running instance is trimmed. */
+/** How many times per retention period the expired history of a still running instance is deleted. */
 export const TRIMS_PER_RETENTION = 8;
 
 /**
@@ -522,7 +529,10 @@ export const CHARACTERS_PER_TRIM = 4 * 1024 * 1024;
 /** The number of free pages that one cleanup step returns to the file system. */
 export const PAGES_PER_CLEANUP = 500;
 
-/** The erasure holds the write lock for this many pages at a time, and waits this long for readers and writers (ADR 278). */
+/**
+ * Erasing deleted data from the file holds the write lock for this many pages at a time. `ERASURE_LOCK_TIMEOUT_MS` is how long it
+ * waits for readers and writers (ADR 278).
+ */
 export const ERASED_PAGES_PER_STEP = 500;
 export const ERASURE_LOCK_TIMEOUT_MS = 50;
 
@@ -550,8 +560,8 @@ export const MAX_SAMPLED_INSTANCES = 500;
 export const MAX_SAMPLED_ROWS = 15_000;
 
 /**
- * The length of the list of slowest instances, the number of elements named for each, and the element instances read to find
- * them.
+ * The number of entries in the list of slowest instances. The next two constants are the number of elements that each entry
+ * names, and the number of element instances that are read to find those.
  */
 export const SLOWEST_INSTANCES = 10;
 export const SLOWEST_ELEMENTS = 3;
@@ -597,7 +607,10 @@ export const MAX_CACHED_DEADLINES = 100_000;
  */
 export const RETRIED_JOB_SAMPLE = { atEachEnd: 20, followingJobs: 100 } as const;
 
-/** The number of a job type's latest completions from which the list of problems judges its pace and its timeouts. */
+/**
+ * The number of recently completed jobs of a job type from which the problem report judges how fast they complete and whether
+ * they time out.
+ */
 export const COMPLETED_JOB_SAMPLE = 200;
 
 /**
@@ -605,15 +618,15 @@ export const COMPLETED_JOB_SAMPLE = 200;
  */
 export const FINISHED_JOB_SAMPLE = 20_000;
 
-/** The number of latest job timeouts whose job types the list of problems examines. */
+/** The number of recent job timeouts from which the problem report takes the job types to examine. */
 export const JOB_TIMEOUT_SAMPLE = 1_000;
 
 /** Pause between two checks whether every partition shows a new or changed batch operation, in ms. */
 export const BATCH_OPERATION_POLL_MS = 20;
 
 /**
- * Up to this many open tasks of a candidate are looked up and sorted. With more tasks, it is faster to scan in the order of the
- * list.
+ * If a candidate user or group has at most this many open tasks, they are looked up by candidate and then sorted. With more
+ * tasks, it is faster to scan all tasks in the requested sort order.
  */
 export const MAX_LOOKED_UP_TASKS = 15_000;
 
@@ -647,10 +660,13 @@ export const MAX_EVENTS_PER_PAGE = 500;
 /** The maximum number of called instances whose events are listed with the events of their caller. */
 export const MAX_CALLS_WITH_EVENTS = 1_000;
 
-/** The maximum number of enclosing loop items and call activities that an event names. It names the innermost ones. */
+/**
+ * The maximum number of enclosing multi-instance items and call activities that an entry in an instance's event list shows. The
+ * innermost ones are shown.
+ */
 export const MAX_SCOPES_OF_EVENT = 5;
 
-/** The maximum number of activated elements that the event of a modification names. */
+/** The maximum number of activated elements that a modification's entry in an instance's event list names. */
 export const MAX_TARGETS_OF_EVENT = 100;
 
 /**
@@ -674,10 +690,10 @@ export const MAX_ELEMENTS_AFTER_OUTCOME = 1_000;
  */
 export const MAX_EXPLAINED_CALLS = 20;
 
-/** The maximum number of variables that one event lists. Further variables are only counted. */
+/** The maximum number of variables that one entry in an instance's event list shows. Further variables are only counted. */
 export const MAX_VARIABLES_OF_EVENT = 50;
 
-/** If more parts of an overwritten list than this have changed, an event shows the whole list as changed. */
+/** If more than this many parts of a list variable have changed, the instance's event list shows the whole list as changed. */
 export const MAX_CHANGED_PARTS_OF_LIST = 10;
 
 /** The total length of the variable values on one page of events. Once it is reached, further variables are only counted. */
@@ -696,15 +712,18 @@ export const MAX_SUBMITTED_LENGTH = 250_000;
 export const SALVAGED_ROWS_PER_READ = 256;
 
 /**
- * The number of changes that one shard reads to count the groups of the audit log. A group that continues beyond them is reported
- * as incomplete.
+ * The number of audit entries that one shard reads to count the changes in each group of related entries. A group that has
+ * further entries is reported as incomplete.
  */
 export const MAX_GROUPED_CHANGES = 50_000;
 
 /** The number of rows that are read at once to count the groups of the audit log. */
 export const GROUPED_CHANGES_PER_READ = 1_000;
 
-/** The number of process instances or user tasks in which one read model searches for words, and how many it reads at a time. */
+/**
+ * The maximum number of process instances or user tasks that one read model examines in a text search. `CASES_PER_READ` is the
+ * number that it reads at a time.
+ */
 export const MAX_SEARCHED_CASES = 100_000;
 export const CASES_PER_READ = 2_000;
 
@@ -722,8 +741,8 @@ export const MATCH_CONTEXT_LENGTH = 40;
 export const MAX_MATCH_PATH_LENGTH = 200;
 
 /**
- * One step of a change feed ends with the transaction at which it has collected this many keys. The next two constants limit its
- * number of transactions and deletions.
+ * The change feed reads whole transactions, and ends a step once it has collected this many changed keys. The next two constants
+ * limit the number of transactions and deletions in a step.
  */
 export const FEED_KEYS_PER_STEP = 20_000;
 export const FEED_WRITES_PER_STEP = 1_000;

@@ -17,8 +17,8 @@ interface Item {
 }
 
 /**
- * Builds the response, with each file's warnings in that file's first item. A top-level property would fail the strictest
- * validation of the JavaScript client.
+ * Builds the response to a deployment. Each file's warnings are put into that file's first entry of `deployments`. A new
+ * top-level property for them would fail the strictest response validation of the JavaScript client.
  */
 export function deploymentResult({ key, deployment, warnings = [] }: Deployed): object {
   const items = itemsOf(deployment);

@@ -34,7 +34,7 @@ export class TextResponse {
 
 const gzipped = promisify(gzip);
 
-/** A text that may be sent more than once; it is compressed once. */
+/** A response text that may be sent many times, and is therefore compressed only once. */
 export class EncodedText {
   readonly plain: Buffer;
   #compressed: Promise<Buffer> | undefined;

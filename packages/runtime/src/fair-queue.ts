@@ -47,7 +47,8 @@ export class FairQueue<Item> {
     const queue = this.#byOwner.get(owner);
     if (queue === undefined) return;
     this.#byOwner.delete(owner);
-    // An empty queue is dropped only here, because until then it must remember which of its own owners was served last.
+    // An owner's empty queue is dropped only now, and not when its last item is taken. Until the next turn, it must remember
+    // which of its sub-owners, such as a tenant's users, was served last.
     if (queue.size > 0) this.#byOwner.set(owner, queue);
   }
 }

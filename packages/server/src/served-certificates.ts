@@ -52,8 +52,8 @@ export class ServedCertificates {
   }
 
   /**
-   * Reads the cluster port's chain. `nats-server` reports only its own certificate's expiry, so the chain is read from the file
-   * if that has the same certificate.
+   * Reads the certificate chain of the cluster port. `nats-server` reports only when its own certificate expires. The whole chain
+   * is taken from the file, but only if the file's first certificate has that expiry date.
    */
   async #readClusterChain(): Promise<void> {
     if (this.#clusterPort === undefined) return;

@@ -91,7 +91,8 @@ class LogCluster {
         broker.process.kill();
         this.#start(nodeId, this.runtime.random() < 0.8 ? broker : undefined);
       },
-      // Compacting up to this broker's cursor is safe for the checks, because `LogHistory` has recorded everything before it.
+      // Compacting the log up to this broker's cursor loses nothing that the simulation's checks need, because `LogHistory` has
+      // recorded all earlier batches.
       () => void broker.log.compactBefore(broker.cursor.position).catch(this.#fail),
     ];
     faults[Math.floor(this.#upTo(faults.length))]?.();

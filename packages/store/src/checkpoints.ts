@@ -34,7 +34,10 @@ export interface Checkpoints {
   readonly sizeBytes: number;
   /** The approximate size of a compacted copy, which excludes the file's free pages. */
   readonly usedBytes?: number;
-  /** Whether reads have mapped so much of the file into memory that a checkpoint, which unmaps it, is due. */
+  /**
+   * Whether a new checkpoint should be written soon because reads have mapped much of the file into memory. Writing a checkpoint
+   * unmaps the file.
+   */
   readonly wantsCheckpoint?: boolean;
   /**
    * The bytes of one entity in the newest checkpoint; undefined when it is not there.
@@ -46,7 +49,7 @@ export interface Checkpoints {
    * @throws CheckpointCorruptionError at a damaged entity, or at the end when some are missing
    */
   scan(table: string): Iterable<readonly [EntityKey, Uint8Array]>;
-  /** Pins the newest checkpoint. */
+  /** Keeps the newest checkpoint readable until it is released, even while later checkpoints are written. */
   readonly pin?: () => PinnedCheckpoint;
   /** Starts the next checkpoint. @throws CheckpointWriteError while another one is written */
   begin(options?: NextCheckpointOptions): NextCheckpoint;

@@ -12,7 +12,7 @@ export const JOBS_PER_ACTIVATION = 1_000;
 /** The default timeout of a job that a mock worker keeps without responding, in ms. */
 export const DEFAULT_JOB_TIMEOUT_MS = 5 * 60_000;
 
-/** How long `idle` waits for a handler of a worker that does not end, in ms of real time. */
+/** How long `idle` waits for a job handler that does not return, in ms of real time. */
 export const DEFAULT_HANDLER_TIMEOUT_MS = 4_000;
 
 /** How long in-process clients wait for a response, and workers for jobs, in ms of real time. */
@@ -86,7 +86,10 @@ export const DUE_DATE_TOLERANCE_MS = 10_000;
 export const MAX_DRAWS_PER_CONDITION = 64;
 export const MAX_DRAWS_PER_INSTANCE = 1_000;
 
-/** The search for a fitting time zone is skipped after it has failed to explain the same difference for this many instances. */
+/**
+ * If a replay differs from its recording, other time zones are tried. After that has failed to explain the same difference for
+ * this many instances, it is no longer tried.
+ */
 export const MAX_ZONE_SEARCHES = 2;
 
 /** The maximum number of causes that a report lists for a process. The counts always include all causes. */
@@ -98,8 +101,8 @@ export const MAX_REPORTED_VALUE_LENGTH = 400;
 export const MAX_TEST_SEEDS = 256;
 
 /**
- * The largest difference from the recorded clock that a generated test accepts to wait for a start timer, or for a timer in a
- * user-supplied file.
+ * A generated test may have to wait for a start timer, or for a timer in a model file that the user supplied. Its clock may then
+ * differ from the recorded clock by at most this many ms.
  */
 export const MAX_TIMER_SHIFT_MS = 60_000;
 

@@ -75,7 +75,8 @@ function parseText(decoded: Decoded, tree: Tree, meter: XmlMeter | undefined): T
 
   parser.on('error', (error) => {
     const finding = error.message.replace(/^\d+:\d+: /, '');
-    // saxes closes the innermost element before it reports a mismatched end tag, so that element is reopened.
+    // The parser saxes closes the innermost element before it reports a mismatched end tag. That element is reopened, because it
+    // has not really ended.
     const isMismatch = finding === 'unexpected close tag.';
     if (isMismatch) lastClosed?.reopen();
     throw new NotWellFormed(

@@ -33,7 +33,7 @@ export type JobTypeStatus = Result<typeof jobTypeStatus>;
 export const jobBacklog = object({
   /** Why the jobs wait. WORKER means that a worker could activate them now, and LIMIT that a policy's `maxActive` is reached. */
   reason: typedAs<'WORKER' | 'BACKOFF' | 'PAUSE' | 'LIMIT' | 'RATE'>(text),
-  /** The policy with the pause, the limit or the rate. */
+  /** The job policy whose pause, limit or rate keeps these jobs waiting. */
   policy: nullable(jobPolicy),
   /**
    * Whether the policy currently allows no activation. If it allows some, these jobs are queued behind the jobs that it allows.

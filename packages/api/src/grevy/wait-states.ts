@@ -71,7 +71,10 @@ export interface CalledWait {
 interface OpenJob {
   /** The job's priority. The field is absent if the priority is 0. */
   readonly priority?: number;
-  /** Present once the job has been activated with a lease: from then on, only a worker with leases gets it. */
+  /**
+   * Present once the job has been activated with a lease token. From then on, only workers that ask for lease tokens can activate
+   * it.
+   */
   readonly isLeased?: true;
   /** The policies that govern the job, narrowest first. Absent if there is none. */
   readonly policies?: readonly JobPolicy[];
@@ -111,7 +114,9 @@ export type WaitingReason =
     } & OpenJob)
   | ({ readonly kind: 'JOB_BACKOFF'; readonly retryDate: string } & OpenJob)
   | UserTaskReason
-  /** `targetElementId` is the boundary event, event sub-process or event that the timer triggers. */
+  /**
+   * The element waits for a timer. `targetElementId` is the boundary event, event sub-process or event that the timer triggers.
+   */
   | {
       readonly kind: 'TIMER';
       readonly timerKey: string;

@@ -4,9 +4,9 @@ import { RUNNING_INSTANCES } from './instance-terms.js';
 import type { Filter } from './terms.js';
 
 /**
- * Returns the request that erases the cases of a preview. The filter also matches the cases that the preview has skipped, so that
- * the server knows them and keeps their buffered messages. A case that was skipped as running matches only while it still runs,
- * so that it is not erased unseen.
+ * Returns the request that erases the cases shown in a preview. The filter also matches the cases that the preview skipped, so
+ * that the server skips them again and keeps their buffered messages. A case that was skipped because it was running matches only
+ * while it still runs. Otherwise it could be erased although the preview never showed it.
  */
 export function previewedCases({
   processInstanceKeys,

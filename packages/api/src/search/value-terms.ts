@@ -28,8 +28,8 @@ const UNSUPPORTED: readonly (readonly [RegExp, string])[] = [
 ];
 
 /**
- * Unsupported syntax that is rejected only after `!=`. There, a value that is misread as plain text would make the term match
- * everything. In other comparisons, it is simply searched for as text.
+ * Syntax that is not supported, and that is rejected only after `!=`. Elsewhere it is simply searched for as text. After `!=`,
+ * treating it as text would make the term match everything.
  */
 const UNSUPPORTED_IN_NEGATION: readonly (readonly [RegExp, string])[] = [
   [/\s(?:and|or)$|^not\s|\|/i, 'All terms must match, and a comma separates the values that != excludes'],

@@ -20,9 +20,9 @@ export class ContractFlow extends DataFlow {
 
   /**
    * Analyses the models with a contract.
-   * @param trustsForms whether to assume that a variable has the type of its optional form field, even if an unknown writer may
-   * have set the variable before the form. The release check assumes this, so that it detects a changed field. `grevy check` does
-   * not, because a program may have sent a value of another type.
+   * @param trustsForms whether to assume that a variable has the type of its optional form field, even if a client or worker may
+   * have set it before the form. The check for breaking changes assumes this, so that it detects a changed field. `grevy check`
+   * does not, because the earlier value may have another type.
    */
   constructor(models: ModelData, contract: Contract, { trustsForms = false } = {}) {
     super(models, models.budget, trustsForms);
@@ -35,7 +35,7 @@ export class ContractFlow extends DataFlow {
     return calls.map((call) => this.passedOnBy(call));
   }
 
-  /** Returns the position whose variables an element passes to its called process, its message or its signal. */
+  /** Returns the point in the data flow whose variables an element passes to its called process, its message or its signal. */
   passedOnBy(by: ElementData): Position {
     const position = this.positionOf(by, 'active');
     if ('processId' in by.element && by.element.propagateAllParentVariables) return position;

@@ -17,7 +17,10 @@ export interface VariableSet {
    * this object.
    */
   readonly shared: ObjectShape;
-  /** The variables that are not in `shared`, and those of `shared` that are required or have another shape here. */
+  /**
+   * The variables that are specific to this set: those missing from `shared`, and those that are required here or have a
+   * different type than in `shared`.
+   */
   readonly own: Fields;
 }
 
@@ -126,8 +129,8 @@ export class TypedVariables {
   }
 
   /**
-   * Merges the variables of several elements. A variable is required if all elements require it. An element without a local
-   * variable of that name contributes the process's variable.
+   * Merges the variables of several elements into one set. A variable is required only if it is required for all elements. If an
+   * element has no local variable of some name, the process variable of that name is used for it.
    */
   #merge(elements: readonly ElementData[], ownOf: (data: ElementData) => Fields): VariableSet {
     const { budget } = this.flow.models;

@@ -11,7 +11,7 @@ export interface PartitionEnd {
   readonly partitionId: number;
   /** The position of the last record. */
   readonly position: number;
-  /** The counter of the last generated key. */
+  /** The value of the partition's key counter when it generated its last key. */
   readonly keyCounter: number;
 }
 

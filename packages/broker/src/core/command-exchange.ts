@@ -134,7 +134,8 @@ export class CommandExchange {
   }
 
   /**
-   * Sends the due commands and acknowledgements at the end of a turn. The caller must hold them back until the turn is durable.
+   * Sends the due commands and acknowledgements to other partitions after a round of processing. The caller must hold them back
+   * until the records of that round are durable.
    * @param unprocessedPosition the position of the first unprocessed command on the log; infinite if there is none
    */
   transmit(unprocessedPosition: number, at: Moment, send: (command: CommandRequest) => void): void {

@@ -1,7 +1,7 @@
 /**
- * Remembers due work, such as a timer, whose last command had no effect. The scheduled checks skip it until another attempt can
- * succeed (ADR 266). Blocked work is checked again after each change of its process instance, and other work after
- * DUE_WORK_RETRY_MS at the latest. Nothing is stored, so a new leader makes one attempt of its own.
+ * Remembers due work, such as a timer, whose last command had no effect, so that the scheduled checks skip it for a while (ADR
+ * 266). Work that is blocked is checked again when its process instance changes. Other work is retried after DUE_WORK_RETRY_MS at
+ * the latest. Nothing is stored, so a new leader tries each piece of work once more.
  */
 import type { EngineState, ScheduledKind, ScheduledWork } from '@grevy/engine';
 import { NO_KEY, type AnyRecord, type Key } from '@grevy/protocol';

@@ -21,7 +21,7 @@ export class DiskSpaceMonitor {
   #timer: Timer | undefined;
   #isClosed = false;
 
-  /** The first check is done when the promise resolves. */
+  /** Starts the monitor. The promise resolves after the first check of the free space. */
   static async start(options: DiskSpaceMonitorOptions): Promise<DiskSpaceMonitor> {
     const monitor = new DiskSpaceMonitor(options);
     await monitor.#check();

@@ -189,7 +189,7 @@ export class ExporterDirector {
     return () => this.#listeners.delete(listener);
   }
 
-  /** Pauses, soft-pauses or resumes exporting. Resolves when the exporters have followed. */
+  /** Pauses, soft-pauses or resumes exporting. Resolves when all exporters are in the new state. */
   operate(kind: ExportingOperation['kind']): Promise<void> {
     return this.#changePhase(PHASE_AFTER[kind]);
   }

@@ -24,7 +24,7 @@ const FULL_AT = 0.75;
 /** The fractions of the lag limit at which a warning is logged. */
 const WARN_AT = [0.5, 0.8, 1];
 
-/** How many of the warning levels an exporter has reached. */
+/** Returns how many of the thresholds in `WARN_AT` an exporter's lag has reached, given the lag as a fraction of its limit. */
 export function lagLevel(share: number): number {
   return WARN_AT.filter((level) => share >= level).length;
 }
@@ -54,7 +54,7 @@ export interface LogExtent {
   readonly fill: number;
 }
 
-/** Records that the log keeps because the exporter has not durably acknowledged them. */
+/** Returns the number of records that the log keeps because the exporter has not durably acknowledged them. */
 export function keptRecords(exporter: ExporterStatus, log: LogExtent): number {
   const exported = Math.max(lowestStoredPosition([exporter]), log.firstPosition - 1);
   const hasSkipAhead = log.committedPosition - exported > MIN_SKIPPED_POSITIONS;

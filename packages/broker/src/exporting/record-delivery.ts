@@ -140,8 +140,8 @@ export class RecordDelivery implements Delivery {
     return {
       updateLastExportedRecordPosition: (position, metadata) =>
         this.#checked(() => {
-          // The read model's position is not validated, because a read model that was copied from another replica may be ahead of
-          // this replica's log.
+          // The position that the read model acknowledges is not validated. A read model that was copied from another replica may
+          // legitimately be ahead of this replica's log.
           const given = isProjection
             ? { position, metadata }
             : checks.acknowledgement(position, metadata, progress.acknowledged.position);
@@ -162,7 +162,10 @@ export class RecordDelivery implements Delivery {
     };
   }
 
-  /** The controller does not throw, because the exporter may call it where nothing catches an error, or may swallow the error. */
+  /**
+   * Runs an exporter's call to its controller, and stops the exporter with a failure if the call is invalid. The error is not
+   * thrown to the exporter, which might swallow it or call from a place where nothing catches it.
+   */
   #checked(call: () => void): void {
     try {
       if (!this.#hasMisusedController) call();

@@ -9,7 +9,10 @@ import type { WorkOwner } from './work-owner.js';
 export class Share {
   /** The number of commands in flight that start new work. */
   inFlight = 0;
-  /** The records that were written. The count halves with each interval. */
+  /**
+   * The number of records that this tenant or process has recently caused. It is halved at regular intervals, so that old work
+   * counts less.
+   */
   #work = 0;
   #workOfLargestPart = 0;
   readonly #parts = new Map<string, Share>();

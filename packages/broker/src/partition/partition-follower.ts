@@ -48,7 +48,7 @@ export class PartitionFollower {
         return replay.lastProcessedPosition;
       },
     };
-    // A follower reads only durable records, so there is nothing to wait for.
+    // A follower reads only records that are already durable, so a checkpoint need not wait for their confirmation.
     const whenConfirmed = () => Promise.resolve();
     this.#checkpoints = new CheckpointSchedule({ ...options, checkpoints, core, whenConfirmed }, start);
   }

@@ -3,8 +3,9 @@ import type { Partition } from './partition.js';
 import { isProcessingPaused, storeProcessingPaused } from './processing-pause-file.js';
 
 /**
- * - `disk-space`: the free space is below its watermark.
- * - `full-log`: a write has found the disk full before the watermarks did, and waits.
+ * The reasons why a partition rejects commands:
+ * - `disk-space`: the free disk space is below its threshold.
+ * - `full-log`: a write has found the disk full before the threshold was reached, and is waiting.
  * - `exporter-lag`: an exporter is so far behind that commands must wait for it.
  */
 export type WriteBlocker = 'disk-space' | 'full-log' | 'exporter-lag';

@@ -49,7 +49,8 @@ export class ApplicationProcess {
     const { pid, exitCode, signalCode } = this.#child;
     if (pid === undefined) return false;
     if (IS_WINDOWS) {
-      // Windows has no signals, and soon gives the ID of an ended process to another one.
+      // Windows has no signals, so `taskkill` is used. It is skipped for a process that has ended, because Windows soon gives its
+      // ID to another process.
       if ((exitCode ?? signalCode) !== null) return false;
       spawnSync('taskkill', ['/pid', String(pid), '/t', '/f'], { stdio: 'ignore' });
       return this.#child.kill();

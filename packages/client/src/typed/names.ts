@@ -10,7 +10,7 @@ export type IfTyped<Typed, Untyped> = [keyof Grevy.Processes | keyof Grevy.Decis
   ? Untyped
   : Typed;
 
-/** Like `IfTyped`, for the checks that only a program with a contract gets. */
+/** Selects `With` if the types were generated with a contract file, and otherwise `Without`. */
 export type IfContract<With, Without> = [keyof Grevy.Contract] extends [never] ? Without : With;
 
 /**

@@ -87,8 +87,8 @@ export class JobRunner {
         continue;
       }
       this.#waiting.push(held);
-      // The lease is renewed only if the job has used less than half of it. The first renewal comes another half lease later, and
-      // by then an older job may belong to another worker.
+      // Renew the lease only if less than half of it has passed. The first renewal is sent half a lease from now. For an older
+      // job, the lease would have expired by then, and another worker might have the job.
       if (ageMs < this.settings.timeoutMs / 2) this.#keepLease(held);
     }
     this.#startHandlers();
@@ -212,7 +212,7 @@ export class JobRunner {
   async #failIfRejected({ job, rejection }: HeldJob, context: JobContext): Promise<void> {
     if (rejection === undefined || context.outcome !== 'unreported') return;
     await context.fail(rejection).catch((error: unknown) => {
-      // The handler may have ended the job through the client.
+      // Failing the job is rejected if the handler has already ended it directly through the client. That is not an error.
       const hasEnded =
         error instanceof GatewayError && ['NOT_FOUND', 'FAILED_PRECONDITION'].includes(error.code);
       if (!hasEnded) this.settings.onError(error, job);

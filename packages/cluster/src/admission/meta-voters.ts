@@ -27,8 +27,8 @@ export class MetaVoters implements Voters {
   ) {}
 
   /**
-   * Reports whether the broker's server has caught up as a voter. A server with JetStream becomes a voter by itself, and only
-   * JetStream's leader knows whether it is current.
+   * Reports whether the broker's NATS server has caught up as a voter of JetStream. Nothing has to be added, because a server
+   * becomes a voter by itself. JetStream's leader is asked, because only it knows the voter's progress.
    */
   async add({ id, serverName }: BrokerConfiguration): Promise<Progress> {
     const { leader } = metaGroupOf(await this.system.askOwnServer('VARZ'));

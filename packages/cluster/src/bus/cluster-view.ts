@@ -75,7 +75,10 @@ export class ClusterView {
     return this.#leaders;
   }
 
-  /** Whether the leader of an epoch has stepped down in good order, so that it knows the outcome of every request. */
+  /**
+   * Whether the leader of an epoch has stepped down gracefully. Such a leader has written all its commands to the log, so no
+   * request to it has an unknown outcome.
+   */
   isTransferred(partitionId: number, epoch: number): boolean {
     return epoch <= (this.#transferredEpochs.get(partitionId) ?? -1);
   }

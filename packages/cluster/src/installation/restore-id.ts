@@ -1,6 +1,7 @@
 /**
- * A restored installation has its own route passwords, which are derived from the ID of its restore (ADR 76). The ID is not
- * secret, and a process without data needs it before it can log in, so each `nats-server` publishes it in its greeting.
+ * A cluster that was restored from a backup has its own passwords for NATS routes, which are derived from the ID of the restore
+ * (ADR 76). A process without data needs that ID before it can log in. The ID is not secret, so each `nats-server` publishes it
+ * in the greeting that it sends on a new connection.
  */
 
 const UUID = '[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}';
@@ -32,7 +33,10 @@ export function restoreIdInClientUrl(url: unknown): string | undefined {
   return typeof url === 'string' ? IN_CLIENT_URL.exec(url)?.[1] : undefined;
 }
 
-/** Returns the route's user name, which includes the restore ID. A server logs the user of each route that it refuses. */
+/**
+ * Returns the user name with which a NATS route logs in. It includes the restore ID, so that a server's log shows the restore ID
+ * of each route that the server refuses.
+ */
 export function routeUser(restoreId: string | undefined): string {
   return restoreId === undefined ? 'grevy' : `grevy-${restoreId}`;
 }

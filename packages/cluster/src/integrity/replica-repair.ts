@@ -1,6 +1,7 @@
 /**
- * Repairs the damaged replicas of this broker. A replica gives up its leadership, the server restarts in quarantine, the files are
- * set aside, and the server restarts again to fetch the stream as an empty replica does (ADR 267).
+ * Repairs the damaged replicas of this broker (ADR 267). A damaged replica first gives up its leadership. The NATS server then
+ * restarts without streams, and the damaged files are moved aside. After another restart, the server fetches the stream from the
+ * other replicas.
  */
 import { join } from 'node:path';
 import { brokerOf, type ConfigurationSource } from '@grevy/scaling';
@@ -34,7 +35,11 @@ export interface ReplicaRepairOptions {
 export class ReplicaRepair {
   constructor(private readonly options: ReplicaRepairOptions) {}
 
-  /** Resolves when the server is out of quarantine, and goes on in the background. @throws {ClusterError} SERVER_FAILED, CLOSED */
+  /**
+   * Repairs the damaged replicas, and then keeps checking for damage in the background. Resolves when the NATS server runs with
+   * its streams again.
+   * @throws {ClusterError} SERVER_FAILED, CLOSED
+   */
   async start(): Promise<void> {
     const { waiting } = this.options;
     const repair = () => untilAnswered('the repair of a damaged replica', () => this.#attempt(), waiting);

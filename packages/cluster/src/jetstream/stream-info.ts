@@ -16,7 +16,7 @@ export interface StreamInfo {
   readonly config: JsonObject;
   readonly replicas: number;
   readonly lastSequence: number;
-  /** The tag of the stream's placement. */
+  /** The NATS placement tag that selects the servers of the stream. */
   readonly tag: string | undefined;
   /** The name of the leader's server; undefined during an election. */
   readonly leader: string | undefined;
@@ -55,7 +55,7 @@ export async function streamInfo(
   stream: string,
 ): Promise<StreamInfo | undefined> {
   try {
-    // https://docs.nats.io/reference/jetstream/api/stream/info
+    // The request is documented at https://docs.nats.io/reference/jetstream/api/stream/info
     return infoOf(await requestJetStream(connection, `STREAM.INFO.${stream}`));
   } catch (error) {
     if (error instanceof JetStreamError && error.code === STREAM_NOT_FOUND) return undefined;

@@ -1,4 +1,4 @@
-/** The gateway (spec 01 §8.2). The prefix `zeebe.gateway.` means the same settings. */
+/** The settings of the gateway (spec 01 §8.2). They can also be written with the prefix `zeebe.gateway.`. */
 import { DEFAULT_CONNECTION_SETTINGS, DEFAULT_SETTINGS } from '@grevy/gateway/default-settings';
 import { MAX_GATEWAY_PROCESSES, MAX_PORT, MAX_TIMER_MS } from '../limits.js';
 import {

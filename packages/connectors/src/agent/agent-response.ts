@@ -1,4 +1,4 @@
-/** The result of an agent (spec 34 §6.1). */
+/** Builds the result variables of an AI agent's job (spec 34 §6.1). */
 import type { JsonObject, JsonValue } from '@grevy/client';
 import { settingOf } from '../frame/output.js';
 import { markUntrusted } from '../gateway/untrusted-documents.js';

@@ -79,8 +79,8 @@ function countCall({ metrics, revision }: Memory, { data, context: { element, jo
 }
 
 /**
- * Adds an instruction to answer in JSON if no schema is given. Anthropic then has no setting for JSON, and OpenAI requires a
- * message that mentions it.
+ * Adds an instruction to answer in JSON to the system prompt, if JSON is wanted but no schema is given. Without a schema,
+ * Anthropic has no setting for JSON, and OpenAI requires that a message mentions JSON.
  */
 function withFormatInstruction(
   messages: readonly Message[],

@@ -15,8 +15,8 @@ import type { JobReport } from './job-report.js';
 const NOT_REJECTED: ReadonlySet<StatusName> = new Set(['CANCELLED', 'UNAVAILABLE', 'DEADLINE_EXCEEDED']);
 
 /**
- * Sends a job's report. If the engine rejects it, the job gets an incident. Otherwise, it would time out and repeat its call
- * forever.
+ * Sends a job's result or failure to the engine. If the engine rejects it, the job is failed with an incident. Without that, the
+ * job would time out, and the connector would repeat its call for ever.
  */
 export async function deliver(
   report: JobReport,

@@ -73,7 +73,7 @@ export function decodeText(bytes: Uint8Array, contentType = ''): string {
   try {
     const decoder = new TextDecoder(/charset="?([\w.:-]+)/i.exec(contentType)?.[1]);
     const text = decoder.decode(bytes);
-    // Some versions of Node.js, among them 20.20, decode all labels of this encoding as ISO-8859-1.
+    // Some versions of Node.js, including 20.20, wrongly decode windows-1252 as ISO-8859-1, so the result is corrected.
     return decoder.encoding === 'windows-1252' ? asWindows1252(text) : text;
   } catch {
     return new TextDecoder().decode(bytes);

@@ -87,7 +87,8 @@ export class CredentialFinder {
       if (!isCredentialName(name)) continue;
       this.#noteSent(value);
       this.#inText(value, true);
-      // A whole URL may be a secret, with the key in its query.
+      // A secret may be a whole URL that has a credential in its query string. That credential must then be masked on its own
+      // too.
       if ([...this.secrets].some((secret) => secret.includes(`${name}=${value}`))) this.mask.add(value);
     }
     for (const [name, value] of headers) {

@@ -19,7 +19,7 @@ import { SECRETS_PER_REQUEST } from '../limits.js';
 const LITERAL_OR_REFERENCE =
   /"[^"\\]*(?:\\.[^"\\]*)*"|(?<![\w.])camunda\s*\.\s*secrets\s*\.\s*(?:`([^`]+)`|(\w+))/g;
 
-/** Replaces each reference in a FEEL text by a string literal. */
+/** Replaces each reference to a secret in a FEEL expression with the secret's value as a string literal. */
 export function replaceReferences(expression: string, valueOf: (name: string) => string): string {
   return expression.replace(
     LITERAL_OR_REFERENCE,

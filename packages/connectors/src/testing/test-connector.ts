@@ -13,7 +13,10 @@ import { DEFAULT_TENANT, SecretStore } from '../secrets/secret-store.js';
 import { MemoryDocuments } from './memory-documents.js';
 
 export interface TestJob extends AddressOptions {
-  /** The values of the element's input mappings. They count as the model's text, so their placeholders are replaced. */
+  /**
+   * The values of the element's input mappings. They are treated as if written in the model, so secret placeholders in them are
+   * replaced.
+   */
   readonly inputs?: JsonObject;
   /** The task headers: `resultVariable`, `resultExpression`, `errorExpression`, `retryBackoff` and custom ones. */
   readonly headers?: Readonly<Record<string, string>>;

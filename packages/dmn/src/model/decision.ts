@@ -33,7 +33,7 @@ export class Decision {
     this.versionTag = parts.versionTag;
   }
 
-  /** The kind of its logic. */
+  /** The kind of the decision's logic, such as a decision table. */
   get logic(): LogicKind {
     return this.parts.logic.kind;
   }

@@ -48,8 +48,9 @@ export class Chains {
   }
 
   /**
-   * Returns the chain in which a stopped loop resumes. All incidents of one stop have the same message and share one new budget,
-   * because resolving them all would otherwise multiply the loop.
+   * Returns the chain of commands in which a loop continues after it was stopped as endless. Stopping a loop can raise several
+   * incidents, all with the same message. They share one new budget of commands, because otherwise resolving them all would let
+   * the loop run several times as long.
    */
   resumed(errorMessage: string, position: number): Chain {
     const chain = this.#byStop.get(errorMessage) ?? this.begin(position);

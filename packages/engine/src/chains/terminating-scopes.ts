@@ -8,7 +8,9 @@ import { isTerminating } from '../state/element-instance.js';
 import type { EngineState } from '../state/engine-state.js';
 import { parentKeyOf } from './repetitions.js';
 
-/** Whether the command moves a token that a termination is about to reach. */
+/**
+ * Whether the command would move a token inside a scope that is being terminated, before the termination has reached that token.
+ */
 export function awaitsTermination({ elementInstances }: EngineState, command: AnyRecord): boolean {
   const scopeKey = scopeOfProgress(command);
   let scope = scopeKey === undefined ? undefined : elementInstances.get(scopeKey);
@@ -17,8 +19,8 @@ export function awaitsTermination({ elementInstances }: EngineState, command: An
 }
 
 /**
- * Whether the command activates elements. The activation of a called process does not count. That process already has variables,
- * so it must be activated before it can be terminated.
+ * Whether the command activates elements, so that it may be rejected inside a terminating scope. The activation of a called
+ * process does not count. That process already has variables, so it must be activated before it can be terminated.
  */
 export function activatesElements({ valueType, intent, value }: AnyRecord): boolean {
   if (valueType === 'PROCESS_INSTANCE_BATCH') return intent === 'ACTIVATE';

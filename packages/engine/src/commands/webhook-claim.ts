@@ -7,8 +7,8 @@ export const claimWebhook: CommandHandler<'WEBHOOK_CLAIM'> = {
   process(processing, { intent, value, authorizedTenants }) {
     const claims = processing.state.webhookClaims.of(value.webhook);
     const own = claims.find(({ claimant }) => claimant === value.claimant);
-    // A connector runtime with changed credentials counts as a new claimant. Its claim is disputed if an earlier claim gave the
-    // webhook to a different tenant that the runtime also serves.
+    // A connector runtime whose credentials have changed counts as a new claimant, and may have claimed the webhook before. So
+    // its claim is disputed if an earlier claim gave the webhook to a different tenant that this runtime also serves.
     const isDisputed = claims.some(({ owner }) => owner !== value.owner && authorizedTenants.includes(owner));
     const claim =
       intent === 'MOVE' ? value : { ...value, owner: own?.owner ?? (isDisputed ? '' : value.owner) };

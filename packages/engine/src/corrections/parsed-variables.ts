@@ -1,6 +1,7 @@
 /**
- * Parses each variable once for a whole correction. All failed items of a loop share one command's budget, and `variablesOf`
- * would charge a large shared variable again for each item, even when it is cached.
+ * Parses each variable only once for a whole correction. One command may correct many failed items of a multi-instance activity
+ * within a single evaluation budget. With `variablesOf`, a large variable that they share would count against that budget once
+ * for each item.
  */
 import { type FeelValue, fromJson, type Lookup } from '@grevy/feel';
 import type { JsonText, Key } from '@grevy/protocol';

@@ -28,7 +28,8 @@ export const catchUpJoined: CatchUpApplier = (state, key, value, resumedMs) => {
 };
 
 /**
- * Records an event that a suspended instance has missed. A missed timer is kept from becoming due until the catch-up releases it.
+ * Records a timer or command that a suspended instance has missed. A missed timer does not fire until the resumed instance has
+ * caught up to it.
  */
 export const eventMissed: CatchUpApplier = (state, key, { processInstanceKey: rootKey }) => {
   const timer = state.timers.get(key);

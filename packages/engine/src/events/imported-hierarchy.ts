@@ -111,9 +111,9 @@ function change(state: EngineState, key: Key, changeCopy: (instance: ChangedInst
 }
 
 /**
- * Sets the number of active sequence flows of an imported scope, normally to the number of its waiting tokens. A lower count from
- * the source is kept, because the scope's completion depends on it. In a process with an inclusive join, the source's count is
- * ignored.
+ * Sets the number of active sequence flows of an imported scope, normally to the number of tokens that wait at its joins. If the
+ * source system reports a lower count, that count is kept, because it decides when the scope completes. In a process with an
+ * inclusive join, the reported count is ignored.
  */
 function countActiveFlows(
   state: EngineState,
@@ -157,7 +157,8 @@ const WRITERS: { readonly [T in InstanceEntry['type']]: (target: Target, entry: 
     const hasIncident = jobsWithIncident.has(key);
     const waitingState = hasIncident ? 'FAILED' : waitingStateOf(state, value);
     state.jobs.insert(key, {
-      // Zeebe leaves a job activatable if it has an incident for being too large to activate. Grevy stores such a job as FAILED.
+      // Zeebe leaves a job activatable even if it has an incident because it was too large to activate. Grevy stores such a job
+      // as FAILED.
       state: given === 'ACTIVATABLE' ? waitingState : given,
       backingOff: given === 'FAILED' && !hasIncident,
       value: VALUE_TYPES.JOB.value.with(value, { variables: EMPTY_DOCUMENT }),
@@ -211,8 +212,8 @@ const WRITERS: { readonly [T in InstanceEntry['type']]: (target: Target, entry: 
     signalSubscriptionCreated(state, key, value, createdMs),
 
   /**
-   * The variable names decide which writes trigger an evaluation. A source need not report them, so they default to the
-   * condition's names.
+   * Stores a conditional subscription. Its variable names decide which writes cause the condition to be evaluated. If the source
+   * system does not report them, the variables that the condition reads are used.
    */
   CONDITIONAL_SUBSCRIPTION({ state }, { key, value, createdMs }) {
     const event = state.processModel(value.processDefinitionKey).elementsById.get(value.catchEventId);

@@ -19,8 +19,8 @@ export const messageSubscriptionCorrelated: Applier<'MESSAGE_SUBSCRIPTION'> = (s
 };
 
 /**
- * Ends a rejected subscription, and frees its message for another instance of the process. The record has no key, so it is found
- * by element and name.
+ * Ends a subscription whose message was rejected, and frees that message for another instance of the process. The record has no
+ * key, so the subscription is found by its element instance and message name.
  */
 export const messageSubscriptionRejected: Applier<'MESSAGE_SUBSCRIPTION'> = (state, _key, value) => {
   state.messages.unmark(value.messageKey, value.bpmnProcessId);

@@ -5,7 +5,10 @@
 import type { AnyRecord } from '@grevy/protocol';
 import type { EngineState } from '../state/engine-state.js';
 
-/** Records in memory what a rejection reveals. Call it for every rejection, both when it is written and when it is replayed. */
+/**
+ * Remembers a rejected deletion of a message subscription, in memory only. Call it for every rejection record, both when it is
+ * written and when it is replayed.
+ */
 export function rememberRejection(
   { messageSubscriptions }: EngineState,
   { valueType, intent, value }: AnyRecord,

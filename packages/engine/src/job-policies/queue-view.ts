@@ -20,8 +20,8 @@ interface JobCount {
 
 export class QueueView {
   /**
-   * The queue's policies that have limits, narrowest first. The list is empty until the queue has been filled with all active
-   * jobs.
+   * The job policies of this queue that set a limit, the one with the narrowest scope first. The list is empty until all existing
+   * jobs have been added to the queue.
    */
   readonly limits: readonly JobPolicyValue[];
   readonly #state: EngineState;
@@ -96,8 +96,8 @@ export class QueueView {
   }
 
   /**
-   * Counts the waiting jobs that a known worker can take. If no worker is known, all count, so that permits are ready for the
-   * first poll.
+   * Counts the waiting jobs that a recently seen worker could activate. If no worker has polled recently, all waiting jobs count,
+   * so that permits to activate them are ready when the first poll arrives.
    */
   #countWaiting(): readonly JobCount[] {
     if (this.#state.imports.isOnHold) return [];

@@ -40,8 +40,9 @@ export class CompensationSubscriptions {
   }
 
   /**
-   * Yields the open subscriptions in a scope instance and in its completed inner scopes. A scope's subscription comes after the
-   * subscriptions inside it, so that those can still be found if the iteration stops early.
+   * Yields the open subscriptions in a scope instance and in its completed inner scopes. Inner subscriptions are found through
+   * their scope's subscription, so they come first: a caller that removes subscriptions and stops early can then still find the
+   * rest.
    * @param activityId restricts the result to this activity of the scope and its contents
    */
   *openIn(scopeKey: Key, activityId?: string): Subscriptions {

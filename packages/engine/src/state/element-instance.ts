@@ -1,4 +1,7 @@
-/** A living element instance; the process instance itself is one (spec 10 §2, spec 11 §11.1). */
+/**
+ * The state of an element instance that has not ended. A process instance is stored as an element instance too (spec 10 §2, spec
+ * 11 §11.1).
+ */
 import { formerProcess, keptDeclaration, NO_KEY, VALUE_TYPES } from '@grevy/protocol';
 import { object, STORED_ONLY_SINCE_1_5, type Infer } from '@grevy/protocol/schema';
 import { eventScope } from './event-scope.js';

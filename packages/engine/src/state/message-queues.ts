@@ -32,7 +32,7 @@ export class MessageQueues {
     return key === undefined ? undefined : this.table.get(key);
   }
 
-  /** The first message of each queue. The table may change between two steps. */
+  /** Yields the first message of each queue. The table may change during the iteration. */
   *heads(): Generator<MessageQueueValue, void, undefined> {
     for (const key of this.#queues.headsOf(ALL_QUEUES)) {
       const head = this.table.get(key);

@@ -12,7 +12,7 @@ export const variable = object((field) => ({
    * 0.
    */
   basePosition: field.long(0),
-  /** Where an input mapping has put references to secrets (ADR 225). */
+  /** The locations in the value at which an input mapping has put references to secrets (ADR 225). */
   secretPlaces: field.listOf(secretPlace),
 }));
 export type Variable = Infer<typeof variable>;

@@ -1,4 +1,4 @@
-/** Functions that make temporals or read them. */
+/** The built-in functions that create dates, times and durations, or read their parts. */
 import type { EvaluationState } from '../evaluation.js';
 import { UnexpectedFailure } from '../failures.js';
 import { subtract, toDecimal, wholePart, withScale, type FeelNumber } from '../numbers/number.js';

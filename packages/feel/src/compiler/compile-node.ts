@@ -22,8 +22,8 @@ export function compileNode(node: Node): Evaluator {
 }
 
 /**
- * Wraps an evaluator so that it charges its steps. If the result cannot refer to other values, the memory that the node allocated
- * is released: FEEL has no side effects, so that memory is garbage.
+ * Wraps an evaluator so that its work counts against the evaluation's budget. If the result is a simple value that cannot refer
+ * to others, the memory counted for intermediate values is released. FEEL has no side effects, so those values are garbage.
  */
 export function chargedNode(evaluate: Evaluator): Evaluator {
   return (scope) => {

@@ -96,7 +96,7 @@ export class Scanner {
     return this.text.charCodeAt(this.position);
   }
 
-  /** Reads blanks and exactly this text. */
+  /** Skips blanks, and then consumes `piece` if it comes next. Returns whether it did. */
   accept(piece: string): boolean {
     const start = this.position;
     this.skipBlanks();

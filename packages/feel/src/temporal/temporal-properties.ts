@@ -8,7 +8,10 @@ import type { FeelTime } from './feel-time.js';
 import type { Temporal } from './temporal.js';
 import type { YearsMonthsDuration } from './years-months-duration.js';
 
-/** A whole number, a zone id, an offset, or null where a local value has no offset or zone. */
+/**
+ * The value of a property of a date, time or duration: a whole number, a zone id or an offset. It is null for the offset or zone
+ * of a local value.
+ */
 export type PropertyValue = number | bigint | string | DaysTimeDuration | null;
 
 type Property<T> = (value: T) => PropertyValue;

@@ -24,7 +24,10 @@ export class IdentityTenants {
   readonly #answers = new BoundedMap<string, Answer>(MAX_VERIFIED_TOKENS);
   readonly #url: string;
 
-  /** @param baseUrl address of the Identity service */
+  /**
+   * Creates the lookup of tenants.
+   * @param baseUrl the address of the Identity service
+   */
   constructor(
     baseUrl: string,
     private readonly timeoutMs: number,

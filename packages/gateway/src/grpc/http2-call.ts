@@ -219,7 +219,8 @@ export class Http2Call implements ResponseStream, UnaryCall, CallListener, Recei
     this.#isAdmitting = false;
     if (this.#isClosed) this.slot.release();
     else this.slot.expose();
-    // Release the count of the buffered data, because that data is counted again when it is read.
+    // The data that was buffered during authentication is taken out of the memory budget, because it is counted again when it is
+    // read.
     this.#freeHeldBytes();
     this.stream.resume();
   }
@@ -273,8 +274,8 @@ export class Http2Call implements ResponseStream, UnaryCall, CallListener, Recei
   }
 
   #handle(handler: MethodHandler, request: Uint8Array): void {
-    // Protect the call from eviction once it may have an effect, because a client retries a call that was reset. Health checks
-    // have no effect.
+    // From now on the call may have an effect, so it must not be evicted: the client would retry it and repeat that effect.
+    // Health checks have no effect, so they stay evictable.
     if (this.method.kind === 'guarded') this.slot.protect();
     if (handler.kind === 'server-streaming') {
       handler.handle(request, this);

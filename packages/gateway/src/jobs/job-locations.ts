@@ -13,7 +13,10 @@ export interface ActivationOutcome {
 }
 
 export class JobLocations {
-  /** Whether a round has queried all partitions once. Until then, jobs created before this object are unknown. */
+  /**
+   * Whether all partitions have been asked for jobs at least once. Until then, jobs that were created before this tracker are
+   * unknown to it.
+   */
   isComplete = false;
   /** The job supply of each partition, by partition id. */
   readonly #supplies = new Map<number, JobSupply>();
@@ -51,7 +54,7 @@ export class JobLocations {
     const supply = this.#supplyOf(partitionId);
     if (mayHaveMore) supply.activated('full');
     else supply.activated(hasJobs ? 'partial' : 'empty');
-    // The partition has skipped jobs that are on their last attempt, so the gateway must remember that they exist. The partition
+    // The activation has skipped jobs that are on their last attempt, so the gateway must remember that they exist. The partition
     // does not announce them again, because each announcement would cause another empty activation.
     if (skipsLastAttempts && !hasJobs) supply.skippedLastAttempts();
     // This partition no longer had the jobs that it announced. The announcements of the other partitions are probably outdated

@@ -110,8 +110,8 @@ export class StreamFeed {
   }
 
   /**
-   * Runs a round for a worker's own poll. Its `maxJobs` is reduced by the jobs just sent on the worker's streams, which the
-   * worker had not seen when it polled.
+   * Activates jobs for a poll request of a worker that may also have job streams. The request's `maxJobs` is reduced by the
+   * number of jobs just sent on those streams, because the worker had not seen them when it polled.
    */
   async runOwnPoll({ request, client }: Poll): Promise<RoundResult> {
     const worker = this.#workers.get(workerIdOf(request));
@@ -206,7 +206,8 @@ export class StreamFeed {
     const isPollOpen = this.openPolls.has(this.scopeId);
     const isPolled = isPollOpen || nowMs - this.#lastPollMs < this.dependencies.probeMs;
     const skipsSuspects = isPolled || [...this.#members.values()].some(({ room }) => !room.isSuspect(nowMs));
-    // If a worker has a long poll open, it has capacity for the jobs. A stream then gets a job only if it holds none.
+    // A worker with an open long poll is known to have capacity, so it is preferred. A stream then gets a job only if it
+    // currently holds none.
     const freeOf = ({ room }: Member) =>
       isPollOpen ? 1 - room.load : room.free(nowMs, !isPolled && this.#members.size === 1);
     const ready = this.#candidates.filter(

@@ -20,7 +20,10 @@ export class PeopleDirectory {
   readonly #claimedGroupIds = new Set<string>();
   readonly #memberships = new MembershipGraph();
 
-  /** @param remembered the people who have signed in at an identity provider, by username */
+  /**
+   * Creates the directory of people.
+   * @param remembered the people who have signed in at an identity provider, by username
+   */
   constructor(
     readonly data: IdentityData,
     readonly remembered: ReadonlyMap<string, PersonValue>,
@@ -97,8 +100,8 @@ export class PeopleDirectory {
   }
 
   /**
-   * Returns a user's groups and tenants, which decide whether a clerk may assign a task to that user. `tenantIds` is undefined if
-   * tenants are not to be checked.
+   * Returns a user's groups and tenants, which decide whether someone with the role `clerk` may assign a task to that user.
+   * `tenantIds` is undefined if tenants are not to be checked.
    */
   assigneeOf(username: string): {
     readonly groupIds: readonly string[];
@@ -162,8 +165,8 @@ export class PeopleDirectory {
   }
 
   /**
-   * Adds the stored memberships, by the same rules as for a caller: a groups claim replaces stored group members, and the mode
-   * `identity` ignores all of them.
+   * Adds the stored memberships, by the same rules as when a caller is authenticated. Stored group members are ignored if groups
+   * come from a token claim. The authentication mode `identity` ignores all stored memberships.
    */
   #addStoredMemberships(): void {
     const { authentication } = this.settings;
@@ -175,8 +178,8 @@ export class PeopleDirectory {
   }
 
   /**
-   * Adds the memberships from people's sign-ins. An entry may date from other settings, so only the fields that the current
-   * settings use are read.
+   * Adds the memberships that were remembered from people's sign-ins. They may have been stored under other authentication
+   * settings, so only the fields that the current settings use are read.
    */
   #addRememberedMemberships(): void {
     const { authentication } = this.settings;

@@ -44,8 +44,8 @@ export function phaseOf(evidence: ElementEvidence): Phase | 'PARTLY_DONE' | 'IN_
   if (isStarting) return 'START_LISTENERS';
   if (errorType === undefined) return waitsForEvent(element) ? 'WAITING' : 'IN_TRANSITION';
   if (element.elementType === 'PROCESS' || leavesEvidence(element)) return 'BEFORE_INPUTS';
-  // For an element whose work leaves no trace, such as a script task, the incident's type does not show whether that work was
-  // done. The phase is inferred from the element's mappings and listeners instead.
+  // The read model does not show whether an element such as a script task has done its work, and neither does the incident's type
+  // alone. So the phase is also inferred from which mappings and listeners the element has.
   if (errorType === 'IO_MAPPING_ERROR' && element.outputMappings !== undefined)
     return element.inputMappings === undefined ? 'BEFORE_OUTPUTS' : 'PARTLY_DONE';
   const mayBeAtEndListener = errorType === 'EXTRACT_VALUE_ERROR' && element.listeners.end.length > 0;

@@ -1,4 +1,4 @@
-/** Every call of the gateway by its name. */
+/** The table of all gRPC calls that the gateway serves, by name. */
 import type { ServerStreamingCalls, UnaryCalls } from '../grpc/messages.js';
 import { activateJobsRpc } from './activate-jobs.js';
 import { assignProcessInstanceBusinessIdRpc } from './assign-process-instance-business-id.js';

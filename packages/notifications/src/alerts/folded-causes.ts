@@ -32,7 +32,8 @@ export function foldCauses(
     if (ofElement.length <= MAX_CAUSES_PER_ELEMENT && !firingKeys.has(key)) return ofElement;
     const counts = ofElement.map(({ count }) => count).sort((one, other) => one - other);
     const median = counts[Math.floor((counts.length - 1) / 2)] ?? 0;
-    // A much larger cause also stays separate, so that an outage is not hidden among the element's small causes.
+    // A cause with far more incidents than the median also stays separate, so that an outage is not hidden among the element's
+    // rare causes.
     const isApart = (cause: Condition) =>
       firingKeys.has(cause.key) || cause.count >= median * ALERT_GROWTH_FACTOR;
     const others = ofElement.filter((cause) => !isApart(cause));

@@ -25,11 +25,15 @@ export class OverdueWatermark {
     this.#place = (isComplete ? undefined : tasks.at(-1)) ?? { dueMs: untilMs };
   }
 
-  /** Takes note of a due date that a record has set. Returns whether the task is overdue and no query will find it. */
+  /**
+   * Takes note of a due date that a record has set. Returns true if the task must be reported now, because it is overdue and its
+   * due date lies before the watermark, where no later query will find it.
+   */
   observe(event: OverdueEvent, nowMs: number): boolean {
     if (!this.#hasPassed(event)) return false;
     if (event.dueMs <= nowMs) return true;
-    // A future due date lies behind the watermark only if the clock was set back, so the watermark moves back too.
+    // The due date is in the future but before the watermark, which happens only if the clock was set back. Move the watermark
+    // back, so that the task is still reported when it becomes due.
     this.#place = { dueMs: event.dueMs - 1 };
     return false;
   }

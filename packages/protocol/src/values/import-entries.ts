@@ -30,8 +30,8 @@ import { userTask, userTaskAttributes } from './user-task.js';
 import { variable } from './variable.js';
 
 /**
- * The value of a counter that the source does not report. The engine computes every counter itself, and checks it against a
- * reported value.
+ * The value that stands for a counter which the source system does not report. The engine computes every counter itself, and
+ * compares its result with the source's counter if there is one.
  */
 export const NOT_REPORTED = -1;
 

@@ -5,8 +5,8 @@ import { command, event } from '../schema/intents.js';
 import { object } from '../schema/object.js';
 
 /**
- * A recovery that names no key is sent to this partition first, and then to the other partitions. Only this partition's command
- * is audited.
+ * A job recovery command without a job key or process instance key is sent to this partition first, and then to the others. Only
+ * the command on this partition gets an audit entry.
  */
 export const FIRST_JOB_RECOVERY_PARTITION_ID = 1;
 

@@ -36,7 +36,7 @@ export const schedule = object((field) => ({
    * The ID of the timer start event. An empty ID means all timer start events of the process, including those of later versions.
    */
   elementId: field.identifier(''),
-  /** In an event, every `elementId` that is paused from now on. */
+  /** In an event record, the IDs of all timer start events that are paused from now on. */
   pausedElementIds: field.identifiers(),
   /** Limits a query to one definition. */
   processDefinitionKey: field.key(NO_KEY),

@@ -66,7 +66,10 @@ export const variableDocument = object(
     otherIncidentKeys: field.keys(STORED_ONLY_SINCE_1_4),
     /** In CORRECT, the ID of the element or process in whose scope `variables` are set. */
     scopeId: field.string('', STORED_ONLY_SINCE_1_4),
-    /** In CORRECT, the loop items and the targets of input mappings that are to be computed again. */
+    /**
+     * In CORRECT, the names of the local variables to recompute. Each is the item variable of a multi-instance activity or the
+     * target of an input mapping.
+     */
     refresh: field.identifiers(STORED_ONLY_SINCE_1_4),
     /** In commands, whether the placeholder of a masked value means that the stored value is kept. */
     keepsMaskedValues: field.boolean(false, STORED_ONLY_SINCE_1_4),

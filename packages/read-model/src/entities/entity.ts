@@ -1,4 +1,7 @@
-/** What every folder of `entities/` has to provide (ADR 48). `Rows` has the row type of each table that the entity owns. */
+/**
+ * The interface that each entity of the read model implements in its folder under `entities/` (ADR 48). `Rows` has the row type
+ * of each table that the entity owns.
+ */
 import type { EntityExport } from '../change-feed/table-export.js';
 import type { MaskingOf } from '../masking/entity-masking.js';
 import type { ProjectedType, ProjectionStart, Projector } from '../projection/projector.js';

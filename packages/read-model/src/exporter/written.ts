@@ -19,7 +19,7 @@ export interface Written {
   readonly incidents: NewIncidents;
 }
 
-/** Says that a caller waits until the read model shows this record. */
+/** A message to the writing threads that a reader is waiting until the read model contains the record at this position. */
 export interface Awaited {
   readonly partitionId: number;
   readonly position: number;
@@ -30,7 +30,7 @@ export function writtenChannel(file: string): BroadcastChannel {
   return channel(`grevy-read-model ${file}`);
 }
 
-/** Carries `Awaited` to the writing threads. */
+/** Opens the channel on which readers tell the writing threads which position they are waiting for (`Awaited`). */
 export function awaitedChannel(file: string): BroadcastChannel {
   return channel(`grevy-read-model awaited ${file}`);
 }

@@ -1,6 +1,7 @@
 /**
- * Reads the masked values of many process instances with two statements, which is much faster than reading them one by one. It
- * covers only plain instances, whose masks depend on nothing but short variables of their own and of their callers.
+ * Reads the masked values of many process instances with two SQL statements, which is much faster than reading them instance by
+ * instance. This works only for "plain" instances, whose masked values are all in untruncated variables of their own or of their
+ * callers.
  */
 import {
   MAX_CALL_DEPTH,
@@ -28,9 +29,9 @@ interface ValueRow {
 }
 
 /**
- * Selects the instances whose masked values are all in their own variables and those of their callers. It excludes trimmed and
- * restarted instances, which keep values in other tables. It also excludes a root with a terminated instance in its hierarchy,
- * which may have thrown values to its callers.
+ * Selects the instances for which all values to mask are found in their own variables and those of their callers. It excludes
+ * instances that were restarted or have lost old history, because they keep values in other tables. It also excludes a root
+ * instance if its hierarchy has a terminated instance, which may have passed values up with a thrown event.
  */
 const PLAIN_INSTANCES = `FROM (
     WITH RECURSIVE chain(key) AS (

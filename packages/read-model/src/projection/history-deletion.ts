@@ -15,7 +15,8 @@ export function applyHistoryDeletion(
 ): void {
   const { batchOperationKey, resourceKey: itemKey, decisionNumber } = value;
   const hadHistory = deleteHistory(tables, value, timestamp);
-  // The item is marked as skipped here, because the engine cannot know whether there was any history to delete.
+  // If there was no history to delete, the batch operation's item is marked as skipped. The read model does that, because the
+  // engine cannot know it.
   if (!hadHistory && batchOperationKey !== NO_KEY) {
     endItem(tables, batchOperationKey, { itemKey, decisionNumber }, 'SKIPPED', timestamp);
   }
@@ -41,8 +42,8 @@ export function deleteHistory(tables: Tables, deletion: HistoryDeletionValue, de
 }
 
 /**
- * Records the root instance of a deleted evaluation. The masks of a call hierarchy depend on its decisions, and an exporter
- * cannot look the hierarchy up after the deletion.
+ * Notes the root process instance of a deleted decision evaluation for the change feed. Which values are masked in a call
+ * hierarchy depends on its decisions, and after the deletion an exporter could no longer find the hierarchy.
  */
 function noteRootOfEvaluation({ statements, noted }: Tables, evaluation: number): void {
   const row = statements
@@ -54,7 +55,10 @@ function noteRootOfEvaluation({ statements, noted }: Tables, evaluation: number)
   if (row !== undefined) noted.change('rootsOfDeletedDecisions', row.root);
 }
 
-/** The statements of the tables' `deletedWith` rules. A process instance also loses all rows that retention would remove. */
+/**
+ * Returns the DELETE statements for a history deletion, built from each table's `deletedWith` rule. For a process instance, the
+ * caller also removes all rows that retention would remove.
+ */
 export function statementsOf({
   resourceType,
   resourceKey,
@@ -70,9 +74,9 @@ export function statementsOf({
 }
 
 /**
- * Whether pending rows must be written to the file before this deletion. They must if the instance ended, or the decision was
- * evaluated, after the last write. A deletion corrects the counters and the change feed from the file, so it would miss such
- * rows.
+ * Whether rows that are still in memory must be written to the file before this deletion. That is so if the instance ended, or
+ * the decision was evaluated, after the last write. A deletion reads the file to correct the counters and the change feed, so it
+ * would miss unwritten rows.
  */
 export function needsWriteBefore(
   tables: Tables,

@@ -22,7 +22,9 @@ export interface JobPoliciesQuery {
 
 export interface ListedJobPolicy extends JobPolicyScope {
   readonly policy: JobPolicy;
-  /** The activations that count against the rate. Some of them may already be older than the rate's period. */
+  /**
+   * The job activations that count against the policy's rate limit. Some of them may already be older than the limit's period.
+   */
   readonly activations: PermitLedger['activations'];
 }
 

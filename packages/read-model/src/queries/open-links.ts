@@ -29,8 +29,8 @@ const LINKS = `
   GROUP BY 1, 2, 3, 4, 5 ORDER BY 1, 2, 3, 4, 5`;
 
 /**
- * Returns the sorted, distinct links of each instance. The links inside a called instance that the caller may not read are left
- * out.
+ * Returns the form versions and called process versions that each instance currently uses, sorted and without duplicates. Those
+ * inside a called instance are left out if the user may not read that instance.
  */
 export function openLinksOf(
   database: Database,

@@ -1,4 +1,7 @@
-/** Every value that certain variables have had in some instances, or in the instances that have called them. */
+/**
+ * Queries every value that the variables with matching names have had in the given process instances and in their callers.
+ * Masking needs these values.
+ */
 import type { Access } from '@grevy/protocol';
 import { estimatedBytes } from '@grevy/runtime/memory';
 import { MASKS_RESULT_SHARE } from '../limits.js';
@@ -51,7 +54,8 @@ function variableValues(
     const mask = masks.of(keyOf(processInstanceKey), !onlyValues);
     if (mask.values.length === 0 && !mask.isTooLarge && mask.sentences === undefined) continue;
     const bytes = estimatedBytes(mask);
-    // A mask may take only half of the remaining bytes, so that the small masks of later instances still fit.
+    // The masked values of one instance may take only half of the result's remaining bytes, so that instances with few values
+    // still fit afterwards.
     const fits = bytes <= freeBytes / 2;
     if (fits) freeBytes -= bytes;
     found.push({ processInstanceKey, ...(fits ? mask : TOO_LARGE_MASK) });

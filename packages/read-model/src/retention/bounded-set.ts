@@ -2,12 +2,15 @@
 import { BYTES_PER_REMOVED_ROW, INSTANCES_PER_CLEANUP, ROWS_PER_REMOVAL } from '../limits.js';
 import type { Tables } from '../projection/tables.js';
 
-/** Returns SQL that counts rows by their size. A long text counts as several rows, because each of its pages is overwritten. */
+/**
+ * Returns SQL that counts rows, weighted by their size. A row with a long text counts as several rows, because deleting it
+ * overwrites each of its database pages.
+ */
 const rowsWith = (bytes: string): string => `total(1 + (${bytes}) / ${BYTES_PER_REMOVED_ROW})`;
 
 /**
- * SQL that estimates the number of rows of the instance `?1`. The tables that it does not count grow in proportion to a counted
- * table.
+ * SQL that estimates the number of rows of the process instance `?1`. It counts only some tables, because the others grow in
+ * proportion to them.
  */
 const SIZES = {
   history: `SELECT 1 + (SELECT count(*) FROM elementInstances WHERE instance = ?1)

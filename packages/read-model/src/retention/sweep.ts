@@ -8,7 +8,10 @@ import { MAX_SWEEP_PERIOD_MS, MIN_CLEANUP_PERIOD_MS, SWEEP_STEP_MS } from '../li
 import type { Projection } from '../projection/projection.js';
 import type { Tables } from '../projection/tables.js';
 
-/** A pass yields after each short piece of work. The tables are written after a removal, and before the pass continues. */
+/**
+ * One pass of a sweep, as a generator that yields after each short piece of work. After it yields `removed`, the changes are
+ * written to the file before it continues.
+ */
 export type Pass = Generator<'read' | 'removed' | 'waiting', void, void>;
 
 /** The clock and the periods that a sweep takes from the `Cleanup` of its partition. */

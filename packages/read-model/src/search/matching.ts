@@ -12,8 +12,8 @@ import { allTenantsCondition, tenantCondition } from './tenants.js';
 import { permissionCondition } from './permissions.js';
 
 /**
- * Returns the condition for the rows that match the filter and that the caller may see.
- * @param isLookingUp see `Plan`
+ * Builds the SQL condition for the rows that match the filter and that the caller may see.
+ * @param isLookingUp whether to start from the index of related rows, such as variables, even if many of them match
  */
 export function matchingCondition(
   database: Database,

@@ -12,7 +12,7 @@ import { valueOf, type Field } from './field.js';
 
 type Fields = Readonly<Record<string, Field>>;
 
-/** A page whose rows are still text. */
+/** A page of search results whose rows are still one unparsed JSON text. */
 export interface FoundPage extends Omit<Page, 'items'> {
   readonly rows: string;
 }

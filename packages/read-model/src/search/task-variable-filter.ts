@@ -1,4 +1,7 @@
-/** Finds user tasks by the variables around them: an open task by the current values, and an ended task by those at its end. */
+/**
+ * Finds user tasks by the variables that are visible to them. An open task is matched by the current values, and an ended task by
+ * the values at its end.
+ */
 import { isNotDropped } from '../entities/variables/row.js';
 import { FEW_LOOKED_UP_ROWS } from '../limits.js';
 import { isShownMatch } from '../masking/shown-value.js';
@@ -119,8 +122,8 @@ function matchingValues(
 }
 
 /**
- * Returns the condition that a task sees a variable. A local variable of the task or of an enclosing scope counts unless the
- * process instance has a variable of the same name.
+ * Builds the SQL condition that a variable counts for a user task in a search. Variables of the process instance always count. A
+ * local variable of the task or of an enclosing scope counts unless the process instance has a variable of the same name.
  */
 function isSeenBy(task: string): string {
   const scopes = `WITH RECURSIVE around (key) AS (

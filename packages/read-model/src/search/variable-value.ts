@@ -1,4 +1,7 @@
-/** Conditions on the values of variables. They compare whole values, however these are spelled and however long they are. */
+/**
+ * Builds SQL conditions on the values of variables. They always compare the complete value, even if its row has only a truncated
+ * one, and regardless of how its JSON is written.
+ */
 import { INDEXED_VALUE_LENGTH } from '../limits.js';
 import { type Comparison, QueryError } from '../query.js';
 import { CHECK_INTERRUPTION } from '../storage/interruption.js';

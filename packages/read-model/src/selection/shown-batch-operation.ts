@@ -1,6 +1,6 @@
 /**
- * Waits until every partition shows a new or changed batch operation (ADR 124). Each partition adds its own share, so an
- * operation whose other shares are still missing can look as if it had completed.
+ * Waits until the read model shows a new or changed batch operation for every partition (ADR 124). Each partition reports only
+ * its own items. Until all have reported, the operation can look complete although it is not.
  */
 import type { BatchOperation } from '@grevy/api';
 import { FULL_ACCESS, type Runtime } from '@grevy/protocol';
@@ -10,7 +10,7 @@ import { ReadModelUnavailableError } from '../storage/open-database.js';
 
 export type BatchOperationCheck = (operation: BatchOperation) => boolean;
 
-/** The request that has changed the operation. */
+/** The client request that has created or changed the batch operation, and now waits until the read model shows that. */
 interface Waiter {
   readonly gone: boolean;
   /** Resolves when the read model shows the request's own commands. */

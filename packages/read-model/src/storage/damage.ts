@@ -38,7 +38,10 @@ export function moveAside(file: string, nowMs: number): string {
   return target;
 }
 
-/** Replaces a file that is not open with a complete copy. A damaged file is always kept. */
+/**
+ * Replaces a closed database file with a copy. The replaced file is moved aside instead of deleted if it is damaged, or if
+ * `keepsReplaced` is set.
+ */
 export function replaceReadModel(
   file: string,
   copy: string,

@@ -1,4 +1,7 @@
-/** Counts the rows of `hourlyCounts` from the instances. `entities/process-instances/hourly-counts.ts` keeps them up to date. */
+/**
+ * SQL that computes the rows of the table `hourlyCounts` from scratch, from the process instances.
+ * `entities/process-instances/hourly-counts.ts` updates them incrementally.
+ */
 import { HOUR_MS } from './column-values.js';
 import { COMPLETED, Measure } from './states.js';
 

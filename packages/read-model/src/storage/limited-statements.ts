@@ -26,7 +26,8 @@ export function limitingStatements(database: Database, countInput: (length: numb
     const all = (...parameters: readonly SqlValue[]): Row[] => {
       const count = resultCounter();
       const running = begin(parameters);
-      // After an iteration has failed, both drivers repeat its error at the next use. The statement is therefore kept only on success.
+      // If an iteration fails, both SQLite drivers throw the same error again at the statement's next use. So the prepared
+      // statement is cached only after a success.
       statement = undefined;
       const rows = Array.from(running.iterate(...parameters), (row) => {
         checkInterruption();

@@ -1,4 +1,4 @@
-/** Reads the numeric settings of a file. */
+/** Reads the numeric PRAGMA values of an SQLite database. */
 import type { Database } from './sqlite.js';
 
 export function pragma(database: Database, name: string): number {

@@ -27,8 +27,8 @@ export type { ActorKind };
 export const Measure = { STARTED: -1, HAD_INCIDENT: -2, CANCELED: -3, COMPLETED_WITHOUT_START: -4 } as const;
 
 /**
- * The column that marks an unknown outcome of a process or element instance. Only restoring sets it, so rows in memory do not
- * have it.
+ * The column that marks a process instance or element instance whose outcome is unknown. It is set only when missing history is
+ * restored, so the rows that the projection holds in memory do not have it.
  */
 export interface UnknownOutcome {
   /** Whether the outcome is unknown (1) or not (0). It is unknown if the instance ended during a gap in the history. */

@@ -18,7 +18,7 @@ export type ThreadRequest =
   /** A request that may run without a time limit for yielding to others, because no other request is waiting for this thread. */
   | { readonly kind: 'long'; readonly request: Request }
   | ImageRequest
-  /** The requests that divide a file by partition; see `restoring/divide-file.ts`. */
+  /** The requests that split a database file into one file per partition. See `restoring/divide-file.ts`. */
   | { readonly kind: 'compact'; readonly target: string }
   | { readonly kind: 'keep-partition'; readonly partitionId: number }
   /** The requests of a scrub; see `ScrubPass`. */

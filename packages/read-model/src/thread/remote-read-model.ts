@@ -77,8 +77,8 @@ export class RemoteReadModel extends RequestingReadModel implements ReadModel {
   }
 
   /**
-   * While `writeFailure` gives a reason, queries are rejected with that reason, because their results would silently lack recent
-   * records.
+   * Sets the function that reports why the read model cannot be written. While it gives a reason, queries are rejected, because
+   * their results would silently lack recent records.
    */
   watchWriting(writeFailure: () => string | undefined): void {
     this.#writeFailure = writeFailure;
@@ -190,7 +190,8 @@ export class RemoteReadModel extends RequestingReadModel implements ReadModel {
       return await this.#execute(request, signal);
     } catch (error) {
       if (!(error instanceof ReadModelUnavailableError)) throw error;
-      // Repeat the failed query to probe for recovery, unless it has crashed its thread.
+      // To detect when the read model works again, the failed query is repeated. If that query has crashed its thread, a harmless
+      // request for the progress is used instead.
       const probe: Request = isQuery && this.queries.isRunning() ? request : { kind: 'progress' };
       this.#reading.failed(error, () => this.#execute(probe));
       // Once the file is marked as damaged, a replica fetches another copy, and a single broker replaces it at its next start.

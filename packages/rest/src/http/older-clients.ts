@@ -1,6 +1,7 @@
 /**
- * Adapts two responses for older Java clients, which cannot read their 8.9 form. Up to 8.8 the client expects no body after the
- * deletion of a resource, and up to 8.9 it expects a numeric process key for a decision that was evaluated alone.
+ * Adapts two responses for older Java clients, which cannot read them in the form of API version 8.9. Clients up to 8.8 expect no
+ * body after the deletion of a resource. Clients up to 8.9 expect numeric process keys even for a decision that was evaluated
+ * outside a process.
  */
 import type { RestResponse } from '../response.js';
 import type { Operation } from '../operation.js';

@@ -125,7 +125,10 @@ function utf8Text(bytes: Uint8Array, subject: string): string {
   }
 }
 
-/** @throws Problem (415) if the body is not a multipart form */
+/**
+ * Checks that a request body is a multipart form.
+ * @throws Problem (415) if it is not
+ */
 export function checkIsMultipart({ contentType }: RequestBody): void {
   if (/^multipart\/form-data\b/i.test(contentType)) return;
   const found = contentType === '' ? 'none' : `'${contentType}'`;

@@ -5,7 +5,7 @@ import type { Cases, CasesQuery, EntityKind, Page, SortField } from '@grevy/read
 import { MAX_FOUND_TASKS } from '../limits.js';
 import { anyOf, is, isIn } from './views.js';
 
-/** Searches the read model with the access of the caller. It counts only as far as `maxTotal` asks. */
+/** Searches the read model with the caller's access. It stops counting the matches at `maxTotal`. */
 export type Search = <Kind extends EntityKind>(
   kind: Kind,
   filter: Filter,

@@ -39,7 +39,7 @@ export class TokenRenewals {
     private readonly runtime: Runtime,
   ) {}
 
-  /** The newest state that this gateway knows, without asking the issuer. */
+  /** Returns the newest version of a session that this gateway knows, without asking the token issuer. */
   newest(id: string, presented: TokenSession): TokenSession {
     const known = this.#entries.get(id)?.session;
     return known !== undefined && known.renewals > presented.renewals ? known : presented;

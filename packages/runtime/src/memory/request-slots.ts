@@ -1,10 +1,9 @@
 /**
- * Bounds the heap that open requests take for their objects and headers, over all connections. A request without a single
- * byte of body costs kilobytes, so limits on bodies alone bound nothing.
- *
- * When the budget is full, the oldest unprotected requests are evicted: those that are incomplete, and those that were
- * rejected but whose client does not read. Requests that the server has begun to serve stay. So a flood from clients that were
- * never admitted displaces itself instead of locking others out.
+ * Limits the heap that open requests take for their objects and headers, across all connections. Even a request without a body
+ * costs kilobytes, so limiting bodies is not enough.
+ * When the budget is full, the oldest requests that wait for their client are evicted: incomplete requests, and rejected ones
+ * whose response is unread. Requests that the server has begun to serve stay. So a flood from unauthenticated clients mostly
+ * evicts its own requests.
  */
 import { ByteBudget } from './byte-budget.js';
 import { bytesOfHeap } from './heap-size.js';

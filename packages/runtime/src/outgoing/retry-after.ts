@@ -1,4 +1,4 @@
-/** The pause that a server asks for before the next attempt. */
+/** Reads the pause that a server requests before the next attempt, as in the header `Retry-After`. */
 import { MAX_REQUESTED_PAUSE_MS } from '../limits.js';
 
 /**

@@ -141,8 +141,8 @@ export class StepAttempt {
         this.#edit(withReplica(partition, { brokerId, state: 'JOINING', priority }))
       );
     }
-    // Check that the new replica has caught up on every attempt, even after the streams have begun to move. It may have restarted
-    // since, and it is about to become eligible as leader.
+    // Every attempt checks again that the new replica has caught up, even after the streams have begun to move. The replica may
+    // have restarted in the meantime, and it is about to become eligible as leader.
     return (
       this.#awaitCaughtUp(partitionId, [brokerId]) ??
       this.#moveTo(partition, brokersAfterJoin(partition, step))
@@ -227,8 +227,8 @@ export class StepAttempt {
   }
 
   /**
-   * Finishes a move of the partition's streams that an earlier step began. This is skipped with an external NATS, which may have
-   * too few servers for that move's target, and does not need placement tags.
+   * Finishes a move of the partition's streams that an earlier step began. This is skipped with an external NATS. It may have too
+   * few servers to complete that move, and its streams are not tied to particular brokers.
    */
   async #finishEarlierMove(partition: PartitionConfiguration): Promise<Next> {
     return this.actions.streams.isExternal === true ? undefined : this.finishMove(partition);

@@ -15,7 +15,7 @@ import type { StoredBackup } from './stored-backups.js';
 export interface BackupSchedulerOptions {
   readonly schedule: Schedule | undefined;
   readonly retention: BackupRetention | undefined;
-  /** The time since which this broker has had the schedules, including before its restarts. */
+  /** The time since which a backup schedule has been configured on this broker. It is kept across restarts. */
   readonly sinceMs: number;
   readonly leadsFirstPartition: () => boolean;
   /** Lists the stored backups, the newest first. */
@@ -194,7 +194,7 @@ export class BackupScheduler {
 
   async #readStore(): Promise<void> {
     const { list, runtime, logger } = this.options;
-    // This is set before the read, so that a change during the read still invalidates its result.
+    // This is set before the store is read, so that a change during the read still marks the resulting list as outdated.
     this.#freshUntilMs = runtime.now() + BACKUP_LIST_MAX_AGE_MS;
     try {
       this.#backups = await list();

@@ -84,8 +84,8 @@ async function appendBatches(
 }
 
 /**
- * Appends the batches that skip the positions of lost records. After an interrupted attempt, it appends only the batches that are
- * still missing.
+ * Appends batches that advance the log past the positions of lost records. After an interrupted attempt, it appends only the
+ * batches that are still missing.
  */
 export async function appendSkip(log: PartitionLog, nodeId: number, skip: Skip): Promise<void> {
   const end = await log.find(Number.MAX_SAFE_INTEGER);

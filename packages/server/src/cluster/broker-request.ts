@@ -56,7 +56,10 @@ export type BrokerRequest =
   | { readonly kind: 'documents'; readonly request: StorageRequest }
   /** Requests the secret with which the broker seals sessions: see `session-secret/shared-secret.ts`. */
   | { readonly kind: 'session-secret' }
-  /** Releases a restored copy, which any broker can do: see `copy/release-copy.ts`. */
+  /**
+   * Removes the mark that makes a restored cluster act as a copy instead of as production. Any broker can do that: see
+   * `copy/release-copy.ts`.
+   */
   | { readonly kind: 'release-copy' }
   /** Requests the state of the partitions that the broker leads. */
   | { readonly kind: 'partitions'; readonly isFresh?: boolean }

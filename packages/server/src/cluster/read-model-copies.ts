@@ -8,7 +8,7 @@ import { isDoneInTime } from './is-done-in-time.js';
 export interface ReadModelPiece {
   /** The bytes of the piece, in base64. */
   readonly bytes: string;
-  /** The length of the whole image. */
+  /** The size of the whole database file that is being copied, in bytes. */
   readonly byteLength: number;
 }
 
@@ -17,7 +17,7 @@ export interface OfferedReadModel extends Progress {
   readonly byteLength: number;
 }
 
-/** The read model of a replica. Both methods throw while it is being repaired. */
+/** The read model of a replica, as the source of a copy. Both methods throw while that read model is being repaired. */
 interface ImageSource {
   offer(): OfferedReadModel;
   openImage(): Promise<ReadModelImage>;

@@ -1,4 +1,7 @@
-/** The exporters that fill Camunda's secondary storage. The read model does their work, so they are left out (spec 33 §9). */
+/**
+ * Recognizes the exporters that fill Camunda's secondary storage. They are not started, because Grevy's read model does their
+ * work (spec 33 §9).
+ */
 import { relaxed } from '@grevy/configuration';
 
 const CLASSES: readonly string[] = [

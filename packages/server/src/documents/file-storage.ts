@@ -14,7 +14,7 @@ export function documentsDirectory(dataDirectory: string): string {
   return join(dataDirectory, 'documents');
 }
 
-/** The data directory of a broker, and its check that uploads leave space for the log. */
+/** A broker's data directory, with the check that an upload leaves enough free disk space for the log. */
 export interface LogDisk extends Pick<ObjectStorage, 'checkSpace'> {
   readonly directory: string;
 }
@@ -23,7 +23,9 @@ export class FileStorage implements ObjectStorage {
   #creating: Promise<void> = Promise.resolve();
 
   /**
-   * @param logDisk the broker's data directory, whose space check applies only if it is on the same file system as `directory`
+   * Creates the storage.
+   * @param logDisk the broker's data directory and its check for free space. The check applies only if that directory is on the
+   * same file system as `directory`.
    */
   constructor(
     private readonly directory: string,

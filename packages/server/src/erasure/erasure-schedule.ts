@@ -96,8 +96,8 @@ export class ErasureSchedule {
     const { runtime, times, now, deadlineMs } = this.options;
     const [id, lagMs, beganMs] = [idOf(store), this.lagMs(store), runtime.monotonicMs()];
     if (lagMs < this.#periodMs && beganMs < (this.#repeatAtMs.get(id) ?? Infinity)) return undefined;
-    // After a long stop or a clock jump, retention is still deleting values that expired long ago, and this pass may miss them. A
-    // second pass is therefore scheduled soon.
+    // After a long downtime or a clock jump, retention may still be deleting values that expired long ago. This erasure pass
+    // would miss the values that are deleted after it begins, so a second pass is scheduled soon.
     this.#repeatAtMs.set(id, lagMs < deadlineMs ? Infinity : beganMs + ERASURE.repeatAfterJumpMs);
     return {
       began: now(),
@@ -108,7 +108,7 @@ export class ErasureSchedule {
     };
   }
 
-  /** Resolves to whether the pass is complete. */
+  /** Makes one attempt at an erasure pass, and resolves to whether the pass is complete. */
   async #attempt(store: ErasedStore, pass: Pass): Promise<boolean> {
     const { runtime, times, logger } = this.options;
     const { signal } = this.#closed;

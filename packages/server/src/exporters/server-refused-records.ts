@@ -1,4 +1,7 @@
-/** The refused records of a server: where its exporters put them, and who deals with them once the broker runs. */
+/**
+ * Manages the records that the targets of a server's exporters refuse: where they are stored, and who handles them once the
+ * broker runs.
+ */
 import { randomUUID } from 'node:crypto';
 import { rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';

@@ -150,7 +150,8 @@ async function itemsOf(
           errorMessage: audience?.explain(task, access),
         };
       }
-      // The permission to read the definition is required, because a connector's error may quote its settings in the model.
+      // A connector's error may quote its settings from the model, so the message is shown only to callers who may read the
+      // process definition.
       if (
         kind === 'inbound-connectors' &&
         !isPermitted(access.permissions, READ_DEFINITION, finding.processDefinitionId)

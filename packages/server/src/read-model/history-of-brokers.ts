@@ -9,8 +9,8 @@ import type { ServerReadModel } from './server-read-model.js';
 export type OwnHistory = Pick<ServerReadModel, 'missingHistory' | 'acceptLoss'>;
 
 /**
- * Reports this broker's missing history, and accepts its loss if requested.
- * @returns what the broker lacks, or lacked until the loss was accepted
+ * Reports the history that this broker's read models lack, and accepts its loss if requested.
+ * @returns the missing history, including any whose loss this call has accepted
  */
 export async function missingHistoryHere(
   own: OwnHistory | undefined,

@@ -44,7 +44,7 @@ export interface ServerReadModel extends PartitionCompanion {
     StartedReadModel,
     'file' | 'exporter' | 'schemaRevision' | 'scrub' | 'erase' | 'isDamaged'
   >[];
-  /** Opens an image of the file that has a partition. */
+  /** Opens a consistent copy (image) of the database file that contains the partition. */
   openImage(partitionId: number): Promise<ReadModelImage>;
   /**
    * Stops repairing the read models, and is called before the partitions close. The method is absent if this server does not

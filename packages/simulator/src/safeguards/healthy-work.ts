@@ -40,8 +40,8 @@ export async function checkHealthyWork(safeguard: Safeguard, kind: WorkerKind, s
         `${guarded.harm[harm]} instead of ${plain.harm[harm]}`,
       );
   }
-  // Even without a safeguard, a worker can be idle while jobs wait in a busy worker's stream. The guarded run may have that much
-  // idle time too, unless the safeguard is a job policy (ADR 28).
+  // Even without the safeguard, a worker can be idle while jobs wait in a busy worker's stream. So the run with the safeguard is
+  // allowed the same idle time in addition. A job policy gets no such allowance (ADR 28).
   if (guarded.longestIdleMs > MAX_IDLE_MS + (guarded.hasPolicy ? 0 : plain.longestIdleMs))
     throw new Violation('no worker is idle beside a job that it may take', `for ${guarded.longestIdleMs} ms`);
 }

@@ -232,8 +232,8 @@ class SimulatedChange {
   }
 
   /**
-   * Returns the broker that has a role in a step. If the step has no source, the partition's leader or another member is used
-   * instead.
+   * Returns the broker to kill: the coordinator, or the source or target broker of a step of the cluster change. If the step
+   * moves nothing away from a broker, the partition's leader or another member counts as its source.
    */
   #brokerInRole(role: Crash['victim'], step: ChangeStep | undefined): number {
     const brokers = this.#brokers;

@@ -37,7 +37,10 @@ const noCounts = (): Counts => ({
 
 export class ShadowTally {
   readonly total = noCounts();
-  /** The elements at which the report's examples differ, keyed by the key of their process definition. */
+  /**
+   * The elements at which the replays of the report's example instances differed from their recordings, by process definition
+   * key.
+   */
   readonly examplePlaces = new Map<Key, Place>();
   readonly #processes = new Map<string, ProcessTally>();
 

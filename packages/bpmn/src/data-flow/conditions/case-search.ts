@@ -54,8 +54,9 @@ export class CaseSearch {
   }
 
   /**
-   * Searches for values that make conditions true. It tries values of the compared types first, and then null and other types.
-   * 'none' proves that no values exist only if the conditions are exact. 'unknown' means that the search has reached a limit.
+   * Searches for variable values that make conditions true. It first tries values of the types that the conditions compare with,
+   * and then null and other types. Returns 'unknown' if it reaches a limit. The result 'none' is a proof only if the sample
+   * values cover all cases of the conditions.
    * @param met the conditions that have to be true
    */
   find(met: readonly Condition[], isWanted: Predicate = () => true): Case | 'none' | 'unknown' {

@@ -14,7 +14,7 @@ const PATH = /^[\p{L}\p{N}_.]+$/u;
 
 export class RuleProblems {
   readonly #axes: readonly Axis[];
-  /** For each axis, the value classes that the column's `inputValues` allow. */
+  /** For each distinct input of the decision table (axis), the ranges of values that the column's `inputValues` allow. */
   readonly #allowed: readonly Intervals[];
   readonly #dependent: ReadonlySet<Axis>;
 

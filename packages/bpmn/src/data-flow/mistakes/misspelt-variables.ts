@@ -139,8 +139,8 @@ class Finder {
   }
 
   /**
-   * Returns a target that is probably a misspelling of `name`: another element's output mapping copies `name` to it, and nothing
-   * reads it.
+   * Finds a typo in the target of an output mapping. Returns a variable whose name is similar to `name`, to which another
+   * element's output mapping copies `name`, and which nothing reads.
    */
   #misspeltTarget(name: string, { by }: PlacedRead): string | undefined {
     if (by === undefined || !this.flow.models.budget.spend(name.length)) return undefined;
@@ -212,9 +212,9 @@ class Finder {
   }
 
   /**
-   * Whether a variable is written but never read, which makes it a likely target of a typo: `approved` is written, but a
-   * condition reads `approve`. A list counts only if the read expects a list, because `results` and `result` often both exist. If
-   * the variable has the expected type, being read by a form does not count as a read.
+   * Whether a variable is written but never read. Such a variable is probably what a misspelt read meant: `approved` is written,
+   * but a condition reads `approve`. A list counts only if the read expects a list, because `results` and `result` often both
+   * exist. If the variable has the type that the read expects, reads by forms are ignored.
    */
   #isOrphan(name: string, placed: PlacedRead): boolean {
     const variable = placed.by && this.flow.scopesOf(placed.by).root.fields.get(name);
@@ -226,8 +226,8 @@ class Finder {
   }
 
   /**
-   * Whether all writes of a variable read this name. If so, the similar names are intended, as in the renaming `orderId` =
-   * `order_id`.
+   * Whether every expression that writes `variable` reads the variable `name`. If so, their similar names are intended and not a
+   * typo, as in a mapping from `order_id` to `orderId`.
    */
   #isComputedFrom(variable: Field | undefined, name: string): boolean {
     const reads = ({ source }: Write): boolean =>

@@ -1,6 +1,6 @@
 /**
- * Finds mappings whose source looks like a variable path, such as `order.total`, but lacks the leading `=`. It covers the paths
- * whose variable no model describes.
+ * Finds mappings whose source looks like a variable path, such as `order.total`, but lacks the leading `=`. This check needs no
+ * knowledge of the variable, so it also covers variables that no model defines.
  */
 import type { DataFlow } from '../data-flow.js';
 import { lookUp } from '../scope.js';

@@ -28,7 +28,7 @@ interface RunningVersion {
    * has had workers for.
    */
   readonly latest: ModelData | undefined;
-  /** The links that the analysis cannot follow. */
+  /** The elements that refer to another model which the analysis cannot examine, each with the reason. */
   readonly unfollowed: readonly {
     readonly processId: string;
     readonly elementId: string;

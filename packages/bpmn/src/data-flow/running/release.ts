@@ -1,4 +1,7 @@
-/** The files and the contract of a release, and a running version before and after it. */
+/**
+ * Describes a release, which is a set of model files that is about to be deployed with its contract. Also describes a running
+ * process version before and after that deployment.
+ */
 import { ContractFlow } from '../contract-flow.js';
 import type { ElementData } from '../element-data.js';
 import type { ModelData } from '../model-data.js';

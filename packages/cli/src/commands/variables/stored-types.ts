@@ -32,7 +32,7 @@ export async function storedTypesAt(
 ): Promise<ReadonlySet<StoredType>> {
   const types = new Set<StoredType>();
   for await (const variable of variablesNamed(name, processInstanceKeys, steps.length > 0, rest)) {
-    // The beginning of a truncated value tells its type.
+    // A truncated value is not valid JSON, but its first character shows its type.
     let value = tryParseJson(variable.isTruncated ? emptyLike(variable.value) : variable.value);
     for (const step of steps) if (value !== PLACEHOLDER) value = childOf(value, step);
     const type = value === PLACEHOLDER ? 'masked' : typeOf(value);

@@ -16,7 +16,9 @@ import {
 } from './language-model.js';
 import { AwsV4Signer } from './libraries.js';
 
-/** The domains of the AWS partitions that have their own, by the first part of the region's name. */
+/**
+ * The domains of AWS partitions such as China, which do not use `amazonaws.com`, keyed by the first part of the region's name.
+ */
 const DOMAINS = new Map([
   ['cn', 'amazonaws.com.cn'],
   ['eusc', 'amazonaws.eu'],

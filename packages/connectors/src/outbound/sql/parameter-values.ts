@@ -81,7 +81,8 @@ function scalarOf(text: string, placeholder: Placeholder, type: ParameterType): 
       type,
       'is a string. Write to_jsonb(…::text) to store it, or …::jsonb to parse it',
     );
-  // PostgreSQL takes the sign of an ISO 8601 duration only in front of each number.
+  // PostgreSQL does not accept a leading minus in an ISO 8601 duration, so the sign is moved to each number: `-P1D` becomes
+  // `P-1D`.
   if (name === 'interval' && /^-P[^-]*$/.test(text)) return text.slice(1).replace(/[\d.]+/g, '-$&');
   if (!DATE_TYPES.has(name) && !TIME_TYPES.has(name)) return text;
   if (DATE_TYPES.has(name) && AMBIGUOUS_DATE.test(text))

@@ -21,7 +21,10 @@ export function isCompletionConditionFulfilled(
   return evaluateBoolean(processing, completionCondition, inner.key, { lookup: withCounters, runtime });
 }
 
-/** The counters as they will be when the completing inner instance has completed. */
+/**
+ * Returns a counter such as `numberOfCompletedInstances`, with the value that it will have once the completing inner instance has
+ * completed.
+ */
 function counterOf(body: ElementInstance, name: string): FeelValue | undefined {
   switch (name) {
     case 'numberOfInstances':

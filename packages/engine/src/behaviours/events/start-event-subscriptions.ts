@@ -14,7 +14,8 @@ import { evaluateString } from '../variables/expressions.js';
 import { awaitsDefinitions } from '../partitions/partitions.js';
 
 export function openStartEventSubscriptions(processing: Processing, definition: ValueOf<'PROCESS'>): void {
-  // A new partition may lack later versions and cluster variables. It gets its subscriptions from partition 1 (ADR 165).
+  // A newly added partition may still lack later process versions and cluster variables, so it opens no subscriptions itself. It
+  // gets them from partition 1 (ADR 165).
   if (awaitsDefinitions(processing)) return;
   const { processDefinitionKey, bpmnProcessId, tenantId } = definition;
   for (const startEvent of processing.state.processModel(processDefinitionKey).startEvents) {

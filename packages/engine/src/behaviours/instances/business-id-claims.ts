@@ -105,8 +105,8 @@ export function verifyHolder(
 }
 
 /**
- * Yields the commands for business id claims that the scheduled check resends. Banning an instance does not release its business
- * id. A banned instance is therefore sent GRANT again, to which it responds by releasing the id.
+ * Yields the commands for business id claims that are resent periodically. Unanswered claims get ACQUIRE again. A banned instance
+ * gets GRANT again, because banning does not release its business id, but its response to GRANT does.
  */
 export function* pendingClaimCommands({
   businessIdClaims,

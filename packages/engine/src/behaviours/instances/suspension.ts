@@ -147,8 +147,8 @@ export function inheritSuspension(processing: Processing, process: ProcessInstan
 }
 
 /**
- * Releases the suspended jobs and deferred commands of an instance that has begun to terminate. The termination may depend on a
- * `canceling` listener whose job is suspended, or on an oversized command.
+ * Releases the suspended jobs and deferred commands of an instance that has begun to terminate. Otherwise the termination could
+ * wait for ever, for a `canceling` listener whose job is suspended, or for a command that was deferred because it was too large.
  */
 export function releaseListenersOfTermination(processing: Processing, processInstanceKey: Key): void {
   const { state } = processing;
@@ -156,7 +156,7 @@ export function releaseListenersOfTermination(processing: Processing, processIns
     requestRelease(processing, processInstanceKey);
 }
 
-/** Writes RELEASE if the instance has suspended jobs or deferred commands. */
+/** Writes the command RELEASE if the instance has suspended jobs or deferred commands, so that they continue. */
 export function requestRelease(processing: Processing, processInstanceKey: Key): void {
   const { state } = processing;
   const [job] = state.suspendedJobs(processInstanceKey);

@@ -1,4 +1,7 @@
-/** The message of an inbound connector reaches only the elements whose own settings have accepted its event (ADR 160). */
+/**
+ * Decides which elements receive an inbound connector's message. It reaches only those whose own connector settings have accepted
+ * the external event (ADR 160).
+ */
 import {
   admitTheSame,
   type InboundEventValue,
@@ -43,8 +46,8 @@ export function offerOf({ inbound, variables }: MessageValue, fingerprint: strin
   const variants = [{ fingerprints: inbound.fingerprints, variables }, ...inbound.variants];
   const variant =
     variants.find(({ fingerprints }) => fingerprints.includes(fingerprint)) ??
-    // If no fingerprint is equal, accept one that differs only in the result expression. A version that was deployed after the
-    // event can then still receive it.
+    // If no connector fingerprint is equal, accept one whose settings differ only in the result expression. A process version
+    // that was deployed after the event arrived can then still receive it.
     variants.find(({ fingerprints }) => fingerprints.some((each) => admitTheSame(each, fingerprint)));
   return variant && { variables: variant.variables, offeredTo: fingerprint };
 }

@@ -23,9 +23,9 @@ export function publisherOf(processing: Processing, { inbound }: MessageValue): 
 }
 
 /**
- * Returns the actor who completes a user task, which is normally the command's sender. Without a sender, the assignee is used,
- * but only where it matters: if the process calls `completed by()`, or if the instance has an earlier completion on record that
- * would otherwise seem to be the latest.
+ * Returns the actor who completes a user task, which is normally the command's sender. If the command has no sender, the assignee
+ * is used in two cases. One is that the process calls `completed by()`. The other is that an earlier completion is stored for the
+ * instance, and would otherwise seem to be the latest.
  */
 export function completerOf({ processing, process, value }: ElementContext, assignee: string): Actor {
   const { state, command } = processing;

@@ -1,4 +1,6 @@
-/** The start events of a new process version take the place of those of the versions before it (spec 14 §2.2). */
+/**
+ * Replaces the start timers and start event subscriptions of earlier process versions with those of a new version (spec 14 §2.2).
+ */
 import type { Key, ProcessMetadata, ValueOf } from '@grevy/protocol';
 import {
   closeStartEventSubscriptions,

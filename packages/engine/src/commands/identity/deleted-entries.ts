@@ -1,4 +1,7 @@
-/** Distinguishes new identity entries from deleted ones, for the initial data (ADR 145) and for usernames (ADR 205). */
+/**
+ * Tells whether a missing identity entry, such as a user, was deleted or never existed. This keeps configured initial data from
+ * being recreated (ADR 145), and a deleted user's name from being reused by accident (ADR 205).
+ */
 import { NO_KEY, qualifiedId, VALUE_TYPES, type IdentityEntity } from '@grevy/protocol';
 import type { Processing } from '../../kernel/processing.js';
 import type { EngineState } from '../../state/engine-state.js';
@@ -8,25 +11,31 @@ import { formatChange, type Violation } from './rules.js';
 /** Whether an older version has deleted entries. It did not record which, so any missing entry may have been deleted. */
 export function hasUntrackedDeletions({ identities, initialEntries, purges }: EngineState): boolean {
   const { lastChangeKey, lastDeletionKey } = identities.summary;
-  // A purge also sets `lastDeletionKey`, so only deletions after the last purge count.
+  // A purge of all data also sets `lastDeletionKey`, so only deletions after the last purge count.
   const hasDeletions = lastChangeKey !== NO_KEY && lastDeletionKey > purges.status.purgedKey;
   return hasDeletions && !initialEntries.has(TRACKING_ID);
 }
 
-/** Marks deletions as tracked, so that a deletion by this version is not mistaken for an untracked one by an older version. */
+/**
+ * Stores a marker that deletions of identity entries are recorded from now on. Without it, a deletion by this release would look
+ * like an unrecorded deletion by an older release.
+ */
 export function trackDeletions(processing: Processing): void {
   rememberEntries(processing, []);
 }
 
-/** Tracks a deletion. For a user it also remembers the username, because tasks and requests remain under that name. */
+/**
+ * Records that an identity entity was deleted. For a user it also stores the username, because the user's tasks and started
+ * process instances remain under that name.
+ */
 export function trackDeletion(processing: Processing, entity: IdentityEntity): void {
   rememberEntries(processing, entity.type === 'USER' ? [initialIdOf(entity)] : []);
 }
 
 /**
- * Rejects a new user who would inherit the tasks or requests of a deleted user with the same name. A request under that name
- * proves that such a user existed. A task does not, because it can be assigned before its user is created, so it counts only if
- * the deletion was recorded.
+ * Rejects a new user who would inherit the tasks or started process instances of a deleted user with the same name. An instance
+ * that was started under that name proves that such a user existed. A task does not, because it can be assigned before its user
+ * is created. So tasks count only if the deletion was recorded.
  */
 export function inheritanceOf(
   { initialEntries }: EngineState,
@@ -51,8 +60,8 @@ export function rememberEntries(processing: Processing, ids: readonly string[]):
 }
 
 /**
- * Whether an identity entry is missing because it was deleted. This is also true for a membership or an authorization that refers
- * to a deleted entry: if it were created, a later entry with the same name would inherit it.
+ * Whether an identity entry is missing because it was deleted. A membership or an authorization also counts as deleted if it
+ * refers to a deleted user, group or other entry. If it were created, a later entry with the same name would inherit it.
  */
 export function wasDeleted({ initialEntries, identities }: EngineState, entity: IdentityEntity): boolean {
   if (initialEntries.has(initialIdOf(entity))) return true;

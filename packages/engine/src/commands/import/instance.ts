@@ -44,7 +44,8 @@ export const importInstance = contentHandler((processing, value, hash) => {
     return processing.respond('IMPORT', 'PART_STORED', rootKey, importValue.create({}));
   }
   if (isComplete) return answer(processing, 'REJECTED', { findings: [conflictingContent(subject)] });
-  // Parts must arrive in order. Part 1 is always accepted: with different content, it discards the parts received so far.
+  // The parts of a call hierarchy must arrive in order. Part 1 is always accepted. If its content differs from the stored part 1,
+  // the parts received so far are discarded.
   const isNext = part === 1 || (receipt?.partCount === partCount && receipt.hashes.length === part - 1);
   if (!isNext || part > partCount) {
     const finding = importFinding('missing-part', `${subject} cannot take part ${part} of ${partCount} now.`);

@@ -1,4 +1,7 @@
-/** JOB_PERMIT REPORT and GRANT (spec 38 §4). The coordinator exchanges its own reports and grants without commands. */
+/**
+ * Handles JOB_PERMIT REPORT and GRANT, with which partitions ask a coordinating partition for permits to activate jobs, and get
+ * them (spec 38 §4). The coordinator handles its own reports and grants directly, without these commands.
+ */
 import {
   EMPTY_PERMIT_LEDGER,
   JOB_POLICY_PARTITION_ID,

@@ -87,8 +87,8 @@ function creationHandler(
 }
 
 /**
- * Rejects the command if a start instruction's scope cannot subscribe to its events, or a restart cannot be exact. Both are
- * client errors.
+ * Rejects the command for two errors that are the client's fault: a scope around a start instruction's element cannot subscribe
+ * to its events, or a restart cannot restore the ended instance exactly.
  */
 function rejectIfScopeCannotSubscribe(processing: Processing, _command: unknown, error: unknown): boolean {
   if (!(error instanceof ScopeSubscriptionError || error instanceof InexactRestartError)) return false;
@@ -168,7 +168,8 @@ function findProcess(processing: Processing, value: Creation): ProcessDefinition
   const { state } = processing;
   const { bpmnProcessId, version, processDefinitionKey, tenantId } = value;
   if (bpmnProcessId !== '') {
-    // A sender who may not start the process does not learn whether it is deployed.
+    // The permission is checked before the lookup, so that a sender who may not start the process does not learn whether it is
+    // deployed.
     const granted = processing.command.sender?.permissions;
     const needed = onProcess('CREATE_PROCESS_INSTANCE', value);
     if (granted && !isPermitted(granted, needed.permission, bpmnProcessId)) return forbidden(needed);

@@ -1,4 +1,4 @@
-/** The tags that a new process instance may have (spec 30 §7.1). */
+/** Validates the tags of a new process instance (spec 30 §7.1). */
 import { MAX_TAG_CHARACTERS, MAX_TAGS } from '../../limits.js';
 
 const TAG = /^[A-Za-z][A-Za-z0-9_\-:.]*$/;

@@ -46,7 +46,10 @@ const HOLDERS = {
   CONDITION: 'subscription',
 } as const satisfies Readonly<Record<KeptPropertyName, string>>;
 
-/** The remedy for each part in `HOLDERS`. A part is left out if it has not been created yet, or is no longer used. */
+/**
+ * How a migration can update each part of an element instance that `HOLDERS` names. A part has no entry if it has not been
+ * created yet, or is no longer used.
+ */
 type Remedies = Partial<Record<(typeof HOLDERS)[KeptPropertyName], MigrationRemedy | undefined>>;
 
 /**
@@ -63,7 +66,8 @@ export function elementDifferences(
   const remedies = remediesAtStage(mapped, context, job);
   const isOwnJob = job?.jobKind === 'BPMN_ELEMENT' || job?.jobKind === 'AD_HOC_SUB_PROCESS';
   const inputs = inputDifferences(mapped, remedies[HOLDERS.INPUT]);
-  // The activation has failed, so only inputs that were actually evaluated can differ from the target.
+  // The element's activation has failed. Only the input mappings that were evaluated before the failure can differ from the
+  // target process.
   if (instance.state === 'ELEMENT_ACTIVATING' && job === undefined) {
     return inputs
       .filter(
@@ -98,8 +102,9 @@ function remediesAtStage(
     case 'ELEMENT_ACTIVATED':
       return { variables: restart, activation: restart, ...remediesOfWork(mapped, context, job) };
     case 'ELEMENT_COMPLETING':
-      // A completing element has done its work, so changes to that work have no remedy. Only the result of a script or a decision
-      // can safely be computed again. If an end listener's job is running, the output mappings have already been applied too.
+      // A completing element has already done its work, so the migration cannot apply changes to that work. Only the result of a
+      // script or a decision can safely be computed again. If an end listener's job is running, the output mappings have been
+      // applied too, and cannot be changed either.
       return { variables: 'NONE', work: 'NONE', activation: 'NONE', result: restart, outputs: job && 'NONE' };
     case 'ELEMENT_TERMINATING':
       return {};
@@ -119,8 +124,8 @@ function remediesOfWork(
     return { variables: 'UPDATE_TASK', work: 'UPDATE_TASK', scheduling: 'UPDATE_TASK', form: 'REPLACE_FORM' };
   }
   if (ownJobOf(source) === undefined || ownJobOf(target) === undefined) return {};
-  // An ad-hoc sub-process has no job while its elements run. Its next job will follow the target's definition anyway, so only its
-  // variables need a remedy.
+  // An ad-hoc sub-process has no job while its elements run. Its next job will follow the target's definition anyway, so the
+  // migration only has to update its variables.
   if (job === undefined) return { variables: 'RECREATE_JOB' };
   return {
     variables: 'RECREATE_JOB',

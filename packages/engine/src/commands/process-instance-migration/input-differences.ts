@@ -50,7 +50,8 @@ export function inputDifferences(
     property: 'INPUT',
     remedy,
     remedyElementId: target.id,
-    // All inputs share one remedy, so only the first difference carries the declarations to store for all of them.
+    // All differences in the input mappings are fixed together. So the old mappings that the migration has to store are attached
+    // only to the first difference.
     notes: index === 0 ? notes : [],
   }));
 }
@@ -74,8 +75,9 @@ function inputsOf(element: ExecutableElement): readonly MappedTarget[] {
 }
 
 /**
- * Returns the input mappings with which an instance was activated: the model's mappings, overridden by the declarations (`notes`)
- * that earlier migrations have stored. The notes determine the order only if they name every input of the model.
+ * Returns the input mappings with which an element instance was activated. These are the current model's mappings, overridden by
+ * the old mappings (`notes`) that earlier migrations have stored. The order of `notes` is used only if they cover every input of
+ * the model.
  */
 function withNotes(model: readonly MappedTarget[], notes: readonly Declaration[]): readonly MappedTarget[] {
   if (notes.length === 0) return model;
@@ -161,7 +163,10 @@ function redirectionsOf(former: MappedTarget, input: MappedTarget): readonly Red
   });
 }
 
-/** Returns the path of the earlier input that a read begins with, or an empty path if the read refers to an ordinary variable. */
+/**
+ * If an expression reads the result of an earlier input mapping, returns the path of that mapping's target. Returns an empty path
+ * if it reads an ordinary variable.
+ */
 function namedBy({ path, target, rest }: MappedRead): readonly string[] {
   return target?.path.slice(0, target.path.length + rest.length + 1 - path.length) ?? [];
 }

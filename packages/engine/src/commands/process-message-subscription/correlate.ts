@@ -114,8 +114,8 @@ function rejectCorrelation(
 }
 
 /**
- * Declines a message while the instance is suspended or catching up. The message partition closes the subscription, which is
- * reopened later (ADR 221).
+ * Declines a message while the instance is suspended, or is still processing the events that it missed during a suspension. The
+ * message partition closes the subscription, and the instance reopens it later (ADR 221).
  */
 function declineMessage(
   processing: Processing,
@@ -139,9 +139,9 @@ function declineMessage(
 }
 
 /**
- * Declines a connector's message that was built for outdated settings of the element, and subscribes again with the fingerprint
- * of the current settings (ADR 160). The message partition can have an outdated fingerprint if the instance was migrated, or if
- * the subscription was imported or is older than feature level 5.
+ * Declines a message that an inbound connector built for outdated settings of the element, and subscribes again with a hash
+ * (fingerprint) of the current settings (ADR 160). The message partition's fingerprint can be outdated if the instance was
+ * migrated or imported, or if the subscription is older than feature level 5.
  */
 function subscribeAgain(
   processing: Processing,

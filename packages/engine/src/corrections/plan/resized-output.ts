@@ -1,4 +1,7 @@
-/** Gives the output collection of a loop one place for each item that the loop takes after a change (spec 13 §9.7). */
+/**
+ * Resizes the output collection of a multi-instance activity after its input collection was changed, so that it has one slot for
+ * each item (spec 13 §9.7).
+ */
 import { JSON_NULL, type JsonText } from '@grevy/protocol';
 import { WHOLE } from '../links.js';
 import { localValue, treeOf } from '../parsed-variables.js';
@@ -25,7 +28,7 @@ export function resizedOutput(
   const list = treeOf(scope.processing, given === undefined ? previous : given.value);
   if (list?.isList !== true) return undefined;
   const results = Array.from(list.children.values(), ({ text }) => text);
-  // The collection never shrinks so far that it loses a result or the slot of the running item.
+  // The output collection is never shortened so far that it loses a finished item's result, or the slot of the running item.
   const length = Math.max(
     course.items.length,
     state.instanceOf(scope.key).loopCounter,

@@ -60,8 +60,8 @@ export function reportOn(
 }
 
 /**
- * Collects the variables of a report. Each appears once and in full, because masking one part may depend on the values next to
- * it.
+ * Collects the variables for the report of a correction. Each variable appears once and in full, because whether one of its
+ * fields is masked may depend on the other values.
  */
 class ReportedVariables {
   readonly all: ReportedVariable[] = [];
@@ -234,7 +234,8 @@ function copiesSeenBy({
   return scopes.toReversed().flatMap((scope) => {
     const copies = new Set(inputCopiesOf(scope).map(({ name }) => name));
     const names = scope.processing.state.localVariables(scope.key).map(({ name }) => name);
-    // If the retry activates the failed element again, its local copies are recomputed, so editing them would have no effect.
+    // If the retry activates the failed element again, its input mappings recompute its local variables, so editing those would
+    // have no effect.
     const isEditable = (name: string) => (scope === context ? !repeatsActivation : copies.has(name));
     const seen = names.filter((name) => !hidden.has(name) && isEditable(name));
     for (const name of names) hidden.add(name);

@@ -1,6 +1,6 @@
 /**
- * Throws an escalation (spec 11 §11.12). The throw event continues unless an interrupting event catches the escalation. In that
- * case it stays until it is terminated with its scope, even if the catch event can no longer be triggered.
+ * Throws an escalation (spec 11 §11.12). The throw event normally completes. If the matching catch event is interrupting, the
+ * throw event instead stays active until its scope is terminated. That is so even if the catch event can no longer be triggered.
  */
 import type { EscalationThrowDefinition } from '@grevy/bpmn';
 import { EMPTY_DOCUMENT, type ValueOf } from '@grevy/protocol';

@@ -1,6 +1,7 @@
 /**
- * Checks that every element instance waits for something that the hierarchy has (spec 37 §5). An import runs no behaviour, so
- * an element instance whose next step was a command on the source's log would stay for ever.
+ * Checks that every imported element instance waits for something that is imported with it, such as a job or a subscription (spec
+ * 37 §5). An import only writes state. So an element that was waiting for a pending command in the source system would be stuck
+ * for ever.
  */
 import type { CatchEvent, Expression } from '@grevy/bpmn';
 import { NOT_REPORTED, type JobListenerEventType } from '@grevy/protocol';
@@ -133,8 +134,8 @@ function counterViolation(node: Node): Violation {
   if (entry.activeSequenceFlows < NOT_REPORTED)
     return ['inconsistent-entry', 'has a negative number of tokens'];
   if (isEnding(node)) return undefined;
-  // The source's count of active flows may be lower than the number of waiting tokens, because activating an element by a
-  // modification decrements that count too. A higher count means that a token is still moving.
+  // The source system's count of active sequence flows is compared with the tokens that wait at joins. A higher count means that
+  // a token is still moving. A lower count is valid, because activating an element by a modification also decrements the count.
   if (entry.activeSequenceFlows > tokenCountOf(node))
     return ['not-at-rest', 'has a token on its way to an element'];
   for (const flowId of tokens?.keys() ?? []) {
@@ -221,8 +222,8 @@ function waitsWhileActive(node: Node): boolean {
 function triggerViolation({ entry, element, triggeredElementIds }: Node): Violation {
   const hasTriggerFor = ({ id }: { readonly id: string }) => triggeredElementIds?.has(id) === true;
   if (entry.state === 'ELEMENT_ACTIVATED') {
-    // Only the trigger of an event sub-process may be pending in an active scope. That sub-process may be waiting for the scope's
-    // other children to end, or its activation may have failed.
+    // In an active scope, the only BPMN event that may be received but unprocessed is the start event of an event sub-process.
+    // That sub-process may be waiting for the scope's other children to end, or its activation may have failed.
     const waiting =
       'eventSubProcesses' in element
         ? element.eventSubProcesses.filter(({ startEvent }) => hasTriggerFor(startEvent))
@@ -253,7 +254,8 @@ function missingSubscription(node: Node): Violation {
     const mayBeOver = event.eventType === 'TIMER' && 'interrupting' in event && !event.interrupting;
     const isClosed = entry.acceptsOnlyBoundaryEvents && event.elementType === 'START_EVENT';
     if (mayBeOver || isClosed || isSubscribed(event)) return false;
-    // If two events wait for the same message or signal name, only the second has a subscription.
+    // If two catch events of an element wait for the same message or signal name, only one of them has a subscription. The other
+    // one's subscription then does not count as missing.
     return !events.some((other) => isSubscribed(other) && mayHaveSameName(event, other));
   });
   return missing && ['missing-subscription', `does not wait for its event '${missing.id}'`];

@@ -3,7 +3,7 @@
  * checkpoint.
  */
 
-/** The part of `Set` that a page needs; `Set<string>` fulfils it for pages of string keys. */
+/** The methods of `Set` that a page of a state table needs. Pages with string keys use a plain `Set<string>`. */
 export interface SlotSet<S> extends Iterable<S> {
   readonly size: number;
   has(slot: S): boolean;

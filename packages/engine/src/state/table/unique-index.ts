@@ -73,7 +73,7 @@ export class UniqueIndex<V extends Entity> implements TableIndex<V> {
     const scoped = this.#scopedName(value, key);
     if (scoped === undefined) return;
     const id = this.#ids.find(scoped.name);
-    // The entity may be missing here, because the undo journal also rolls back a rejected entity that was never added.
+    // The entity may be missing from the index, because a rollback also removes an entity whose insertion was rejected.
     if (id !== undefined && this.#members.remove(scoped.scopeKey, id, key)) this.#ids.release(scoped.name);
   }
 

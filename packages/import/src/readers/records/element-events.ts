@@ -124,9 +124,9 @@ function takeRequest({ instances }: FoldedState, scope: RunningElement, elementI
 }
 
 /**
- * Removes the tokens that an activated element consumes: one from each incoming flow for a joining gateway, and otherwise one in
- * total. An element that a client activates consumes no token. The source still decrements the scope's count of active flows in
- * that case, so this does too (spec 10 §2.5).
+ * Removes the tokens that an activated element consumes (spec 10 §2.5). A joining gateway takes one from each incoming flow, and
+ * any other element takes one in total. An element that a client activates takes none. The scope's count of active flows is
+ * decremented even then, as in the source system.
  */
 function consumeTokens(scope: RunningElement, element: FlowNode, isRequested: boolean): void {
   const arrived = isRequested
@@ -218,7 +218,8 @@ function storeResultOfCalledProcess({ instances, resources }: FoldedState, { key
   const activity = caller?.instance && resources.element(caller.instance.value);
   if (caller?.instance === undefined || activity?.elementType !== 'CALL_ACTIVITY') return;
   const { outputMappings, propagateAllChildVariables, listeners } = activity;
-  // Without mappings, propagation and end listeners, the call activity never needs the stored result.
+  // The called process's result need not be stored if the call activity has no output mappings, does not propagate variables, and
+  // has no end listeners.
   if (outputMappings === undefined && !propagateAllChildVariables && listeners.end.length === 0) return;
   const result = entriesOfType(instances.element(key), 'VARIABLE')
     .map((entry) => entry.value)
@@ -248,7 +249,8 @@ function migrated(
   const [from, to] = [resources.element(element.instance.value), resources.element(value)];
   const { businessIdAssignmentKey } = element.instance.value;
   changeElement(element, { value: { ...withoutPaths(value), businessIdAssignmentKey } });
-  // An event sub-process that has not started yet has its event trigger in the enclosing scope, so the trigger is renamed there.
+  // If an event sub-process has been triggered but has not started yet, its trigger is stored in the enclosing scope. So the
+  // start event's id is updated there.
   if (
     scope !== undefined &&
     from?.elementType === 'EVENT_SUB_PROCESS' &&

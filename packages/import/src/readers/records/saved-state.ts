@@ -1,5 +1,6 @@
 /**
- * Saves the folded state between two reads, so that the final read, while the source is stopped, fetches only the newest records.
+ * Saves the state that was reconstructed from the source's records between two reads. The final read, for which the source is
+ * stopped, then needs only the newest records.
  */
 import { createHash } from 'node:crypto';
 import { type FileHandle, open, rm } from 'node:fs/promises';

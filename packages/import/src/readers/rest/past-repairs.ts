@@ -9,9 +9,9 @@ import { type Derivation, nameOf, type SearchedElement } from './searched-elemen
 import { keyOf } from './source-api.js';
 
 /**
- * Returns whether the instance may have been migrated after `sinceMs`, from a model with an element that `matches`. The history
- * names the earlier definitions only if an element had ended before the migration. If it names none, all other definitions of the
- * tenant are considered.
+ * Returns whether the instance may have been migrated after `sinceMs` from a process definition that has an element for which
+ * `matches` is true. The history shows an earlier definition only if an element had ended before the migration. If it shows none,
+ * all other definitions of the tenant are considered.
  */
 export async function mayBeMigrated(
   { value }: SearchedElement,

@@ -35,8 +35,8 @@ export async function addTimers(
   const reported = reportedOccurrences(searched);
   const derived = new Map<CatchEvent, Occurrence | undefined>();
   for (const event of timerEvents) derived.set(event, await derivedOccurrence(searched, event, derivation));
-  // The source reports due dates without naming their timer events. Events whose due date can be derived from the model are
-  // therefore matched with the reported dates first.
+  // The source system reports due dates without saying which timer event each belongs to. So the dates that can be computed from
+  // the model are matched first, and the remaining dates belong to the other events.
   const confirmed = timerEvents.filter((event) => takeEqual(reported, derived.get(event)));
   const open = timerEvents.filter((event) => !confirmed.includes(event));
   const waiting = open.length === 1 ? open : open.filter((event) => derived.get(event) !== 'none');

@@ -12,7 +12,7 @@ import { subjectOfIdentity, subjectOfReadyRole } from './identity-subjects.js';
 import { AuditResult } from './row.js';
 import type { Subject } from './subjects.js';
 
-/** The actor of these entries. */
+/** The actor that the audit log shows for identity data that was added from the settings. */
 const SETTINGS = { kind: 'client', name: 'initial data' } as const;
 
 /**

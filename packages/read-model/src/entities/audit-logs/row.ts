@@ -7,7 +7,10 @@ export interface AuditLogTables {
   readonly auditedInstances: AuditedInstanceRow;
 }
 
-/** A process instance whose history was deleted or has expired. Its entries expire together with this row. */
+/**
+ * A process instance whose history was deleted or has expired, but which still has audit entries. These entries expire together
+ * with this row.
+ */
 export interface AuditedInstanceRow {
   readonly instance: number;
   readonly process: number;

@@ -1,4 +1,7 @@
-/** Job policies leave no history. The window of a rate expires once no policy refers to it. */
+/**
+ * The retention rules of job policies, which leave no history. The row that tracks a rate limit's time window is removed once no
+ * policy refers to it.
+ */
 import { FIRST_PARTITION, type TableRules, WHILE_OPEN } from '../../retention/table-rule.js';
 import type { JobPolicyTables } from './row.js';
 

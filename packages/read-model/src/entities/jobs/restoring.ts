@@ -1,4 +1,4 @@
-/** Restores open jobs. A job that the engine no longer has is canceled. */
+/** Restores the rows of open jobs from the engine's state. An open job that the engine no longer has is marked as canceled. */
 import {
   endOlderRows,
   nameUnknownElements,

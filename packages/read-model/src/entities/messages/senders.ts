@@ -16,8 +16,8 @@ export class CommandSenders {
   }
 
   /**
-   * Returns the sender for the first result of a command, and null after that. Further messages and signals in the same batch
-   * were sent by processes.
+   * Returns the client that sent the command behind this record, but only for the command's first message or signal. For later
+   * ones it returns null, because they were sent by processes that the command advanced.
    */
   take({ sourceRecordPosition }: AnyRecord): string | null {
     const sender = this.#senders.get(sourceRecordPosition) ?? null;

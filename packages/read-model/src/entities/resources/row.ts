@@ -28,13 +28,13 @@ export interface LinkedResourceRow {
   readonly isDeleted: number;
 }
 
-/** Names the deployment that has created an RPA script. */
+/** Records which deployment has created an RPA script. */
 export interface ResourceDeploymentRow {
   readonly key: number;
   readonly deployment: number;
 }
 
-/** Names the deployment that has created a process definition or a decision requirements graph. */
+/** Records which deployment has created a process definition or a decision requirements graph. */
 export interface DeployedFileRow {
   readonly deployment: number;
   readonly key: number;

@@ -16,8 +16,8 @@ const TAKEN_LATER = `(SELECT coalesce(sum(taken), 0) FROM main.flowsAfterGaps la
   WHERE later.instance = n.instance AND later.element = n.element AND later.since > ${OLDER_POSITION})`;
 
 /**
- * The condition that the older file extends into a gap. A file that ends before the first gap has counted no token that the
- * current file lacks.
+ * The SQL condition that the older database file has records from a gap in the current file's history. If it ends before the
+ * first gap, it has counted no token that the current file lacks.
  */
 const REACHES_GAP = `EXISTS (SELECT 1 FROM main.historyGaps
   WHERE partition = o.instance / ${KEYS_PER_PARTITION} AND fromPosition < ${OLDER_POSITION})`;
@@ -29,8 +29,9 @@ export const SEQUENCE_FLOW_RESTORING: Restoring<SequenceFlowTables> = {
     flowsAfterGaps: HISTORY,
     flowCounts: { kind: 'counters', rows: 'SELECT element, sum(taken) FROM takenFlows GROUP BY 1' },
   },
-  // If the current file first saw the flow after the older file's last record, the two have counted different tokens.
-  // Otherwise they overlap, and only the tokens after that record are added to the older count.
+  // Merges the two files' counts of how often each sequence flow was taken. If the current file first saw the flow after the
+  // older file's last record, the counts are disjoint and are added. Otherwise they overlap, and only the tokens after that
+  // record are added to the older count.
   completeRows: (database) =>
     database.exec(`
       UPDATE main.takenFlows AS n SET since = min(n.since, o.since), taken = CASE

@@ -4,7 +4,8 @@ import { maskByInstance, type MaskingOf } from '../../masking/entity-masking.js'
 export const USER_TASK_MASKING: MaskingOf<'user-tasks'> = {
   maskRows: maskByInstance,
   searchedTexts: ['assignee', 'candidateUser', 'candidateGroup'],
-  // People must be able to find their tasks by their name and their groups, even if the model took these from masked variables.
+  // A filter on an exact assignee or candidate still matches, even if the model took that value from a masked variable. Otherwise
+  // people could not find their own tasks.
   findsExactTexts: true,
   unsortable: [],
 };

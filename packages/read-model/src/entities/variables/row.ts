@@ -96,8 +96,8 @@ export interface RemovedCallerRow {
   readonly root: number;
   readonly definition: number;
   /**
-   * A JSON list of `WrittenValue`. It keeps only the strings and numbers that also occur in a called instance, and has null in
-   * place of the others.
+   * The variable values of the removed instance, as a JSON list of `WrittenValue`. Only the strings and numbers that also occur
+   * in a called instance are kept, and the others are replaced with null.
    */
   readonly writtenValues: string;
 }

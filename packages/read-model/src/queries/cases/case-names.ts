@@ -36,8 +36,8 @@ export function caseNamesOf(
 }
 
 /**
- * Returns one text that contains all possible `searchedTexts` of the row. A JSON text without escapes contains its value, and
- * need not be parsed.
+ * Joins all texts by which a search could find the row into one string. A variable's JSON text is used as it is, unless it has
+ * escapes, because it then already contains the value literally.
  */
 export function everyTextOf(row: CaseRow): string {
   let text = `${row.taskName ?? ''} ${row.processName ?? ''} ${row.businessId ?? ''}`;

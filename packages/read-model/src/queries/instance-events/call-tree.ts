@@ -109,8 +109,8 @@ export function callTreeOf(database: Database, top: number, access: Access): Cal
 }
 
 /**
- * Returns the definitions that the instances have run on and that the caller may not read; searches withhold the same rows. A
- * migration keeps the tenant, so only the permission is checked.
+ * Returns the process definitions that the instances have run on and that the user may not read. Only the permission is checked
+ * and not the tenant, because a migration never changes an instance's tenant.
  */
 function hiddenDefinitionsOf(
   database: Database,

@@ -1,4 +1,7 @@
-/** Finds the job that each of some workers has finished last. A cancellation is not the worker's doing, so it does not count. */
+/**
+ * Finds the job that each of the given workers has finished last. Canceled jobs do not count, because the worker did not finish
+ * them.
+ */
 import { JOB_STATES } from '../../entities/jobs/row.js';
 import { FINISHED_JOB_SAMPLE } from '../../limits.js';
 import { DEPARTURES, JOB_JOINS } from './job-group.js';
@@ -12,7 +15,7 @@ export interface LastFinishedJobsQuery extends Pick<ProblemGroupsQuery, 'limit'>
  * A job that a worker has finished. A shard returns up to two for each worker: a completed job, and a job that ended otherwise.
  */
 export interface FinishedJob {
-  /** The index in the query's `workers`. */
+  /** The worker's index in the query's list `workers`. */
   readonly worker: number;
   readonly createdMs: number;
   readonly finishedMs: number;

@@ -1,6 +1,6 @@
 /**
- * Prepares an older file for the merge. Rows that must not come back are removed, and rows that are no longer running are ended.
- * The current file is attached as `newer`.
+ * Prepares an older database file for being merged into the current one, which is attached as `newer`. It removes the rows that
+ * must not be restored, and marks rows as ended if their entity is no longer running.
  */
 import type { HistoryDeletionValue } from '@grevy/protocol';
 import { ALL_ENTITIES } from '../../entities/entities.js';
@@ -12,8 +12,8 @@ import { keepingStatements } from '../../storage/kept-statements.js';
 import type { Database } from '../../storage/sqlite.js';
 
 /**
- * Selects the older file's instances that the current file lacks although they did not end during a gap in its history. The
- * current file must have seen them end and removed them later, so they must not come back.
+ * Selects the instances that are in the older database file but not in the current one, and that did not end during a gap in the
+ * current file's history. The current file must have recorded their end and removed them later, so they must not be restored.
  */
 const ENDED_OUTSIDE_GAPS = `
   SELECT key FROM processInstances i JOIN partitions p ON p.id = i.key / ${KEYS_PER_PARTITION}
@@ -32,7 +32,10 @@ const WITHOUT_INSTANCE = `
     .join(' UNION ')}
   EXCEPT SELECT key FROM processInstances EXCEPT SELECT key FROM newer.processInstances`;
 
-/** Trims the older file. It must run inside a transaction. */
+/**
+ * Removes the rows that must not be restored from the older database file, such as history that was deleted on purpose. It must
+ * run inside a transaction.
+ */
 export function trimOlderFile(
   older: Database,
   deletions: readonly HistoryDeletionValue[],

@@ -1,4 +1,4 @@
-/** The wait for the next step of a process instance (ADR 316). */
+/** The REST operation that waits until a process instance reaches its next step (ADR 316). */
 import { nextStep, nextStepRequest } from '@grevy/api';
 import { perResource } from '@grevy/protocol';
 import { optionalJsonBody } from '../../http/request-body.js';

@@ -16,12 +16,15 @@ const HOUR_MS = 3_600_000;
  * age of the queue's oldest job, so a slow queue is observed for longer.
  */
 const PERIOD_MS = { min: 4 * 60_000, max: HOUR_MS };
-/** Jobs that arrive within this time are one burst. The period begins after the burst of the oldest job. */
+/**
+ * Jobs that arrive within this time count as one burst. A queue's growth is measured only after the burst that its oldest job
+ * belongs to.
+ */
 const BURST_MS = 60_000;
 const OLD_MS = PERIOD_MS.min + BURST_MS;
 /**
- * The ratio of leaving to joining jobs at which a queue counts as shrinking. The margin keeps a constant queue's problem from
- * flapping.
+ * A queue counts as shrinking if this many jobs leave it for each job that joins it. The value is above 1, so that the problem of
+ * a queue with a constant length does not keep appearing and disappearing.
  */
 const MIN_LEFT_PER_JOINED = 1.1;
 /**

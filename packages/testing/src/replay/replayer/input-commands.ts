@@ -185,7 +185,8 @@ function jobCommand(job: RecordOf<'JOB'>, context: InputContext): Draft | undefi
     return draft('JOB', 'THROW_ERROR', key, { errorCode, errorMessage, variables });
   if (job.intent === 'CANCELED' && job.value.jobKind === 'BPMN_ELEMENT')
     return draft('JOB', 'CANCEL', key, {});
-  // A batch that begins by canceling a listener's job comes from a second cancellation of the instance (ADR 221).
+  // If a recorded batch begins by canceling a listener's job, its command was a second cancellation of the process instance (ADR
+  // 221).
   if (job.intent === 'CANCELED')
     return draft('PROCESS_INSTANCE', 'CANCEL', context.ownKey(job.value.processInstanceKey), {
       skipsListeners: hasSkippedListeners(job, context),
@@ -250,8 +251,8 @@ function modificationOf(
   const { elementInstances } = engine.state;
   const instance = elementInstances.get(processInstanceKey);
   const model = instance && engine.state.processModel(instance.value.processDefinitionKey);
-  // Record format 8.3 shows a move only as a termination plus an activation. Replaying those two has the same effect, except for
-  // a move onto a join, so such moves are reconstructed.
+  // Record format 8.3 shows a token's move only as a termination plus an activation. Replaying these two has the same effect,
+  // unless the target is a joining gateway. So only moves to such a gateway are reconstructed.
   const movesOntoJoins = modified.activateInstructions.flatMap((instruction, index, { length }) => {
     const flow = model?.elementsById.get(instruction.elementId);
     const sourceElementInstanceKey = modified.terminateInstructions.at(index - length)?.elementInstanceKey;

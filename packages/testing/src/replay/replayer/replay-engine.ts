@@ -12,7 +12,7 @@ import {
   type ValueType,
 } from '@grevy/protocol';
 
-/** Every method that processes commands may throw `FailedCommand`. */
+/** The engine that a replay drives. Every method that processes commands may throw `FailedCommand`. */
 export interface ReplayEngine {
   readonly state: EngineState;
   /** The callback that receives every event of the instance. The replay sets it. */
@@ -56,7 +56,7 @@ export function draft<V extends ValueType>(
   return made as Draft;
 }
 
-/** Grevy has rejected a command that the source has accepted, or has failed. */
+/** Thrown if Grevy rejects or fails on a command that the recorded source system had accepted. */
 export class FailedCommand extends Error {
   override readonly name = 'FailedCommand';
 }

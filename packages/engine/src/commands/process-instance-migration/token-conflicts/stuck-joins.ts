@@ -1,13 +1,13 @@
-/** The parallel joins that a token of a scope can get to, and that then could never fire. */
+/** Finds the parallel joins that a token of a scope can reach, but that could then never fire. */
 import { deadlockedJoins, type GraphNode, spreadTokens } from '@grevy/bpmn/document';
 import { type Marking, type ScopeTokens, waitsAtJoin } from './scope-tokens.js';
 import { closure, forkedFlowsOf, type TokenNode } from './token-node.js';
 
 /**
- * Returns the incoming flows of joins that no token could reach after the migration. A model may leave tokens at a join on
- * purpose, for example if a terminate end event removes them later. So a join that is already stuck in the source process counts
- * only if it is certainly deadlocked.
- * @param targetIdOf maps a source id to its target id
+ * Returns the incoming flows of joins that no token could reach after the migration. A join that was already stuck before the
+ * migration is included only if it is certainly deadlocked. The model may leave tokens there on purpose, for example because a
+ * terminate end event removes them later.
+ * @param targetIdOf maps an element id of the source process to its id in the target process
  */
 export function starvedFlows(
   { source, target }: ScopeTokens,
@@ -37,8 +37,8 @@ interface StuckJoin {
 }
 
 function stuckJoins({ tokens }: Marking): readonly StuckJoin[] {
-  // Check the branch of each non-interrupting event as if the event occurred only once. A join must not count as reachable just
-  // because a second occurrence could supply the missing token.
+  // Check the branch of each non-interrupting event as if the event occurred only once. A second occurrence could supply a join's
+  // missing token, but may never happen, so that join still counts as stuck.
   const ofOneTrigger = [...new Set(tokens)]
     .filter(({ isRepeatable }) => isRepeatable)
     .flatMap((token) => {
@@ -53,8 +53,8 @@ function stuckJoins({ tokens }: Marking): readonly StuckJoin[] {
 }
 
 /**
- * Returns the forks that the token has passed and whose branches have not been joined yet. A loop back to such a fork starts a
- * new round, so its tokens do not count for a join of the current round.
+ * Returns the forks that the token has passed and whose branches have not been joined yet. If a loop leads back to such a fork,
+ * the new tokens belong to the next iteration, and do not count for a join in the current one.
  */
 function openForksOf(token: TokenNode): readonly TokenNode[] {
   return [...closure(token.earlier, 'earlier')].filter((node) => {

@@ -32,7 +32,8 @@ const OWN_RULES: Readonly<Record<string, ItemRule>> = {
 export function checkTenantsShown({ request, response }: Exchange, rights: Rights, entities: Entities): void {
   const named = JSON.stringify(request);
   const objects = objectsIn(response.body);
-  // The error of a batch operation's item may quote the target key from the original request, so such keys are allowed.
+  // The error of a batch operation's item may quote a key from the request that created the operation. Such a key discloses
+  // nothing, so it is allowed.
   const errorsOfItems = objects
     .filter((each) => 'itemKey' in each)
     .map(({ errorMessage = null }) => errorMessage);

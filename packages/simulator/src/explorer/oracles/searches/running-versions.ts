@@ -1,6 +1,6 @@
 /**
- * Checks the counts of running instances by version. They must include suspended instances, because the check of a release relies
- * on them.
+ * Checks the counts of running instances by process version. The counts must include suspended instances, because the check for
+ * breaking changes before a deployment relies on them.
  */
 import { PROCESS_INSTANCES } from './entities/process-instances.js';
 import { itemsOf } from './entity.js';

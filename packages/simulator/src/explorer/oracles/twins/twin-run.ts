@@ -1,4 +1,7 @@
-/** Runs the requests of a scenario against a second product that differs in one respect, and compares the outcomes after each step. */
+/**
+ * Runs the requests of a scenario against a second installation (the twin) that differs in one respect, and compares the outcomes
+ * after each step.
+ */
 import type { AnyRecord } from '@grevy/protocol';
 import { deploymentRequest } from '../../deployment-request.js';
 import { type Oracle, Violation } from '../../oracle.js';
@@ -11,7 +14,10 @@ import { Outcome } from './outcome.js';
 export interface Variation {
   readonly rule: string;
   readonly installation: Installation;
-  /** Whether the twin gets the request twice. `records` are the records that the request wrote in the original run. */
+  /**
+   * Whether the request is sent twice to the second installation (the twin). `records` are the records that the request wrote in
+   * the original run.
+   */
   isSentTwice(request: Request, records: readonly AnyRecord[]): boolean;
   /**
    * Whether the documentation allows several outcomes for the last step. If so, the second run of the scenario (the twin) may
@@ -60,7 +66,8 @@ export class TwinRun implements Oracle {
     const original = this.#original;
     const twin = (this.#twin ??= new Outcome(await startProduct(this.variation.installation, TWIN_SEED)));
     original.noteStep(++this.#step);
-    // Reads and invalid requests reach no partition. Leaving them out saves most of the twin's time.
+    // Requests that wrote no record, such as reads and invalid requests, are not repeated. That saves most of the time of the
+    // second run.
     if (original.records.length === 0 && action.kind !== 'advance') return;
     const twinResponse = await this.#repeat(twin, action);
     twin.noteStep(this.#step);

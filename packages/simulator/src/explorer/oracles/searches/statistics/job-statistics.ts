@@ -56,7 +56,7 @@ function drawSelection(inspection: Inspection) {
         timestamp,
         jobType: value.type,
         time: dateOf(Math.floor(lifeCycle[0].timestamp / MINUTE_MS) * MINUTE_MS),
-        // A job is created without a worker, so its creation counts for the worker that had it last.
+        // A job has no worker when it is created. The statistics count its creation for the last worker that activated it.
         worker: intent === 'CREATED' ? (job?.['worker'] ?? '') : value.worker,
         errorCode: intent === 'ERROR_THROWN' ? value.errorCode : '',
         errorMessage: value.errorMessage,
