@@ -114,7 +114,7 @@ export const MAX_VARIABLE_COLUMNS = 20;
 /** The maximum number of variables that one export of the history may name. */
 export const MAX_EXPORTED_VARIABLES = 1_000;
 
-/** The maximum number of variables and fields by which one request groups instances. */
+/** The maximum number of variables and variable fields by whose values one request may group running instances. */
 export const MAX_STATE_PATHS = 5_000;
 
 /** How long a wait for the next step of an instance lasts unless its request says otherwise, in ms. */

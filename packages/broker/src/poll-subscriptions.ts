@@ -41,8 +41,8 @@ export class PollSubscriptions {
   }
 
   /**
-   * Notes that an offer is overdue. The subscription gets no further offer until it has answered, so that a gateway that hangs
-   * does not delay every append.
+   * Notes that a gateway has not answered a job offer in time. Its subscription gets no further offer until it has answered, so
+   * that a hanging gateway does not delay every append to the log.
    */
   overdue(subscription: PollSubscription): void {
     const standing = this.#byType.get(subscription.jobType)?.get(subscription);

@@ -1,4 +1,4 @@
-/** Evaluates the properties of a form in the FEEL of form-js, within a budget. */
+/** Evaluates the expressions in a form's properties, in the FEEL dialect of form-js and with a limit on the work done. */
 import {
   compile,
   deeper,

@@ -139,19 +139,25 @@ export const PUSH_QUEUE_CHECK_MS = 25;
 /** If a client has not read a pushed job within this time, in ms, it gets no more jobs until it has. */
 export const MAX_PUSH_RECEIPT_MS = 5_000;
 
-/** Once a worker behind a proxy has been pushed this many jobs without completing or failing any, other workers are preferred. */
+/**
+ * Once a worker behind a proxy has been pushed this many jobs without sending a result or an error for any, other workers are
+ * preferred.
+ */
 export const MAX_UNREPORTED_JOBS = 32;
 
 /**
- * If a worker has been pushed `MAX_UNREPORTED_JOBS` jobs and has completed or failed none of them, it gets no more jobs once the
- * first of them is this many ms old.
+ * If a worker has been pushed `MAX_UNREPORTED_JOBS` jobs and has sent no result or error for any of them, it gets no more jobs
+ * once the first of them is this many ms old.
  */
 export const MAX_UNREPORTED_MS = 1_000;
 
 /** The maximum number of pushed jobs for which a gateway remembers which worker behind a proxy has received them. */
 export const MAX_TRACKED_PUSHED_JOBS = 100_000;
 
-/** The maximum number of unfinished jobs that a gateway polls for one stream. It equals the default capacity of most workers. */
+/**
+ * The maximum number of unfinished jobs that a gateway activates for one job stream. It equals the default capacity of most
+ * workers.
+ */
 export const MAX_STREAM_WINDOW = 32;
 
 /** A stream gets only as many jobs at once as its worker can finish within this fraction of the lease. */

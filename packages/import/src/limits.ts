@@ -93,7 +93,10 @@ export const MAX_RATE_LIMIT_PAUSE_MS = 30_000;
 /** The maximum number of keys in the filter of one search. Some databases accept no more than 1,000 values in a list. */
 export const KEYS_PER_SEARCH = 500;
 
-/** The assumed upper bound on the number of keys that a partition has issued after the newest key that its searches show. */
+/**
+ * A source partition may have issued keys that its searches do not show. They are assumed to be at most this far above the newest
+ * key that is shown.
+ */
 export const UNSEEN_KEY_COUNT = 2 ** 36;
 /** The maximum number of history entries in one request, and their maximum total length. A larger entry is sent alone. */
 export const HISTORY_REQUEST_ENTRIES = 500;

@@ -230,7 +230,10 @@ export const MAX_INLINE_VALUE_LENGTH = 8_191;
 /** The number of leading characters of a variable's value that are indexed. */
 export const INDEXED_VALUE_LENGTH = 64;
 
-/** The minimum number of variables in a block of the value indexes. The pages of such a block still fit into the cache. */
+/**
+ * The indexes of variable values are divided into blocks, so that the pages being written fit into the cache. This is the minimum
+ * number of variables in a block.
+ */
 export const VARIABLES_PER_BLOCK = 130_000;
 
 /**
@@ -323,8 +326,8 @@ export const RESULT_HEAP_SHARE = 1 / 8;
 export const HELD_RESULTS_HEAP_SHARE = 1 / 4;
 
 /**
- * The share of a result's size limit that the masked values of a page's instances may take. If the values of an instance do not
- * fit, all its texts are hidden.
+ * To mask a page of results, the masked values of its process instances are fetched. This is the fraction of the result size
+ * limit that they may take. If an instance's values do not fit, all its texts are hidden.
  */
 export const MASKS_RESULT_SHARE = 1 / 2;
 
@@ -434,8 +437,8 @@ export const MAX_LISTED_OWNERS = 20_000;
 export const SAMPLES_PER_OWNER = 20;
 
 /**
- * The number of newest messages or subscriptions that are checked for near misses, which are pairs that almost correlate. Only
- * those with a similar correlation key are candidates.
+ * To explain why a message and a subscription did not correlate, this many of the newest counterparts with a similar correlation
+ * key are checked for almost matching.
  */
 export const MAX_NEAR_MISS_CANDIDATES = 20;
 
@@ -596,8 +599,8 @@ export const RELEASED_REFERENCE_GRACE_MS = { wallClock: 30 * 60_000, controlledC
 export const SELECTION_WAIT_MS = 10_000;
 
 /**
- * The number of process versions whose deadline a query thread caches, so that it need not parse their files for each check of
- * problems.
+ * The number of process versions whose deadline a query thread caches, so that it need not parse their models for each problem
+ * report.
  */
 export const MAX_CACHED_DEADLINES = 100_000;
 
@@ -696,7 +699,10 @@ export const MAX_VARIABLES_OF_EVENT = 50;
 /** If more than this many parts of a list variable have changed, the instance's event list shows the whole list as changed. */
 export const MAX_CHANGED_PARTS_OF_LIST = 10;
 
-/** The total length of the variable values on one page of events. Once it is reached, further variables are only counted. */
+/**
+ * The total length of the variable values on one page of an instance's event list. Once it is reached, further variables are only
+ * counted.
+ */
 export const MAX_EVENT_VALUES_LENGTH = 500_000;
 
 /** The maximum number of submitted variables that are shown for a request (a process instance that a person has started). */
@@ -773,7 +779,10 @@ export const MAX_EXPORTED_MESSAGE_LENGTH = 32_768;
  */
 export const MAX_INSTANCE_STATES = 10_000;
 
-/** The maximum number of items in each list of an instance's next step. The result indicates if there are more. */
+/**
+ * The maximum length of each list, such as user tasks or incidents, in the response to a wait for an instance's next step. The
+ * response indicates if there are more.
+ */
 export const MAX_ITEMS_OF_STEP = 1_000;
 
 /**

@@ -22,8 +22,8 @@ interface ClientPort {
 }
 
 /**
- * A certificate is overdue when this share of its lifetime is left, but at most `maxLeftMs`. Automatic renewal usually begins
- * when a third or 30 days are left.
+ * When the renewal of a certificate counts as overdue: when `shareLeft` of its lifetime is left, but no earlier than `maxLeftMs`
+ * before it expires. Automatic renewal usually begins sooner, when a third or 30 days are left.
  */
 const OVERDUE = { shareLeft: 1 / 5, maxLeftMs: 14 * 24 * 3_600_000 };
 

@@ -45,8 +45,8 @@ export interface Checkpoints {
    */
   read(table: string, key: EntityKey): Uint8Array | undefined;
   /**
-   * All entities of a table in the newest checkpoint; numeric keys ascend.
-   * @throws CheckpointCorruptionError at a damaged entity, or at the end when some are missing
+   * Yields all entities of a table in the newest checkpoint. Numeric keys come in ascending order.
+   * @throws CheckpointCorruptionError at a damaged entity, or at the end if entities are missing
    */
   scan(table: string): Iterable<readonly [EntityKey, Uint8Array]>;
   /** Keeps the newest checkpoint readable until it is released, even while later checkpoints are written. */
@@ -77,7 +77,10 @@ export interface Checkpoints {
 
 /** A checkpoint that is being written. The previous checkpoint stays valid until this one is committed. */
 export interface NextCheckpoint {
-  /** Adds changes of one table, and copies them before it returns. Resolves when the store can take more. */
+  /**
+   * Adds changes of one table to the checkpoint. The changes are copied before the method returns. Resolves when the store can
+   * take more.
+   */
   write(table: string, changes: readonly EntityChange[]): Promise<void>;
   /** Commits the changes as the state at `position` of the log. */
   commit(position: number, metadata: Uint8Array): Promise<void>;

@@ -21,7 +21,10 @@ export const REQUEST_TIMEOUT_MS = 60 * 60_000;
 /** While a worker has jobs, `idle` polls at this interval, in ms of real time. */
 export const POLL_INTERVAL_MS = 20;
 
-/** While clients are connected over a port, `idle` also waits for this long without new activity, in ms of real time. */
+/**
+ * While clients are connected over a port, the engine counts as idle only after this long without new activity, in ms of real
+ * time.
+ */
 export const QUIET_MS = 30;
 
 /** The maximum number of trace lines that a failed assertion prints. The last lines are kept. */
@@ -82,7 +85,7 @@ export const MAX_SURPLUS_EVENTS = 10_000;
  */
 export const DUE_DATE_TOLERANCE_MS = 10_000;
 
-/** The maximum number of random values that a replay tries for one condition. */
+/** The maximum number of random numbers that a replay tries in order to give a condition its recorded result. */
 export const MAX_DRAWS_PER_CONDITION = 64;
 export const MAX_DRAWS_PER_INSTANCE = 1_000;
 

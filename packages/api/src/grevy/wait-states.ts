@@ -145,8 +145,8 @@ export type WaitingReason =
       readonly calledProcessInstanceKey: string;
       readonly incident?: CalledIncident;
       /**
-       * The wait state of the called instance. It is absent if `incident` is set, and after the first 20 call activities of an
-       * instance.
+       * The wait state of the called instance. It is absent if `incident` is set. It is also given only for the first 20 call
+       * activities of an instance.
        */
       readonly waitsFor?: CalledWait;
     }

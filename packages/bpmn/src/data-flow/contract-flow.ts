@@ -79,7 +79,7 @@ export class ContractFlow extends DataFlow {
     for (const { job, receives } of exchanges.byElement.get(by) ?? [])
       if (job && job !== by.job && receives && isOwnStage(by, job)) receive(job, receives);
     receive('result', exchanges.resultOf(by));
-    // The worker of an ad-hoc sub-process gives variables to the elements that it activates.
+    // The worker of an ad-hoc sub-process can pass arbitrary variables to the elements that it activates.
     if ('innerInstance' in element && by.job !== undefined) this.addUnlisted(by, 'active');
     const process = returnsVariables(element) ? exchanges.calledBy(element) : undefined;
     const called = process && this.dataOf(process);

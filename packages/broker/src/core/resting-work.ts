@@ -43,7 +43,7 @@ export class RestingWork {
     return this.#changedInstances.size > 0;
   }
 
-  /** Milliseconds until work that is not blocked gets its next attempt. */
+  /** Returns the milliseconds until skipped work that is not blocked gets its next attempt, or Infinity if there is none. */
   restMs(at: Moment): number {
     return this.#retry?.pause.restMs(at) ?? Infinity;
   }

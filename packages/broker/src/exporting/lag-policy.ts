@@ -43,8 +43,8 @@ export interface LogExtent {
   readonly firstPosition: number;
   readonly committedPosition: number;
   /**
-   * The position at which the log continued after it last skipped a range of positions. The lag of an exporter is counted from
-   * here at the earliest, because the skipped positions have no records.
+   * The log position just after the most recent range of positions that the log has skipped. An exporter's lag is counted from
+   * this position at the earliest, because the skipped positions have no records.
    */
   readonly unskippedSince?: number;
   /**

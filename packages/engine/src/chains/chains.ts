@@ -1,6 +1,6 @@
 /**
- * Creates and finds chains (ADR 266). A chain is all the work that one external command causes without waiting. It has to be
- * looked up when that work continues at a timer or on another partition.
+ * Creates and finds chains (ADR 266). A chain consists of all commands that one external command causes until the process waits,
+ * and is used to detect endless loops. It has to be looked up when it continues at a timer or on another partition.
  */
 import type { AnyRecord, ChainTrace, Key } from '@grevy/protocol';
 import type { EngineEnvironment } from '../kernel/environment.js';
@@ -20,7 +20,10 @@ export class Chains {
 
   constructor(private readonly environment: Pick<EngineEnvironment, 'partitionId' | 'limits'>) {}
 
-  /** Returns the chain for a command from a client or from a scheduled check. */
+  /**
+   * Returns the chain to which a command from a client or a scheduled check belongs. That is a new chain, unless the command
+   * triggers a timer that was already due when it was created.
+   */
   of(command: AnyRecord): Chain {
     const ofTimer = command.valueType === 'TIMER' ? this.#byDueTimer.take(command.key) : undefined;
     return ofTimer ?? this.begin(command.position, isRemedy(command));

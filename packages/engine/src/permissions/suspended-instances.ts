@@ -46,8 +46,9 @@ function yieldJob(processing: Processing, { key, value: { leaseToken } }: Record
 }
 
 /**
- * Returns the elements that a command changes, or none if a suspended instance allows the command. By default, any command that
- * names an instance counts as a change, including commands that are added later.
+ * Returns the elements that a command changes, in order to check whether their instance is suspended. The list is empty for
+ * commands that are allowed during a suspension. By default, any command that names an instance counts as a change, so new
+ * commands are covered too.
  */
 export function elementsChangedBy(
   state: EngineState,

@@ -69,8 +69,8 @@ export const elementInstance = object((field) => ({
   /** The process ids that a migrated process instance had before. */
   formerProcesses: field.listOf(formerProcess, STORED_ONLY_SINCE_1_5),
   /**
-   * The declarations that the instance was activated with, if a migration has moved it to an element that declares different
-   * ones.
+   * The model properties, such as input mappings, that this instance still has from the definition in which it was activated.
+   * They are stored only if a migration has moved it to an element whose properties differ.
    */
   keptDeclarations: field.listOf(keptDeclaration, STORED_ONLY_SINCE_1_5),
 }));

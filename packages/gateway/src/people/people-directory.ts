@@ -15,7 +15,7 @@ export type PeopleSettings = Pick<GatewaySettings, 'authentication' | 'multiTena
 export class PeopleDirectory {
   readonly #users: ReadonlyMap<string, User>;
   readonly #groupNames: ReadonlyMap<string, string>;
-  /** The IDs that occur anywhere in the identity data. */
+  /** The IDs of the users and groups that occur anywhere in the identity data, including memberships and authorizations. */
   readonly #mentioned: Readonly<Record<PersonType, Set<string>>>;
   readonly #claimedGroupIds = new Set<string>();
   readonly #memberships = new MembershipGraph();

@@ -1,7 +1,7 @@
 /**
- * Decides when a task is reported as overdue. It stores only a watermark, which is a due date, and no state per task (ADR 210).
- * Open tasks that were due up to the watermark have been reported, and a query of the read model finds the later ones. If a
- * record sets a due date before the watermark, that query would miss the task, so the record itself causes the report.
+ * Decides when a user task is reported as overdue, without state per task (ADR 210). It stores only a watermark, which is a due
+ * date. Open tasks that were due up to the watermark have been reported, and a query of the read model finds the later ones. That
+ * query would miss a task that gets a due date before the watermark, so such a task is reported when the date is set.
  */
 import type { OverdueEvent } from '../tasks/task-event.js';
 import type { DuePlace, DueTask } from '../tasks/task-source.js';

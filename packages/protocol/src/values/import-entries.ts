@@ -115,8 +115,8 @@ const inputCollection = object((field) => ({
 }));
 
 /**
- * An event that an element has received but not yet processed, because an incident or a listener blocks the element. It is the
- * result of a job, a message, the variables of a called process, or an interrupting event.
+ * A trigger that an element has received but not yet processed, because an incident or a listener blocks the element. It carries
+ * a job's result, a message, the variables of a called process, or an interrupting event.
  */
 const eventTrigger = object((field) => ({
   key: field.key(),
@@ -213,8 +213,8 @@ export const RESOURCE_ENTRIES = {
     /** The timers of the process's start events that will still fire. */
     startTimers: field.listOf(INSTANCE_ENTRIES.TIMER),
     /**
-     * Whether the value's `semanticsLevel` and `runsUserTasksAsJobs` come from a Grevy source and are kept. Otherwise the model
-     * behaves like a fresh deployment of the same file.
+     * Whether to keep the `semanticsLevel` and `runsUserTasksAsJobs` of `value`, which is possible only if the source system is
+     * Grevy. Otherwise the process behaves like a fresh deployment of the same file.
      */
     keepsSemantics: field.boolean(false),
   })),

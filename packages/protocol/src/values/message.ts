@@ -33,7 +33,7 @@ export type MessageValue = Infer<typeof message>;
 export const messageIntents = {
   PUBLISH: command(0),
   PUBLISHED: event(1),
-  /** Legacy: replaced by MESSAGE_BATCH. */
+  /** This command occurs only in old logs. MESSAGE_BATCH EXPIRE has replaced it. */
   EXPIRE: command(2),
   EXPIRED: event(3),
 } as const;

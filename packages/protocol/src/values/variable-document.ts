@@ -43,7 +43,7 @@ const variableChange = object((field) => ({
   name: field.identifier(),
   elementId: field.identifier(),
   bpmnProcessId: field.identifier(),
-  /** The process instance of the first changed element instance. */
+  /** The key of the process instance that contains the first of the changed element instances. */
   processInstanceKey: field.key(),
   count: field.int(1),
   lostFields: field.listOf(lostField),

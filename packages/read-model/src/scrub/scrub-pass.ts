@@ -121,7 +121,8 @@ export class ScrubPass {
     const reached = Number(this.#at.after[0] ?? -Infinity);
     while ((differing.at(-1) ?? Infinity) + KEYS_PER_SCRUB_BUCKET <= reached) differing.pop();
     const firstKey = differing.at(-1);
-    // The read does not stop at the first key beyond the bucket, because a damaged key could make the bucket seem to end early.
+    // The read continues past the end of the key range (bucket) that is being checked. Otherwise a damaged key that is too high
+    // could end the read early.
     const read =
       firstKey === undefined
         ? undefined

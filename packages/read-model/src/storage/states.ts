@@ -23,7 +23,10 @@ export const ACTOR_KINDS = [
 ] as const satisfies readonly ActorKind[];
 export type { ActorKind };
 
-/** The measures of `hourlyCounts`. A measure of 0 or more counts the completed instances in that bucket of durations. */
+/**
+ * The values of the column `measure` in the table `hourlyCounts`, which say what a row counts. A value of 0 or more is a
+ * histogram bucket, whose row counts the completed instances with that duration.
+ */
 export const Measure = { STARTED: -1, HAD_INCIDENT: -2, CANCELED: -3, COMPLETED_WITHOUT_START: -4 } as const;
 
 /**

@@ -15,7 +15,7 @@ type ImageRequest =
 /** The requests to a query thread. They are sent only within this process. */
 export type ThreadRequest =
   | Request
-  /** A request that may run without a time limit for yielding to others, because no other request is waiting for this thread. */
+  /** A request that is not interrupted after a time slice, because no other request is waiting for this thread. */
   | { readonly kind: 'long'; readonly request: Request }
   | ImageRequest
   /** The requests that split a database file into one file per partition. See `restoring/divide-file.ts`. */

@@ -88,7 +88,10 @@ export class StepAttempt {
     }
   }
 
-  /** Moves the streams of a partition that has a previous placement, and then forgets that placement. */
+  /**
+   * Finishes moving a partition's streams from the previous brokers to the current ones, and then removes the previous placement
+   * from the configuration. Does nothing if no move is pending.
+   */
   async finishMove(partition: PartitionConfiguration): Promise<Next> {
     if (partition.previousPlacement === undefined) return undefined;
     return (await this.place(partition)) ?? this.#edit({ ...partition, previousPlacement: undefined });

@@ -84,8 +84,8 @@ function currentStep(partitions: MemoryPartitions, request: NextStepRequest, acc
     scopes.has(key) ? [...around(scopes.get(key)?.flowScopeKey), key] : [];
   const [first] = status === 'INCIDENT' ? incidents : status === 'ELEMENT' ? elements : [];
   const owner = keyOf(first?.processInstanceKey);
-  // Later scopes in this list override earlier ones. A running called instance overrides the root instance. An ended one does
-  // not, because its copies of the variables may be stale.
+  // The variables of later instances in this list override those of earlier ones. A running called instance overrides the root
+  // instance. An ended one does not, because the variables that it copied from its caller may be outdated.
   const instances = state.elementInstances.has(owner) ? [root, owner] : [owner, root];
   const variables = [...instances, ...around(keyOf(userTasks[0]?.elementInstanceKey))].flatMap((key) =>
     writes.filter(({ scopeKey, name }) => scopeKey === key && request.fetchVariables.includes(name)),

@@ -46,7 +46,7 @@ const GUESSES: readonly Mistake['kind'][] = [
  */
 const BROKEN_PATHS: readonly Mistake['kind'][] = ['unreachable', 'missing-flow'];
 
-/** Yields the mistakes in the models. The result is incomplete if the models' budget is exhausted afterwards. */
+/** Yields the mistakes in the models. If the analysis runs out of its work budget (`models.budget`), the result is incomplete. */
 export function* findMistakes(models: ModelData): Generator<Mistake> {
   if (models.contract === undefined) {
     yield* mistakesOfModels(new InferredFlow(models));

@@ -62,7 +62,10 @@ export interface BreakingChange {
   readonly by: ElementData;
   /** The description of the change, including a remedy. */
   readonly message: string;
-  /** The open form or called instance that causes the breaking change. `message` does not include the remedy for it. */
+  /**
+   * The open form or running called instance that causes the breaking change. If this is set, `message` does not say how to fix
+   * the problem.
+   */
   readonly link?: KeptLink;
   /** The variable that the instances need, if setting it is a remedy. */
   readonly missingVariable?: string;

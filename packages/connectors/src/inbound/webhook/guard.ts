@@ -10,9 +10,9 @@ export interface Guard {
   check(request: WebhookRequest): Promise<void> | void;
   /** Whether the check has to parse the body. Such a guard runs after the others. */
   readonly parsesBody?: boolean;
-  /** The headers that carry the caller's credentials or signature. They are kept out of variables. */
+  /** The names of the headers that carry the caller's credentials or signature. They are not stored in process variables. */
   readonly headers?: readonly string[];
-  /** A credential that may occur anywhere in the request. It is kept out of variables. */
+  /** A credential that may occur anywhere in the request, and that must not be stored in process variables. */
   readonly credential?: string;
   /** A warning that is logged when the webhook starts. */
   readonly warning?: string;

@@ -1,5 +1,5 @@
 /**
- * Tells whether a missing identity entry, such as a user, was deleted or never existed. This keeps configured initial data from
+ * Tells whether a missing identity entry, such as a user, was deleted or never existed. This keeps deleted initial data from
  * being recreated (ADR 145), and a deleted user's name from being reused by accident (ADR 205).
  */
 import { NO_KEY, qualifiedId, VALUE_TYPES, type IdentityEntity } from '@grevy/protocol';

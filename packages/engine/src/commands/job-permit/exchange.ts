@@ -117,7 +117,8 @@ function allocate(
   );
   const isOverLimit = freeSlots(ledger, policy) < 0;
   for (const balance of ledger.balances) {
-    // Revoked permits stay in the ledger until the partition reports whether it has used them.
+    // If the policy's limit is exceeded, revoke the partition's unused permits. They stay in the ledger until the partition
+    // reports whether it has used them in the meantime.
     if (isOverLimit && unusedPermits(balance) > 0)
       sendGrant(processing, policy, { ...balance, settled: balance.granted });
     else if (!before.balances.includes(balance) || balance.partitionId === replyTo)

@@ -37,7 +37,9 @@ import { distinctTags, tagViolation } from './tags.js';
 
 type Creation = ValueOf<'PROCESS_INSTANCE_CREATION'>;
 
-/** The definition to start, or the earlier start that has taken the idempotency key. */
+/**
+ * What a create command refers to: the definition to start, or the earlier start that has already used the same idempotency key.
+ */
 type Target = ProcessDefinition | { readonly earlier: IdempotencyKeyValue };
 
 interface Created {

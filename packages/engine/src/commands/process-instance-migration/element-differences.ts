@@ -1,6 +1,6 @@
 /**
- * Finds the differences between two mapped elements that matter at an instance's current stage, and their remedies (spec 30
- * §8.6).
+ * Compares an element in a migration's source and target process. It finds the differences that matter in an element instance's
+ * current life cycle state, and how each can be applied (spec 30 §8.6).
  */
 import { EMBEDDED_FORM_PREFIX } from '@grevy/bpmn';
 import type { JobValue, KeptPropertyName, MigrationRemedy } from '@grevy/protocol';

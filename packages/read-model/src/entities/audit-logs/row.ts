@@ -15,7 +15,7 @@ export interface AuditedInstanceRow {
   readonly instance: number;
   readonly process: number;
   readonly definition: number;
-  /** The root of the call tree, which may be the instance itself. Null if it is not known. */
+  /** The root of the call hierarchy, which may be the instance itself. Null if it is not known. */
   readonly root: number | null;
   /** The time of the deletion. For an expired instance, the later of its end and its newest entry. */
   readonly lastMs: number;

@@ -42,7 +42,7 @@ export const SEQUENCE_FLOW_RESTORING: Restoring<SequenceFlowTables> = {
         AND (o.since < n.since OR ${REACHES_GAP})`),
 };
 
-/** Returns the value of the column `tokens` for a running scope. */
+/** Returns the value of the column `tokens` for a running scope: the number of waiting tokens on each sequence flow. */
 export function tokensOf({ elements }: Tables, { value, waitingTokens }: RunningElement): string | null {
   const flows = waitingTokens.map(
     ({ sequenceFlowId, count }) =>

@@ -42,8 +42,8 @@ interface Queue {
   readonly oldest: JobQueue;
   readonly waiting: readonly JobQueue[];
   /**
-   * The jobs that workers have activated from this queue. If there are none, this has the activated jobs of the job type's other
-   * queue, which has the same workers.
+   * The jobs that workers have activated from this queue. A job type can have two queues, one for the jobs that a policy limits
+   * and one for the rest, and both have the same workers. If this queue has no activated jobs, those of the other queue are used.
    */
   readonly held: readonly JobQueue[];
 }

@@ -78,8 +78,8 @@ export function exportedRecords(product: Product): readonly AnyRecord[] {
 }
 
 /**
- * Returns a filter that drops the DELETED_VERSION entries of processes whose history was deleted too. Searches cannot show those
- * versions.
+ * Returns a filter that drops the import entries of type DELETED_VERSION for processes whose history was deleted too. Searches
+ * cannot show those versions, so a bundle that is read from searches lacks them.
  */
 function notErasedIn({ records }: Product): (entry: ResourceEntry) => boolean {
   const erasedKeys = new Set(

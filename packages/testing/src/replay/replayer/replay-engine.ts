@@ -37,7 +37,7 @@ export type Start =
 
 export type DraftOf<V extends ValueType> = Pick<RecordOf<V>, 'valueType' | 'intent' | 'key' | 'value'>;
 
-/** A record without its envelope. */
+/** A log record with only its value type, intent, key and value. */
 export type Draft = { [V in ValueType]: DraftOf<V> }[ValueType];
 
 export function draft<V extends ValueType>(

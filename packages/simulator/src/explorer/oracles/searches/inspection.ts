@@ -1,4 +1,6 @@
-/** Reads from the product as the administrator, and compares the responses with the expected items. */
+/**
+ * Helpers for the checks of searches. They call the API as the administrator, and compare the responses with the expected items.
+ */
 import { isDeepStrictEqual } from 'node:util';
 import { Violation } from '../../oracle.js';
 import { ADMINISTRATOR, type Json, type Product, type RestRequest } from '../../product.js';
