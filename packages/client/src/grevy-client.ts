@@ -302,8 +302,8 @@ export class GrevyClient implements JobGateway {
   }
 
   /**
-   * Changes variables by path, and refreshes the copies of them that the failed step reads. The incident is not resolved. The
-   * call goes to the REST API.
+   * Edits variables by path to fix the cause of an incident. Local copies of those variables that the failed element reads, such
+   * as mapped inputs, are recomputed. The incident is not resolved. The call goes to the REST API.
    */
   async correctIncident(
     request: edits.CorrectIncidentRequest,

@@ -17,7 +17,7 @@ export class CollectedSettings {
   readonly #trees = new Map<AnySetting, GivenTree>();
   /** The unsupported settings, by flat name, so that a later source overrides an earlier one in any spelling. */
   readonly #unsupported = new Map<string, GivenSetting>();
-  /** Settings of the table whose placeholders cannot be filled, by flat name. */
+  /** The known settings whose values have a `${…}` placeholder that cannot be resolved, by normalized name. */
   readonly #unfilled = new Map<string, string>();
   readonly configuration = new Configuration(this.#values, this.#trees);
 

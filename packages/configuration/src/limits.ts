@@ -6,7 +6,7 @@ export const MAX_FILE_BYTES = 1024 * 1024;
 /** Deepest nesting in a configuration file. */
 export const MAX_FILE_DEPTH = 64;
 
-/** Expansions of YAML aliases in a file; beyond it the file is refused. */
+/** The most YAML aliases that are expanded in one configuration file. A file with more is rejected. */
 export const MAX_YAML_ALIASES = 100;
 
 /** The largest edit distance, per ten characters, at which a known setting is suggested for an unknown one. */

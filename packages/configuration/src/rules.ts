@@ -93,8 +93,8 @@ type Path = keyof typeof SETTINGS;
 const TOKENS = 'zeebe.broker.gateway.security.authentication.mode';
 
 /**
- * Security settings that work only together with another setting. That other setting must be given explicitly, even if only to
- * switch it off.
+ * Pairs each security setting with the setting that it needs in order to take effect. If the first is given, the second (or its
+ * alternative) must be given explicitly too, even if only to switch it off.
  */
 const NEEDED_WITH: readonly (readonly [protection: Path, needed: Path, alternative?: Path])[] = [
   ['zeebe.broker.gateway.security.clientCaPath', 'zeebe.broker.gateway.security.enabled'],

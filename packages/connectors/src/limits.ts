@@ -127,7 +127,7 @@ export const MAX_WEBHOOK_BODY_BYTES = 10 * 1024 * 1024;
 export const MAX_WEBHOOK_BUFFERED_BYTES = 100 * 1024 * 1024;
 export const MAX_WEBHOOK_REQUESTS_PER_SECOND = 1_000;
 export const MAX_WEBHOOK_CONNECTIONS = 2_000;
-/** How long a request may take to arrive. */
+/** How long the webhook server waits for an incoming request to arrive completely. */
 export const WEBHOOK_REQUEST_TIMEOUT_MS = 30_000;
 /** The most parts of a multipart request. Each part becomes a document. */
 export const MAX_WEBHOOK_PARTS = 100;
@@ -184,8 +184,8 @@ export const MAX_CONVERSATION_VARIABLE_BYTES = 700_000;
 /** The largest total size of the documents in one call of a language model. */
 export const MAX_PROMPT_DOCUMENT_BYTES = 32 * 1024 * 1024;
 /**
- * The most instances of one agent element for which interrupted calls of the language model are remembered. Those calls count
- * against the agent's limit too.
+ * The most instances of one AI agent element for which the connector remembers interrupted calls of the language model. It
+ * remembers them because they count towards the agent's limit on model calls.
  */
 export const MAX_WATCHED_AGENTS = 1_000;
 /** The default timeout of one request to an MCP server. */

@@ -27,7 +27,7 @@ export interface FieldContext {
 export interface FieldType {
   /** The value of a field that has neither a variable nor a default. */
   readonly empty: FeelValue;
-  /** The value that the field has when the form opens with this variable. */
+  /** Converts a process variable to the value that the field shows when the form opens. */
   show(variable: FeelValue, context: FieldContext): FeelValue;
   /** Returns the part of a value that is among the field's options. Only field types with options define this method. */
   offeredPart?(value: FeelValue, context: FieldContext): FeelValue;

@@ -40,5 +40,8 @@ export const MAX_COMPARED_ROWS = 1_000;
 /** The minimum length at which the read model hides a masked value inside a longer string. */
 export const MIN_HIDDEN_PART_LENGTH = 3;
 
-/** The minimum length at which the read model also hides a prefix of a masked value. */
+/**
+ * If a text contains only the beginning of a masked value, the read model hides that beginning if it has at least this many
+ * characters.
+ */
 export const MIN_HIDDEN_BEGINNING_LENGTH = 16;

@@ -146,8 +146,8 @@ export abstract class Stream {
 
   protected abstract dataRead(data: Buffer): void;
   /**
-   * Notifies and releases the receiver. The release matters because a `Map`'s old hash tables keep a stream, and everything it
-   * refers to, alive until V8's next full garbage collection.
+   * Tells the stream's receiver that the stream has ended, and drops the reference to that receiver. A stream that was deleted
+   * from a `Map` can stay alive until V8's next full garbage collection, and would otherwise keep the receiver alive too.
    */
   protected abstract ended(end: StreamEnd): void;
 

@@ -2,7 +2,7 @@
 
 const ALPHABET = 'ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/';
 const CHUNK_BYTES = 3 * 1024;
-/** The two characters of every 12-bit group. */
+/** A lookup table with the two Base64 characters for each 12-bit value. */
 const PAIRS = Array.from(
   { length: 4096 },
   (_, bits) => ALPHABET.charAt(bits >> 6) + ALPHABET.charAt(bits & 63),

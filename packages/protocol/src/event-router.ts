@@ -4,8 +4,8 @@ import type { AnyRecord, RecordOf, Sender } from './record.js';
 
 export interface RoutingOptions {
   /**
-   * Called for every event. Returns the form in which the event is delivered to its hierarchy, or undefined to drop it. The
-   * returned event has no binary content.
+   * Converts each event before it is delivered to the call hierarchy (root instance and called instances) that it belongs to.
+   * Returns undefined to drop the event. The returned event has no binary content.
    */
   keep(event: AnyRecord): AnyRecord | undefined;
   /** Whether the hierarchy of a starting root instance is to be included. */

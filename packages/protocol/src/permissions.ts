@@ -122,8 +122,8 @@ export type Permissions =
        */
       readonly repairedProcessIds?: readonly string[];
       /**
-       * Only set in a repair by the role `support`: the processes that the caller may update even without that role. In all other
-       * processes, the role's limits apply.
+       * The processes that the caller may update without needing the role `support`. In all other processes, the restrictions of
+       * that role apply. The field is only set in a repair command from a caller with that role.
        */
       readonly unlimitedProcessIds?: readonly string[];
     };

@@ -44,20 +44,24 @@ export interface StartedReadModel extends Gaps {
   /** Why a file of an older release could not be converted to the format that gives disk space back. */
   readonly shrinkFailure: string | undefined;
   /**
-   * The configuration of the exporter that every partition of this node must have. The exporter's id belongs to the file, so if
-   * the file was lost, the new file gets the log from its beginning.
+   * The configuration of the exporter that writes the read model, which every partition of this node must run. The exporter's id
+   * is tied to the database file. If that file is lost, its replacement gets a new id, and so receives the log from its
+   * beginning.
    */
   readonly exporter: {
     readonly id: string;
     readonly module: string;
     readonly args: ConfigurationShape;
-    /** The exporters of several partitions may share a thread, because they take turns at writing the file anyway. */
+    /**
+     * The exporters of several partitions may share a thread. They all write the same SQLite file, which allows only one writer
+     * at a time.
+     */
     readonly mayShareThread: true;
     readonly isProjection: true;
     /**
-     * The path of SQLite's write-ahead log, which the broker syncs on behalf of the exporter. That is safe: SQLite syncs the
-     * database before it resets or removes this file, and it holds no lock on the file that closing the broker's handle could
-     * release.
+     * The path of SQLite's write-ahead log, which the broker syncs to disk on behalf of the exporter. Syncing this file is
+     * enough, because SQLite syncs the database before it resets or removes the file. Opening it is safe: closing a handle would
+     * release the process's locks on the file, but SQLite holds none there.
      */
     readonly unsyncedFile?: string;
     /** The log keeps all records for this exporter. Commands stop only when the log has no space left (ADR 49). */

@@ -78,7 +78,10 @@ export interface ServerOptions {
   readonly logger: Logger & BrokerLogger;
   /** The gateway's logger. The default is `logger`. */
   readonly gatewayLogger?: Logger;
-  /** The logger for changes made through the management port, `logger` by default. It should not be among `loggers`. */
+  /**
+   * The logger for changes made through the management port, `logger` by default. It should not be among `loggers`, whose levels
+   * can be changed through that port.
+   */
   readonly managementLogger?: Pick<Logger, 'info'>;
   /** The loggers whose levels `/actuator/loggers` changes. */
   readonly loggers?: Loggers;

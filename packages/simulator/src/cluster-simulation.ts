@@ -46,7 +46,8 @@ export interface ClusterSimulationResult {
   /** The number of commands in the logs. */
   readonly commands: number;
   /**
-   * The number of messages that took effect, plus the number of signals, deployments and deletions that did so on each partition.
+   * The total number of messages, signals, deployments and deletions that took effect. All but the messages count once for each
+   * partition.
    */
   readonly deliveries: number;
   /** The number of batch operation items that were executed, skipped or failed. */
@@ -150,7 +151,8 @@ class SimulatedCluster {
     await this.#drive(this.#disturb(endMs));
     this.#calmDown();
     await this.#drive(Promise.all([ordering, limiting, polling, this.#pause(LAST_FAULT_MS)]));
-    // The job policy is checked before further failovers, because a new leader would recover a lost permit and hide the bug.
+    // The job policy, which limits the number of active jobs, is checked before any further failover. A new leader would recover
+    // a leaked permit, and so hide the bug.
     if (limited !== undefined) await this.#drive(limited.conclude());
     if (this.#polls !== undefined) await this.#drive(this.#polls.conclude());
     for (let nodeId = 0; nodeId < SIZE.brokers; nodeId++) await this.#leadAlone(nodeId);

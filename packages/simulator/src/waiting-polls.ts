@@ -262,8 +262,8 @@ export class WaitingPolls {
   }
 
   /**
-   * Wraps a bus to record failed requests. For a gateway of 1.6.0 it also hides job offers, so that the gateway relies on
-   * announcements alone.
+   * Wraps a bus to record failed requests. To simulate a gateway of release 1.6.0, the wrapper omits `offersJobs`, so that the
+   * gateway learns of new jobs only from jobs-available notifications.
    */
   #observed(bus: Bus, isOfLastRelease: boolean): Bus {
     return {

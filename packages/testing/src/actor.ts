@@ -16,7 +16,10 @@ export function senderOf({ as }: ActorOption): Sender | undefined {
   return as === null ? { kind: 'client', name: 'test' } : { kind: 'user', name: as };
 }
 
-/** Whether any of the files calls `started by()` or `completed by()`, so that the actor may affect the path. */
+/**
+ * Whether any of the model files calls the FEEL function `started by()` or `completed by()`. If so, the path through the process
+ * may depend on who performs a step.
+ */
 export function readsActors(files: readonly { readonly content: Uint8Array }[]): boolean {
   const call = new RegExp(`(${STARTED_BY}|${COMPLETED_BY})\\s*\\(`);
   return files.some(({ content }) => call.test(xmlText(content)));

@@ -1,4 +1,4 @@
-/** The options of a test engine, and what they mean for its parts. */
+/** The options of a test engine, and their translation into the settings of its components. */
 import type { EngineLimits } from '@grevy/engine';
 import { SYSTEM_RUNTIME } from '@grevy/runtime';
 import type { TestJobPolicy } from './partition/job-policy-command.js';

@@ -117,8 +117,8 @@ function missReasons(message: SentMessage, subscription: Subscription): readonly
   // subscription.
   if (message.receivers.length > 0 || message.rejection === 'DUPLICATE_ID') return [];
   if (closeDate !== null && closeDate <= message.publishDate) return [];
-  // A message with a completely different name or key is reported as probably meant for this subscription only if nothing else
-  // differs.
+  // A message whose name or correlation key is completely different was probably not meant for this subscription. It is reported
+  // only if that is the sole difference.
   const isUnlike = differences.some((each) => ['OTHER_NAME', 'OTHER_KEY', 'NO_KEY'].includes(each));
   return isUnlike && (differences.length > 1 || (correlationKey ?? '') === '') ? [] : differences;
 }

@@ -10,7 +10,7 @@ export function spellingsRequestOf(
   typed: string,
 ): { readonly filter: Filter; readonly page: { readonly limit: number } } | undefined {
   if (!/^[\p{L}_][\p{L}\p{N}_.-]*$/u.test(typed)) return undefined;
-  // Patterns respect the letter case, so each letter is a wildcard.
+  // `$like` is case-sensitive. So each letter is replaced by the wildcard `?`, to find IDs that differ only in case.
   const processDefinitionId = { $like: typed.replace(/\p{L}/gu, '?') };
   return {
     filter: { isLatestVersion: true, processDefinitionId },

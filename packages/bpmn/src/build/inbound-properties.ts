@@ -1,4 +1,7 @@
-/** The `zeebe:properties` of a process's inbound elements, by which a connector addresses its messages (ADR 160). */
+/**
+ * Collects the `zeebe:properties` of a process's inbound connector elements. The connector runtime needs them to address its
+ * messages to those elements (ADR 160).
+ */
 import { descendantsOf, type XmlElement } from '@grevy/xml';
 import { extensionOf, idOf } from '../document/bpmn-document.js';
 import type { ExecutableProcess } from '../model/elements.js';

@@ -36,8 +36,8 @@ export function deadlockedJoins(
   const reached = new Set([...arrived, ...active.filter((node) => !isOptionalWait(node, waiting))]);
   for (const node of spreadTokens(reached, waiting)) if (waiting.size === 0 || node.mayEndScope) return [];
   const joins = [...waiting].map((join) => ({ join, downstream: downstreamOf(join) }));
-  // A join with a token after it is not reported: a modification may have put that token there, so that the scope can complete
-  // (spec 10 §2.5).
+  // A join is not reported if there is an active token downstream of it. A modification may have put that token there on purpose,
+  // to bypass the join so that the scope can complete (spec 10 §2.5).
   return joins
     .filter(({ downstream }) => !active.some((node) => downstream.has(node)))
     .map(({ join }) => ({
@@ -72,8 +72,9 @@ export function* spreadTokens(
 }
 
 /**
- * Whether a node waits for an external event on a side branch: it follows a parallel fork, and leads to none of the joins. The
- * event may never occur, so an end event after this node is not assumed to resolve a deadlock.
+ * Whether a node waits for an external event on a side branch, which starts at a parallel fork and leads to none of the given
+ * joins. Such a branch could end the whole scope, and with it a deadlock. But the event may never occur, so the search for
+ * deadlocks ignores the branch.
  */
 function isOptionalWait(node: GraphNode, joins: ReadonlySet<GraphNode>): boolean {
   const isForked = node.previous.every((flow) => flow.previous[0]?.gateway === 'parallelGateway');

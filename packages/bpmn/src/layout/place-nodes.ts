@@ -194,7 +194,10 @@ function besideNeighbours(
   return { ...boxAt(centreOf(topmost.box), size), x };
 }
 
-/** Returns where a row without neighbours begins: in its container, or else below the rest of its scope. */
+/**
+ * Returns where to place a row of new nodes that is not connected to any placed node: at its container shape if it has one, or
+ * else below the other nodes of its scope.
+ */
 function startOfRow(plane: Plane, siblings: readonly XmlElement[], container: Shape | undefined): Point {
   if (container !== undefined) return container.box;
   const content = boundsOf(siblings.flatMap((node) => plane.shapes.get(node)?.box ?? []));

@@ -26,7 +26,10 @@ export interface LoggedCommand {
    */
   readonly keepsPlace: boolean;
   readonly requestId?: RequestId | undefined;
-  /** The monotonic time at which this core wrote the command to the log; undefined for a command that was found by a replay. */
+  /**
+   * The monotonic time at which this leader wrote the command to the log. It is undefined for a command that was already on the
+   * log when the leader replayed it.
+   */
   readonly loggedMs?: number;
 }
 

@@ -44,8 +44,9 @@ export class OutboxSender {
   #tracedIndex: number;
   #bytesInFlight = 0;
   /**
-   * The receiver's responses that this partition must process before entries may leave the outbox. The list has at most two
-   * items. New responses replace only the second, so that the first is eventually reached even under a steady load.
+   * The responses from the receiving partition that this partition must process before the acknowledged entries may leave the
+   * outbox. The list has at most two groups of responses. Newer responses replace only the second group, so that the first is
+   * eventually finished even under a steady load.
    */
   #awaited: AwaitedResponses[] = [];
   /** How often in a row the timeout has passed without an acknowledgement. */
@@ -82,7 +83,7 @@ export class OutboxSender {
     return this.#inFlight > 0 ? (this.#timeout?.restMs(at) ?? 0) : Infinity;
   }
 
-  /** Assigns the entries that the last batch has added to the given chain. */
+  /** Notes that the outbox entries which the last batch has added come from the given chain of follow-up commands. */
   trace(chain: Chain): void {
     for (const { endIndex } = this; this.#tracedIndex < endIndex; this.#tracedIndex += 1)
       this.#chains.push(chain);

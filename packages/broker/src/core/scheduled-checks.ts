@@ -124,7 +124,9 @@ export class ScheduledChecks {
     this.#next = { dueDate, pause: new Period(dueDateResolutionMs, at) };
   }
 
-  /** Makes the next check retry all skipped work, as after a restart. */
+  /**
+   * Makes the next check try all due work again, including work that earlier checks have skipped. A restart has the same effect.
+   */
   resumed(): void {
     this.#resting = new RestingWork(this.#state);
     const dueDate = earlier(this.#state.jobBackoffs.earliest, this.#state.timers.dueDates.earliest);
@@ -146,7 +148,8 @@ export class ScheduledChecks {
     if (this.#jobTimeouts.isOver(at)) this.#run('TIME_OUT', at);
     if (this.#messageExpiry.isOver(at)) {
       this.#run('EXPIRE', at);
-      // A new pass begins only if none is running. A running pass continues by itself, as fast as `#releasePace` allows.
+      // The RELEASE check frees expired idempotency keys. A new pass over the keys begins only if none is running, because a
+      // running pass continues by itself, as fast as `#releasePace` allows.
       if (!this.#passes.has('RELEASE')) {
         this.#releasePace.beginPass();
         this.#run('RELEASE', at);
@@ -168,7 +171,10 @@ export class ScheduledChecks {
     this.#draining.stateChanged();
   }
 
-  /** Must be called for each command that the last turn has processed. */
+  /**
+   * Updates the scheduled checks after a command. It must be called for each command that the last iteration of the processing
+   * loop has handled.
+   */
   commandProcessed(command: AnyRecord): void {
     const { isOnHold } = this.#state.imports;
     // Imported timers and jobs do not report their due dates, so everything is checked again after an import.

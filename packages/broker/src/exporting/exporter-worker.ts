@@ -25,7 +25,8 @@ export function prestartExporterWorker(preload: string): () => Promise<void> {
   worker.once('error', drop).once('exit', drop);
   return async () => {
     if (!spares.delete(worker)) return;
-    // Terminating a thread while it loads a native module could abort the process.
+    // The thread is asked to end instead of being terminated, because terminating it while it loads a native module could abort
+    // the process.
     worker.postMessage({ kind: 'end' } satisfies ToExporterThread);
     await new Promise((resolve) => worker.once('exit', resolve));
   };

@@ -75,8 +75,8 @@ export class RecordFeed {
   }
 
   /**
-   * If a reader is ahead of the log source that all readers share, its own source replaces the shared one. Returns whether that
-   * happened.
+   * Makes a reader's private log cursor (`source`) the one that all readers share, if that reader is ahead of the shared cursor.
+   * Returns whether it did.
    */
   async lead(source: RecordSource, batch: FeedBatch): Promise<boolean> {
     await this.#advancing?.catch(() => undefined);

@@ -46,7 +46,9 @@ export class WholeJobs {
     this.#options = options;
   }
 
-  /** Resumes from the stored positions. */
+  /**
+   * Resumes after a restart, from the exporter's stored position and the position of the oldest record that later jobs refer to.
+   */
   restore({
     position,
     jobsBasePosition: basePosition,
@@ -82,8 +84,8 @@ export class WholeJobs {
     if (this.#resumePosition !== undefined) await this.#readAgain(this.#resumePosition, batch);
     this.#resumePosition = undefined;
     let read = this.#read(batch);
-    // A job refers to a record that has not been read, which can happen after the exporter's filter has changed. So reread the
-    // log once, from the oldest record that a job may refer to.
+    // A job record refers to variables in an earlier record that has not been read. That can happen after the exporter's filter
+    // has changed. So reread the log once, from the oldest record that a job may refer to.
     if (!read.isComplete && !this.#hasReadAll) {
       this.#hasReadAll = true;
       await this.#readAgain(earliestBaseOf(batch.firstPosition), batch);
@@ -134,8 +136,8 @@ export class WholeJobs {
   #noteBase(position: number): void {
     const { basePosition } = this.#reader;
     const last = this.#bases.at(-1)?.basePosition;
-    // It is safe not to record this base position. Base positions only grow, so relying on an older one merely keeps more of the
-    // log.
+    // The base position (the oldest record that jobs still refer to) is not recorded if it is unchanged or the list is full. That
+    // is safe: base positions only grow, so relying on an older one merely keeps more of the log.
     if (last === basePosition || (last !== undefined && this.#bases.length >= MAX_NOTED_BASES)) return;
     this.#bases.push({ position, basePosition });
   }

@@ -36,8 +36,9 @@ export interface CatchUpEvents {
 }
 
 /**
- * A running check for missed deployments. After its timeout, requests are no longer held, but the check keeps running. That
- * prevents a new check, which would hold requests again during the same outage of partition 1.
+ * A running check of whether this partition has missed deployments from partition 1. Requests wait until the check succeeds or
+ * times out. A check that has timed out keeps running, so that no new check makes requests wait again while partition 1 is still
+ * down.
  */
 interface Check {
   /** The sequence number of the last command that partition 1 had sent when it responded; infinite until it responds. */
@@ -68,8 +69,8 @@ export class DeploymentCatchUp {
   }
 
   /**
-   * Whether a request has to wait for a check for missed deployments. A request also starts a new check shortly before the last
-   * one expires, so under steady load no request waits.
+   * Whether a request has to wait until this partition has checked that it has missed no deployment. The result of a check is
+   * valid for a limited time. Shortly before it expires, this call starts the next check, so under steady load no request waits.
    */
   mustWait(valueType: ValueType): boolean {
     if (this.core.partitionId === DEPLOYMENT_PARTITION_ID || !USES_DEFINITIONS.has(valueType)) return false;

@@ -29,7 +29,9 @@ export class PartitionHost implements PartitionPort {
   readonly #scrubber: Scrubber;
   readonly #erasure: ReplicaErasure;
 
-  /** Opens the replica with `openReplica`, and passes on any error of that function. */
+  /**
+   * Creates the host of a partition, and opens the partition's replica with `openReplica`. Errors of that function are passed on.
+   */
   static async open(
     settings: PartitionSettings,
     context: PartitionContext,

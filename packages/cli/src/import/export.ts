@@ -57,7 +57,8 @@ async function write(server: ServerConnection, folder: string, options: ExportOp
     options,
     documentSourceOf(server),
   ).catch(async (error: unknown) => {
-    // The export has failed, so the instances cannot run elsewhere, and the server can leave its hold.
+    // The server was put on hold so that its instances would not run both here and at the export's target. The export has failed,
+    // so that cannot happen, and processing may resume.
     if (wasRunning)
       await liftHold(server).catch(() =>
         process.stderr.write(`The server may still be on hold: see "grevy import status".\n`),

@@ -78,8 +78,8 @@ export function pathOf(command: Command): readonly string[] {
 const HELP: Flag = { name: 'help', short: 'h', type: 'bool', bare: 'true', description: '' };
 
 /**
- * Returns the flags of the command and of all its ancestors. They exclude `--help`, which is unknown while the command is being
- * looked up.
+ * Returns the flags of the command and of all its ancestors. `--help` is not included, because it does not count as a known flag
+ * until the command has been found.
  */
 function allFlags(command: Command, flagsOf: FlagsOf): readonly Flag[] {
   const own = flagsOf(command);

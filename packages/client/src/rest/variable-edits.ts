@@ -105,7 +105,7 @@ export interface CorrectedStep {
   readonly incidentKey: string;
   readonly elementId: string;
   readonly elementInstanceKey: string;
-  /** The inputs of the retried step. The values are JSON text, or null if they are missing. */
+  /** The inputs of the failed element, before and after the correction. The values are JSON text, or null if they are missing. */
   readonly inputs: readonly {
     readonly path: string;
     readonly before: string | null;
@@ -114,7 +114,10 @@ export interface CorrectedStep {
   }[];
   /** The original variables that the step reads, as opposed to copies. */
   readonly fields: readonly EditableField[];
-  /** The copies of variables that the step reads. Editing a copy does not correct the original value. */
+  /**
+   * The variables that the failed element reads and that are copies of other variables. Editing a copy does not correct the
+   * original variable.
+   */
   readonly copies: readonly EditableField[];
   /** Whether `inputs`, `fields` or `copies` is truncated. */
   readonly isIncomplete: boolean;

@@ -59,9 +59,9 @@ export class JobStream {
   }
 
   /**
-   * Returns how many jobs the stream may read ahead. That is at most half of the worker's free capacity, because polls may need
-   * the rest. It is also at most the number of recently received jobs, because a granted flow-control window cannot be taken
-   * back.
+   * Returns how many jobs the stream may receive ahead of the worker. The limit is half of the worker's free capacity, because
+   * polls may need the rest. It is also no more than the number of recently received jobs, because a flow-control window that was
+   * granted too generously cannot be taken back.
    */
   readonly #readAhead = (): number =>
     Math.floor(Math.min(this.capacity.free / 2, this.#recentJobs(this.settings.runtime.monotonicMs())));

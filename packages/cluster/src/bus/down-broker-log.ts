@@ -29,7 +29,8 @@ export class DownBrokerLog {
 
   #update(): void {
     const { topology } = this.view;
-    // A process that reaches no broker cannot know which ones are down, and reports a stall instead.
+    // A process that reaches no broker has no topology, and cannot know which brokers are down. So none is logged as down; the
+    // lost connection is reported separately.
     const downIds = topology === undefined ? [] : outageOf(topology).downBrokerIds;
     for (const [nodeId, timer] of this.#timers) {
       if (downIds.includes(nodeId)) continue;

@@ -68,7 +68,7 @@ export class BlockSync {
   }
 
   #watch(stream: WatchedStream): FSWatcher | undefined {
-    // Windows would not let the server rename the parent of a watched folder.
+    // The folder is not watched on Windows, because a watcher there would keep `nats-server` from renaming the parent folder.
     if (process.platform === 'win32') return undefined;
     try {
       return watch(stream.folder, { persistent: false }, (event, file) => {
@@ -80,7 +80,10 @@ export class BlockSync {
     }
   }
 
-  /** One stream at a time, so that a hanging disk cannot occupy the whole thread pool. */
+  /**
+   * Syncs a stream's newest block file to disk. Streams are synced one at a time, so that a hanging disk cannot occupy the whole
+   * thread pool.
+   */
   async #sync(requested: WatchedStream): Promise<void> {
     this.#due.add(requested);
     if (this.#isSyncing) return;

@@ -85,8 +85,9 @@ export class ReplicaScrubber {
   }
 
   /**
-   * Searches the server's log file for damage. The server truncates a damaged block when a client reads it, and reports that only
-   * in its log. Lines from before the server was first healthy are skipped, because they may be about torn tails.
+   * Searches the log file of `nats-server` for reports of damage. The server truncates a damaged block when a client reads it,
+   * and reports that only there. Lines from before the server was first healthy are skipped, because they may be about harmless
+   * incomplete writes from a crash.
    */
   async #checkServerLog(starts: number): Promise<void> {
     const log = await readFile(join(this.store.directory, 'server.log'), 'latin1').catch(() => undefined);
@@ -127,8 +128,9 @@ export class ReplicaScrubber {
   }
 
   /**
-   * The server writes meanwhile, so a finding counts only if a second reading confirms it.
-   * @param background applies to the first reading only
+   * Verifies the files of one replica. `nats-server` keeps writing them meanwhile, which can look like damage. So damage is
+   * reported only if a second reading confirms it.
+   * @param background the options for reading in the background, which apply to the first reading only
    */
   async #scrub(
     replica: ReplicaFiles,
@@ -156,8 +158,8 @@ export class ReplicaScrubber {
       if (damagedFiles.length > 0) return { ...result, evidence: formatDamagedFiles(damagedFiles) };
       const after = await stateNow();
       if (!isComplete || before === undefined || after === undefined) return result;
-      // A missing block file shows as fewer messages in the files than the server counts. The server keeps counting the lost
-      // messages until a client tries to read them.
+      // A missing block file is detected by comparing the number of messages in the files with the server's own count. The
+      // server's count still includes lost messages until a client tries to read them.
       const expected = Math.min(before.lastSequence, after.lastSequence) - absentMessages(after);
       return {
         ...result,

@@ -22,7 +22,8 @@ export async function despiteSilence<Result>(
     try {
       return await untilCancelled(request(TRANSFER_REQUEST_TIMEOUT_MS + silenceMs()), stopped);
     } catch (error) {
-      // Status 429 means that a buffer is full. That is temporary, so it does not count as a limit.
+      // An error that reports an exceeded JetStream limit is not retried. Status 429 is an exception, because it only means that
+      // a buffer is temporarily full.
       const isLimit =
         error instanceof JetStreamError && error.status !== 429 && jetStreamLimit(error.code) !== undefined;
       if (isLimit || silenceMs() >= TRANSFER_SILENCE_MS) throw error;

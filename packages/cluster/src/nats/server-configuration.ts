@@ -55,9 +55,9 @@ export function brokerRole(settings: ClusterSettings): ServerRole {
 }
 
 /**
- * Returns the role for a NATS server that joins an existing cluster with an empty directory. NATS derives the cluster's size from
- * the number of routes, so this claims more than twice the real size. Empty servers then cannot reach a majority and bootstrap a
- * cluster of their own. The leader later tells the server the real size.
+ * Returns the role for a NATS server that joins an existing cluster with an empty directory. The role claims more than twice the
+ * real number of brokers, and NATS takes that as the cluster's size. So empty servers can never form a majority and bootstrap a
+ * cluster of their own. The existing leader later tells the server the real size.
  */
 export function withPaddedRoutes(role: ServerRole): ServerRole {
   return { ...role, brokers: 2 * role.brokers + 1 };
@@ -158,8 +158,9 @@ function routesOf(settings: MemberSettings, brokers: number, { accepted, dialled
   const { clusterName, internalApi, tls } = settings;
   const user = routeUser(settings.restoreId);
   const points = contactPointsOf(settings);
-  // NATS derives the size of a new cluster from the number of routes. If there are fewer contact points than brokers, variants of
-  // this server's own address fill up the list. NATS counts them, but recognises that they lead to itself.
+  // NATS derives the size of a new cluster from the number of configured routes. If there are fewer contact points than brokers,
+  // the list is filled up with variants of this server's own address. NATS counts those routes, but recognises that they lead to
+  // itself.
   const own = hostAndPort(isEverywhere(internalApi.host) ? '127.0.0.1' : internalApi.host, internalApi.port);
   const fill = Array.from(
     { length: Math.max(0, brokers - points.length) },

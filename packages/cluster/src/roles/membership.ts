@@ -32,8 +32,8 @@ export interface MembershipOptions extends BrokerIdentity {
   /** See `ProcessFailureDetectorOptions.hasAlerts`. */
   readonly hasAlerts?: boolean;
   /**
-   * The election timeout of this broker's replicas. If it is undefined, or there are no alerts, the broker needs heartbeats at
-   * the full rate.
+   * The election timeout of this broker's replicas. The heartbeat rate is reduced during idle periods only if this timeout is set
+   * and long enough, and the option `hasAlerts` is true.
    */
   readonly electionTimeoutMs?: number;
   /**
@@ -41,7 +41,10 @@ export interface MembershipOptions extends BrokerIdentity {
    * cannot check that itself, because its read model is on another thread.
    */
   readonly isReadModelCaughtUp?: ((partitionId: number) => boolean) | undefined;
-  /** The source of the current configuration, which heartbeats then announce instead of the fixed `shape` and `layout`. */
+  /**
+   * Provides the current cluster configuration. If this option is set, heartbeats announce that configuration instead of the
+   * fixed options `shape` and `layout`.
+   */
   readonly configuration?: ConfigurationSource | undefined;
   /** See `ClusterMember.appliedVersion`; the current version by default. */
   readonly appliedVersion?: (() => number) | undefined;
@@ -195,8 +198,8 @@ export class Membership {
   }
 
   /**
-   * Must be called before work begins. An idle broker then sends a heartbeat first, so that the work has the whole election
-   * timeout.
+   * Must be called before work that may block the thread. An idle broker, which sends fewer heartbeats, then sends one at once.
+   * The work can thus take a whole election timeout before the other brokers miss this one.
    */
   markBusy(): void {
     this.#rate?.markBusy();

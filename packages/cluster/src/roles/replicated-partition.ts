@@ -116,7 +116,7 @@ export class ReplicatedPartition {
         },
       ),
       membership.onRebalance(() => {
-        // The preferred replica ignores the request, because it is the replica that should lead.
+        // On a request to rebalance, every replica gives up its leadership except the preferred one, which should lead.
         if (replicas.electable[0] !== replicas.nodeId) this.#askToGiveWay();
       }),
       membership.onEligibilityChange(() => this.#checkEligibility()),
@@ -290,8 +290,8 @@ export class ReplicatedPartition {
         await this.#whenTakingPart();
         continue;
       }
-      // The wait is checked again, because a pending read may have returned a new leader's initial entry, and a candidacy would
-      // depose that leader.
+      // Check again whether this replica may become a candidate. A read that was still pending may have returned a new leader's
+      // initial entry, and a candidacy would then depose that leader.
       if (this.#candidacyWaitMs() > 0) continue;
       const leadership = await log.lead(
         state.cursor,
@@ -347,7 +347,10 @@ export class ReplicatedPartition {
     }
   }
 
-  /** Stops following the log as soon as this replica may try to lead, or no longer takes part in the partition. */
+  /**
+   * Aborts `end`, which stops following the log, as soon as this replica may become a candidate for leadership or no longer takes
+   * part in the partition.
+   */
   async #endWithoutLeader(end: AbortController, isLevel: () => boolean): Promise<void> {
     const { runtime } = this.#options;
     while (!end.signal.aborted) {
@@ -414,8 +417,8 @@ export class ReplicatedPartition {
     // leader may be cut.
     if (heartbeat.epoch > this.#epoch) {
       this.#outrun();
-      // The log is read at once, so that the new leader's initial entry is seen now. If the entry were read only after that
-      // leader had died, it would wrongly suggest that the leader is alive.
+      // Read the log at once, to see the new leader's initial entry while it is fresh. Reading a new entry counts as a sign that
+      // the leader is alive, which would be misleading if it happened only after that leader had died.
       void this.catchUp();
     }
     this.#ranking.heard({ nodeId, fitness }, heartbeat, nowMs);

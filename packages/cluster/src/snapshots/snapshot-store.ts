@@ -7,9 +7,10 @@ export interface SnapshotContent {
   readonly id: string;
   readonly byteLength: number;
   /**
-   * The bytes as they were written. They may be used only after the iteration has ended without an error.
-   * @param received the bytes of an interrupted read, which are verified but not transferred again
-   * @throws {SnapshotChecksumError} at the end. After any other error, a later read can continue.
+   * Yields the snapshot's bytes. They may be used only after the iteration has ended without an error, because the checksum is
+   * verified last.
+   * @param received the bytes that an interrupted read has already received; they are verified but not transferred again
+   * @throws {SnapshotChecksumError} if the checksum is wrong. After any other error, a later read can resume.
    */
   read(received?: AsyncIterable<Uint8Array>, stopped?: AbortSignal): AsyncIterable<Uint8Array>;
 }

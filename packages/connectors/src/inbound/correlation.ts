@@ -58,8 +58,8 @@ export async function deliver(
   const awaited = acceptances.filter(({ element, message }) => isAwaited(element, message?.correlationKey));
   if (awaited.length === 0) await checkObjections(rest, acceptances, objections, isAwaited);
 
-  // If an instance waits for the event, messages for other catch events are not sent. They would be buffered, and deliver the
-  // event to a second instance later.
+  // If an instance is waiting for the inbound event, no messages are published for catch events at which nobody waits. Those
+  // messages would be buffered, and later deliver the same event to a second instance.
   const wanted = acceptances.filter(({ element }) => awaited.length === 0 || element.kind !== 'catch');
   const receivers = byMessage([...awaited, ...acceptances]).filter((group) =>
     group.some((each) => awaited.includes(each) || wanted.includes(each)),
@@ -67,7 +67,10 @@ export async function deliver(
   return sendAll(rest, receivers, sorted, options);
 }
 
-/** Handles an event that no element has accepted. The newest version's rejection gives the reason. */
+/**
+ * Handles an inbound event that no BPMN element has accepted. It throws the error with which the newest process version rejected
+ * the event, or reports the event as dropped.
+ */
 function withoutReceiver(rejections: readonly Rejection[]): Delivery {
   const newest = rejections[0]?.element.definition.version;
   const ofNewest = rejections.filter(({ element }) => element.definition.version === newest);
@@ -97,9 +100,9 @@ function needsSearch(
 }
 
 /**
- * Throws if the event is probably meant for a process version that has rejected it. That is a version with an instance that waits
- * for the event's correlation key, or one that is newer than all accepting versions. It is called only if no instance of an
- * accepting version is known to wait.
+ * Some process versions have accepted an inbound event and others have rejected it. This throws the rejection if the event was
+ * probably meant for a rejecting version: one with a waiting instance, or one that is newer than all accepting versions. It is
+ * called only if no instance of an accepting version is known to wait.
  */
 async function checkObjections(
   rest: RestGateway,

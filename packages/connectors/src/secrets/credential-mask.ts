@@ -51,8 +51,8 @@ export class CredentialMask {
   }
 
   /**
-   * Registers a user name. A password that equals it, as with `admin` and `admin`, is masked only under a name such as
-   * `password`.
+   * Registers a user name. A password that equals a user name, as with `admin` and `admin`, is masked only in a field with a name
+   * such as `password`, so that the user name stays readable.
    */
   addUserName(value: string): void {
     if (isOrdinary(value) && this.#userNames.size < MAX_MASKED_CREDENTIALS) this.#userNames.add(value);

@@ -84,9 +84,9 @@ export class UsedSecrets {
   }
 
   /**
-   * Returns the mask for the incident of a failed HTTP call. It hides what `mask` hides, plus credentials from the model or from
-   * variables, and the parts of a secret URL. `mask` must not hide that much, because a model's expressions read the errors that
-   * it masks.
+   * Returns the mask for the incident message of a failed HTTP call. It hides more than `mask` does: also credentials from the
+   * model or from variables, and the parts of a secret URL. `mask` has to leave those visible, because it applies to errors that
+   * the model's expressions read.
    */
   incidentMask(): SecretMask {
     const sent = [...this.credentials.sent].filter(({ length }) => length <= MAX_CREDENTIAL_CHARACTERS);
@@ -100,8 +100,8 @@ export class UsedSecrets {
   }
 
   /**
-   * Replaces the placeholders of the secrets that are already in use, and leaves all others. Using a further secret could
-   * restrict the hosts that the connector may call.
+   * Replaces the placeholders of the secrets that the job already uses, and leaves all others. Resolving another secret would
+   * mark it as used, and the connector could then call only the hosts that this secret is bound to.
    */
   withUsedValues(modelText: string): string {
     return modelText.replace(
@@ -136,9 +136,9 @@ export class UsedSecrets {
 }
 
 /**
- * Returns the forms in which a secret that is used in a URL may appear in error messages. A secret that is a whole URL gives its
- * path, its query and their long segments, which a server may quote. Any other secret is returned in lower case, as a host would
- * be.
+ * Returns the texts to mask in error messages for a secret that is used in a URL. If the secret is a whole URL, these are its
+ * path, its query and their long segments, because a server may quote them. Any other secret may be a host name, which appears in
+ * lower case, so it is returned in lower case.
  */
 function urlPiecesOf(secret: string): readonly string[] {
   const [, target] = /^https?:\/\/[^/?#]*(.*)/i.exec(secret.trim()) ?? [];

@@ -2,8 +2,8 @@
 import type { AnyRecord } from '@grevy/protocol';
 
 /**
- * Whether this is a follow-up command that moves tokens within one instance. Replay relies on this list, so a change needs a
- * feature level.
+ * Whether this is a follow-up command that moves tokens within one process instance. Replaying a log must classify commands as
+ * the broker that wrote it did, so changing these value types requires a new feature level.
  */
 export function isElementCommand({ valueType, sourceRecordPosition }: AnyRecord): boolean {
   return (

@@ -1,4 +1,7 @@
-/** Finds the due work of batch operations: steps for running operations, and a timeout if a selection never arrives (ADR 124). */
+/**
+ * Finds the commands that are due for batch operations (ADR 124): EXECUTE for running operations, and a failure for an operation
+ * whose list of items the gateway never finished sending.
+ */
 import { VALUE_TYPES, type Key } from '@grevy/protocol';
 import type { EngineState } from '../state/engine-state.js';
 import type { DueCommand } from './due-command.js';

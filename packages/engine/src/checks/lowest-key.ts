@@ -1,4 +1,7 @@
-/** Checks that a partition's log has recorded the lowest key of its broker's configuration (ADR 76). */
+/**
+ * A broker's configuration can set a lower bound for the keys that a partition issues. This check writes that bound to the
+ * partition's log if it is missing there (ADR 76).
+ */
 import { NO_KEY } from '@grevy/protocol';
 import type { EngineState } from '../state/engine-state.js';
 import type { DueCommand } from './due-command.js';

@@ -10,8 +10,9 @@ export interface CommandHandler<V extends ValueType> {
   readonly comparesPermissions?: true;
   process(processing: Processing, command: RecordOf<V>): void;
   /**
-   * Handles an expected error in the batch that this command began (spec 10 §1.5.2). Returns false for the default handling: a
-   * rejection, and an ERROR record if the intent bans its instance.
+   * Handles an expected error in the batch that this command began (spec 10 §1.5.2). Returning false selects the default
+   * handling: the command is rejected and, if its intent is one that bans the process instance on failure, an ERROR record is
+   * written.
    */
   onError?(processing: Processing, command: RecordOf<V>, error: unknown): boolean;
   /**

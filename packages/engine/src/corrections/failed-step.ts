@@ -84,7 +84,10 @@ export function containsFailedStep(state: EngineState, key: Key): boolean {
   );
 }
 
-/** Whether no step in the scope has finished, and no worker has one of its jobs, so the scope has not used its inputs yet. */
+/**
+ * Whether a scope has only just begun, and so has not used its input variables yet: no element in it has finished, and no worker
+ * has activated one of its jobs.
+ */
 export function hasOnlyBegun(processing: Processing, key: Key): boolean {
   const { state } = processing;
   const { jobKey, state: phase } = state.instanceOf(key);

@@ -27,8 +27,9 @@ export function planCorrection(
     steps.flatMap(({ callers, scopes }) => [...callers, ...scopes].map(({ key }) => key)),
   );
   const unused = new Set(refresh);
-  // Whether `refresh` names this copy of a variable. A name refers to the copy that a failed step sees. It also refers to a
-  // shadowed copy in an enclosing scope if an edit affects that copy.
+  // Whether the correction's `refresh` list names the copy of a variable that scope `key` holds. A name in the list means the
+  // copy that the failed element sees. It also means a shadowed copy in an enclosing scope, if an edit affects that copy
+  // (`isReached`).
   const isNamed = (key: Key, name: string, isReached: boolean): boolean => {
     const isMeant = seen.has(`${key} ${name}`) || (isReached && around.has(key) && refresh.includes(name));
     if (isMeant) unused.delete(name);
@@ -58,8 +59,8 @@ function findMistake(plan: ChangePlan, { scopeId, refresh }: Correction): Correc
 }
 
 /**
- * Returns the copied variables that `names` refers to, as the failed step sees them. If nested scopes have copies of the same
- * name, the innermost counts. An outer one counts too if a selected copy is computed from it.
+ * Resolves `names` to the local copies of variables, such as mapped inputs, that the failed element sees. If nested scopes have
+ * copies with the same name, the innermost is selected. An outer one is selected too if a selected copy is computed from it.
  */
 function namedCopies({ scopes }: FailedStep, names: readonly string[]): readonly string[] {
   const named: string[] = [];

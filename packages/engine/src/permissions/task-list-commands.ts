@@ -83,7 +83,8 @@ export function completionRejection(
     return refuse('complete a task that is assigned to somebody else. Assign it to yourself first');
   if (task.assignee === '' && hasAssigningListeners(processing, task))
     return refuse('complete an unassigned task that has assigning listeners. Claim it first');
-  // A completion that keeps masked values needs no check here, because `variablesOfCompletion` checks it for every sender.
+  // `keptValues` marks masked values that the form submits unchanged. For such a completion the form check is skipped here,
+  // because `variablesOfCompletion` performs it for every sender.
   if (keptValues !== EMPTY_DOCUMENT) return undefined;
   const form = formOfTask(processing.state, task);
   return submissionRejection(processing, form, task.elementInstanceKey, variables);

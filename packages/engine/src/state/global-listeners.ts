@@ -14,7 +14,10 @@ import type { TableSet } from './table/table-set.js';
 const listenerList = object((field) => ({
   /** The listeners, in the order in which they run. */
   listeners: field.listOf(VALUE_TYPES.GLOBAL_LISTENER.value),
-  /** The key of the last change through the API. One partition makes all such changes, so their keys ascend. */
+  /**
+   * The event key of the last change through the API. One partition makes all such changes, so a later change always has a higher
+   * key.
+   */
   lastChangeKey: field.key(NO_KEY),
 }));
 type ListenerList = Infer<typeof listenerList>;

@@ -1,6 +1,6 @@
 /**
- * Remembers which entries of the configured initial identity data have ever existed, so that partition 1 does not create a
- * deleted one again (ADR 145).
+ * The configuration can list initial users, roles and other identity entries. This remembers which of them have ever existed, so
+ * that partition 1 does not create one again after it was deleted (ADR 145).
  */
 import { idOfEntity, qualifiedId, type IdentityEntity } from '@grevy/protocol';
 import { object, type Infer } from '@grevy/protocol/schema';

@@ -28,7 +28,8 @@ export class RecentPolls {
     const polls = this.#byQueue.get(queueId);
     if (polls === undefined) return [];
     for (const [id, { expiryMs }] of polls) {
-      // A poll lies in the future if the clock was set back.
+      // Forget the expired polls. Also forget polls that seem to have been made in the future, which happens if the clock was set
+      // back.
       if (expiryMs <= nowMs || expiryMs > nowMs + POLL_MEMORY_MS) polls.delete(id);
     }
     return [...polls.values()];

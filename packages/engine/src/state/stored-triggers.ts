@@ -17,8 +17,8 @@ export function acceptsTrigger(
 }
 
 /**
- * Returns the first trigger that targets the instance itself. It holds the result of the instance's job, message or called
- * process.
+ * Returns the first stored event trigger that targets the element instance itself, and not, for example, one of its boundary
+ * events. Such a trigger holds the result of the element's job, message or called process.
  */
 export function ownEventTrigger(state: EngineState, key: Key): EventTrigger | undefined {
   const instance = state.elementInstances.get(key);

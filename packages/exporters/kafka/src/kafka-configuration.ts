@@ -46,7 +46,8 @@ export function readKafkaConfiguration(configuration: ExporterConfiguration): Ka
   const kinds = valueTypesIn(configuration.recordFormat).map(
     (valueType) => [valueType, kindOf(valueType)] as const,
   );
-  // Each value type starts with an undefined type and topic, so that `records.defaults` applies to it.
+  // Each value type starts without a setting for its record types (`type`) and its topic, so that both fall back to
+  // `records.defaults`.
   const open = Object.fromEntries(kinds.map(([, kind]) => [kind, { type: undefined, topic: undefined }]));
   const given = configuration.instantiate({ ...DEFAULTS, records: { ...open, ...DEFAULTS.records } });
   const records = new Map<string, { readonly type?: unknown; readonly topic?: unknown }>(

@@ -28,9 +28,9 @@ export const RETRY_PAUSES_MS = [250, 1_000, 2_000, 5_000] as const;
 export const FAILURES_BEFORE_BLOCKED = 2;
 
 /**
- * The limits of a grace period, which otherwise equals the setting `maxOutage`. If the export lags more than `maxOutage` for that
- * whole period, its backlog is dropped. The change feed then stays off for another grace period, so that retention can shrink the
- * read model.
+ * The bounds of the grace period for an outage. Within these bounds, the period equals the setting `maxOutage`. If the export
+ * lags more than `maxOutage` for a whole grace period, its backlog of changes is dropped. No changes are then recorded for
+ * another grace period, so that retention can shrink the read model.
  */
 export const MIN_OUTAGE_GRACE_MS = 2 * ACKNOWLEDGEMENT_PERIOD_MS;
 export const MAX_OUTAGE_GRACE_MS = 600_000;

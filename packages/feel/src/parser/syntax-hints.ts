@@ -65,8 +65,8 @@ export function syntaxHint(text: string, position: number, isUnaryTests: boolean
     if (end === '') openString = { position: at, advice: 'This string has no closing double quote.' };
     return (quoted.startsWith('/') ? ' ' : '"').repeat(quoted.length);
   });
-  // The parser accepts the `$` of `${`, and `not` or `IF` before a name, as a variable, and fails only after it. The search for a
-  // known mistake therefore starts before that token.
+  // In mistakes such as `${x}`, `not x` and `IF x`, the parser reads the first token as a variable, and fails only after it. So
+  // the search for a known mistake starts before that token.
   const from = position - (/(?:\$|\b(?:not|NOT|IF|If) )$/.exec(code.slice(0, position))?.[0].length ?? 0);
   return (
     firstOf(isUnaryTests ? IN_UNARY_TESTS : [], code, position) ??

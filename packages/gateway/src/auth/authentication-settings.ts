@@ -84,7 +84,10 @@ export interface IdentitySettings {
   /** How far the clocks of issuer and gateway may differ, in ms. */
   readonly clockSkewMs: number;
   readonly tenants: TenantSettings;
-  /** Address of the Identity service that is asked for the tenants of a caller, instead of `tenants`. */
+  /**
+   * The address of the Camunda Identity service. If it is set, a caller's tenants are requested from that service, and the
+   * setting `tenants` is not used.
+   */
   readonly baseUrl: string | undefined;
   /** The timeout of a tenant lookup at the Identity service, in ms. */
   readonly tenantLookupTimeoutMs: number;

@@ -106,7 +106,8 @@ export const createProcessInstanceWithResult: UnaryCommand<
       caller,
       scopedKey === undefined ? result : result.catch(nameKeyDuringUpgrade),
     );
-    // A caller with only the role `requester` learns that the instance has ended, but gets none of its data (ADR 205).
+    // A caller who may start the process only through the role `requester` learns that the instance has ended. The instance's
+    // variables and business id are removed from the response (ADR 205).
     const unlimited = unlimitedPermissions(caller.access.permissions);
     return isPermitted(unlimited, 'PROCESS_DEFINITION.CREATE_PROCESS_INSTANCE', value.bpmnProcessId)
       ? value

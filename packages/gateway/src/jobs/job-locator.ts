@@ -86,8 +86,8 @@ export class JobLocator {
   #probe(): void {
     const { dependencies } = this;
     this.#nextProbe = undefined;
-    // Stop querying for jobs whose workers are at capacity or gone. A job policy would take such a query as a sign that a worker
-    // is available.
+    // Stop asking the partitions about jobs whose workers are at capacity or gone. A broker that enforces a job policy would take
+    // such a query as a sign that a worker is available.
     for (const { scope } of this.#scopes.values())
       if (dependencies.demandOf(scope) === 'none') this.#scopes.delete(scope);
     for (const partitionId of dependencies.partitions.current()?.ids ?? []) this.refresh(partitionId);

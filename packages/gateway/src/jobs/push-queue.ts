@@ -1,7 +1,6 @@
 /**
- * Gives each pushed job to one of the clients that share a stream. A burst can fill all their buffers before any of them has had
- * the chance to read, so the rest of the burst waits here for a moment instead of being yielded (ADR 28).
- *
+ * Gives each pushed job to one of the clients that share a stream. A burst of jobs can fill the buffers of all clients before any
+ * client has had time to read. The remaining jobs then wait here briefly, instead of being yielded back to the broker (ADR 28).
  * Invariant: jobs are assigned in the order of their arrival, each exactly once.
  */
 import type { Runtime } from '@grevy/protocol';

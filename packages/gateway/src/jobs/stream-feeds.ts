@@ -1,6 +1,6 @@
 /**
- * Polls on behalf of job streams, because brokers push only new jobs that no limit applies to. The workers' own polls take
- * precedence (ADR 28).
+ * Polls for jobs on behalf of job streams. Brokers push a job only when it is new and no limit applies to it, so the other jobs
+ * have to be fetched by polling. The workers' own polls take precedence (ADR 28).
  */
 import type { GivenKey } from '../given-key.js';
 import type { RoundResult } from './activation-round.js';
@@ -47,7 +47,8 @@ export class StreamFeeds {
   }
 
   /**
-   * Runs an activation round for a worker's poll. If the same jobs are also streamed, the round runs through the streams' feed.
+   * Runs one round of job activation for a worker's poll. If job streams are open for the same jobs, the round runs through their
+   * feed, the object that polls on behalf of those streams.
    */
   runBesideStreams(poll: Poll): Promise<RoundResult> {
     return this.feedOf(poll.request)?.runOwnPoll(poll) ?? this.dependencies.runRound(poll);

@@ -164,7 +164,8 @@ export class People {
         nowMs: runtime.now(),
       });
       const hasLeft = stored !== undefined && stored.leftAt > 0;
-      // Tokens and sessions can outlive an account, so only a new sign-in shows that somebody is back.
+      // A person who is marked as having left may still hold a valid token or session. So only a sign-in that began after they
+      // left shows that they are back.
       const hasReturned = hasLeft && (signIn.startedAtMs ?? 0) > stored.leftAt;
       if (hasReturned && !(await this.#write('RETURN', person))) return;
       if (hasLeft ? hasReturned : stored === undefined || this.#supersedes(person, stored)) {
@@ -188,7 +189,10 @@ export class People {
     return laterMs >= 0 && !isDeepStrictEqual({ ...person, signedInAt: 0 }, { ...stored, signedInAt: 0 });
   }
 
-  /** Writes a person to partition 1. Resolves to false if the command has to be sent again. */
+  /**
+   * Sends partition 1 the command that stores a signed-in person's details. Resolves to false if the command has to be sent
+   * again.
+   */
   async #write(intent: 'REMEMBER' | 'RETURN', person: PersonValue): Promise<boolean> {
     if (this.#isClosed) return false;
     // Send RETURN with the person as its sender, so that the audit log shows that they came back by signing in.

@@ -77,8 +77,8 @@ export class BackpressureQueue {
   }
 
   /**
-   * Whether the queue has recently rejected commands. The partition has to be told, because it cannot see whether a refused
-   * command was rejected or is merely waiting.
+   * Whether the queue has recently rejected commands to their clients. The partition has to be told this. When it refuses a
+   * command through back-pressure, it cannot see whether the gateway queues that command or rejects it.
    */
   get isRejecting(): boolean {
     return !this.#isBurst || this.runtime.monotonicMs() - this.#expiredAtMs < MAX_BURST_WAIT_MS;

@@ -21,8 +21,8 @@ const RESOURCE_TYPES: Readonly<Record<ReferenceKind, ValueType>> = {
 export class ModelNeeds {
   readonly versions: DeployedVersions;
   /**
-   * The resources that models refer to, but whose absence from the bundle is accepted: the source provably lacks them too, or the
-   * user skips them.
+   * The resources that models refer to, but that may be missing from the import bundle. Either the source cluster provably lacks
+   * them too, or the user has chosen to skip them.
    */
   readonly undeployed = new Set<string>();
   readonly #findingsOfFiles = new Map<Key, readonly Finding[]>();

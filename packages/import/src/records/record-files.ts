@@ -55,7 +55,7 @@ class FileSorter {
   readonly #onProgress: (text: string) => void;
   #fileCount = 0;
   #recordCount = 0;
-  /** The most hits that a saved search response has reported. */
+  /** The highest total number of hits that any of the saved search responses among the input files has reported. */
   #totalHits = 0;
 
   constructor(onProgress: (text: string) => void) {

@@ -28,7 +28,10 @@ export interface InstanceFacts {
   readonly restarts: RestartLinks | undefined;
   readonly places: readonly WaitState[];
   readonly now: InstanceAt;
-  /** The statistics of each element. They are loaded only if the instance has more element instances than `now` can hold. */
+  /**
+   * The instance counts of each element. They are loaded only if the process instance has too many element instances for its
+   * current state (the field `now`) to list them all.
+   */
   readonly counts: readonly ElementStatistics[] | undefined;
   readonly steps: InstanceSteps;
   readonly history: HistoryRows;

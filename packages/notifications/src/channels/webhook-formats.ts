@@ -44,8 +44,8 @@ export const WEBHOOK_FORMATS: Readonly<Record<WebhookFormat, (notice: Notice) =>
     ],
   }),
 
-  // The message is a card, whose HTML can be escaped, because the markup in Google Chat's `text` field cannot. No extra fields
-  // are sent, because Google Chat rejects unknown ones.
+  // The message is sent as a card, because a card's HTML can be escaped, whereas the markup in Google Chat's plain `text` field
+  // cannot. No extra fields are sent, because Google Chat rejects unknown ones.
   'google-chat': ({ headline, chatLines, link }) => {
     const widgets = [
       {

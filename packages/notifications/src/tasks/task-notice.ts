@@ -11,7 +11,8 @@ export function taskNotice(event: TaskEvent, details: TaskDetails, settings: Mes
   const names = [taskName(details), oneLine(caseName ?? '')].filter((name) => name !== '');
   const facts = processAndDueDate(details, settings);
   return {
-    // The ID includes the task's creation time, because a new installation issues the same keys again.
+    // The notification's ID includes the task's creation time. The key alone would not be unique, because a new installation
+    // issues the same keys again.
     id: `${idOfEvent(event)}-${Date.parse(task.creationDate).toString(36)}`,
     type: `grevy.task.${event.kind}`,
     atMs: event.kind === 'overdue' ? event.dueMs : event.atMs,
@@ -23,7 +24,7 @@ export function taskNotice(event: TaskEvent, details: TaskDetails, settings: Mes
       ...labelled(labels.case, caseName),
       ...facts,
     ],
-    // Many people read a chat, so the text says whom the task is for.
+    // A chat channel has many readers, so the chat text names the task's assignee or candidates.
     chatLines: [
       ...facts,
       ...labelled(task.assignee === null ? labels.candidates : labels.assignee, addresseeNames.join(', ')),

@@ -53,12 +53,18 @@ export interface Since {
 export const SINCE_8_3: Since = { featureLevel: FEATURE_LEVELS.INITIAL, recordFormat: '8.3' };
 export const SINCE_8_9: Since = { featureLevel: FEATURE_LEVELS.ENGINE_OF_8_9, recordFormat: '8.9' };
 
-/** Marks a field of 8.9 that the first release with that record format did not store. */
+/**
+ * Marks a field that belongs to record format 8.9, but that Grevy began to store only in a later release than the one that
+ * introduced this format.
+ */
 export const SINCE_HARDENING: Since = { featureLevel: FEATURE_LEVELS.HARDENING, recordFormat: '8.9' };
 
 export const SINCE_8_10: Since = { featureLevel: FEATURE_LEVELS.ENGINE_OF_8_10, recordFormat: '8.10' };
 
-/** Marks a field that every release has stored, and that the records of 8.3 do not have. */
+/**
+ * Marks a field that every Grevy release has stored, but that is shown only in record format 8.9 and later, because Zeebe 8.3
+ * lacks it.
+ */
 export const SHOWN_SINCE_8_9: Since = { featureLevel: FEATURE_LEVELS.INITIAL, recordFormat: '8.9' };
 
 /** Marks the records and fields that only the engine reads. */
@@ -86,8 +92,8 @@ export function isShownIn(format: RecordFormat, { recordFormat }: Since): boolea
 const LAST_FEATURE_LEVELS: Readonly<Record<RecordFormat, number>> = {
   '8.3': FEATURE_LEVELS.INITIAL,
   '8.9': FEATURE_LEVELS.HARDENING,
-  // The newest format has no limit. The read model uses this format, and needs every field, including those that exporters are
-  // never shown.
+  // The newest format has no upper feature level, so no field counts as newer than it. That matters because the read model uses
+  // this format and needs every field, including those that exporters never see.
   '8.10': Number.POSITIVE_INFINITY,
 };
 

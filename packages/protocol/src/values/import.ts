@@ -61,8 +61,8 @@ export const importValue = object((field) => ({
   /** In a command between partitions, the key of the BEGUN event of the import that the command belongs to. */
   importKey: field.key(NO_KEY),
   /**
-   * This field and the next three describe one part of a call hierarchy. In RESOURCE_IMPORTED, `entries` has the start timers of
-   * a process.
+   * A call hierarchy (a root instance with its called instances) is imported in parts, and `rootKey`, `part`, `partCount` and
+   * `entries` describe one part. In RESOURCE_IMPORTED, `entries` instead has the start timers of a process.
    */
   rootKey: field.key(NO_KEY),
   part: field.int(1),
@@ -81,13 +81,13 @@ export const importValue = object((field) => ({
   cardinality: field.int(0),
   collection: field.variant(COLLECTIONS),
   /**
-   * One page of message subscriptions, sent to their partitions before the import's hold ends. `lastKey` is the page's last key,
-   * and `prepareKey` identifies the PREPARE command to acknowledge.
+   * One page of imported message subscriptions, which are sent to their partitions before processing resumes after the import.
+   * `lastKey` is the page's last key, and `prepareKey` identifies the PREPARE command to acknowledge.
    */
   subscriptions: field.listOf(messageSubscription),
   lastKey: field.key(NO_KEY),
   prepareKey: field.key(NO_KEY),
-  /** The claims on unique business IDs that belong to the same page as `subscriptions`. */
+  /** Reservations of unique business IDs for imported instances. They are sent in the same page as `subscriptions`. */
   claims: field.listOf(businessIdClaim, STORED_ONLY_SINCE_1_1),
 }));
 export type ImportValue = Infer<typeof importValue>;

@@ -90,8 +90,8 @@ export const job = object((field) => ({
   /** In COMPLETE, FAIL and THROW_ERROR, whether an operator acts in place of the worker and therefore needs no lease token. */
   ignoresLease: field.boolean(false, STORED_ONLY_SINCE_8_10),
   /**
-   * The places in `variables` where the gateway has to insert the values of secrets. It is only set in an activated job (spec 36
-   * §7).
+   * The strings in `variables` that refer to secrets, and into which the gateway has to insert the secrets' values. The field is
+   * only set in an activated job (spec 36 §7).
    */
   secretPlaces: field.listOf(secretPlace, STORED_ONLY_SINCE_8_10),
   /**

@@ -203,11 +203,17 @@ export const processInstanceMigration = object((field) => ({
   recreatedJobIds: field.identifiers(STORED_ONLY_SINCE_1_1),
   reportsChangedJobs: field.boolean(false, STORED_ONLY_SINCE_1_1),
   changedJobs: field.listOf(changedJob, STORED_ONLY_SINCE_1_1),
-  /** Grevy's own option: the user tasks of the new definition whose open tasks get the form that a new task would get. */
+  /**
+   * Grevy's own option: the IDs of user task elements in the new definition. Open tasks of these elements switch to the form that
+   * the new definition specifies.
+   */
   replacedFormIds: field.identifiers(STORED_ONLY_SINCE_1_4),
   /** The processes that the instance has left through migrations. It is set in PROCESS_LEFT. */
   formerProcesses: field.listOf(formerProcess, STORED_ONLY_SINCE_1_5),
-  /** Grevy's own option: the native user tasks whose open tasks get the properties that the new definition has changed. */
+  /**
+   * Grevy's own option: the IDs of user task elements that are not job-based. Open tasks of these elements take over the
+   * properties that the new definition has changed.
+   */
   updatedTaskIds: field.identifiers(STORED_ONLY_SINCE_1_5),
   reportsKeptProperties: field.boolean(false, STORED_ONLY_SINCE_1_5),
   /**
@@ -215,9 +221,15 @@ export const processInstanceMigration = object((field) => ({
    * also covers the entries of `changedEvents` and `changedJobs`, which remain for older gateways.
    */
   keptProperties: field.listOf(keptProperty, STORED_ONLY_SINCE_1_5),
-  /** The declarations that an element instance keeps from earlier definitions. It is set in DECLARATIONS_KEPT. */
+  /**
+   * The model properties for which a migrated element instance keeps the value of an earlier definition. The field is set in
+   * DECLARATIONS_KEPT.
+   */
   keptDeclarations: field.listOf(keptDeclaration, STORED_ONLY_SINCE_1_5),
-  /** The inputs whose local variables are removed. It is set in INPUTS_DROPPED. */
+  /**
+   * The names of the local variables that a migration removes, because the new definition has no input mapping for them. The
+   * field is set in INPUTS_DROPPED.
+   */
   droppedInputs: field.identifiers(STORED_ONLY_SINCE_1_5),
   /** Whether the sender asks for `tokenConflicts` and `fingerprint`. */
   reportsTokenConflicts: field.boolean(false, STORED_ONLY_SINCE_1_6),
@@ -265,8 +277,8 @@ export const processInstanceMigrationIntents = {
   /** Grevy's own event: the process instance has moved to a process with another ID (ADR 135). */
   PROCESS_LEFT: event(106, STORED_ONLY_SINCE_1_5),
   /**
-   * Grevy's own event: records the declarations that an element instance keeps from earlier definitions, so that a later
-   * migration can still replace them.
+   * Grevy's own event: records the model properties for which a migrated element instance keeps an earlier definition's value, so
+   * that a later migration can still replace them.
    */
   DECLARATIONS_KEPT: event(107, STORED_ONLY_SINCE_1_5),
   /** Grevy's own event: the element instance loses the local variables of input mappings that the new definition lacks. */

@@ -7,7 +7,7 @@ import { object } from '../schema/object.js';
 
 const secretReference = object((field) => ({
   name: field.identifier(),
-  /** Where `camunda.secrets.<name>` begins in the text of the place, in UTF-16 units. */
+  /** The offset at which `camunda.secrets.<name>` begins in the string that contains this reference, in UTF-16 units. */
   offset: field.int(),
 }));
 

@@ -23,8 +23,8 @@ export const variable = object((field) => ({
   /** In LIST_UPDATED and ITEM_UPDATED, this is the position of the variable's last LIST_UPDATED. */
   basePosition: field.long(0, STORED_ONLY_SINCE_8_9),
   /**
-   * The places at which an input mapping has put references to secrets. Later updates keep this list, so that an overwritten
-   * place can be detected.
+   * The strings in the value into which an input mapping has put references to secrets. Later updates of the variable keep this
+   * list, so a comparison shows whether such a string has been overwritten.
    */
   secretPlaces: field.listOf(secretPlace, STORED_ONLY_SINCE_8_10),
 }));

@@ -1,6 +1,6 @@
 /**
- * Adds each write of a projection to the change feed of its partition, in the same transaction. If the feed is off, it only
- * records the ranges of positions that the log has skipped.
+ * Adds an entry to a partition's change feed whenever the projection writes to the database, in the same transaction. If the feed
+ * is off, only gaps in the log's positions are recorded.
  */
 import { type Key, makeKey, partitionOfKey, type RecordOf } from '@grevy/protocol';
 import type { Tables } from '../projection/tables.js';

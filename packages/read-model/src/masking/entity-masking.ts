@@ -1,4 +1,4 @@
-/** Says where the rows of an entity may repeat the value of a masked variable. */
+/** Describes where the rows of an entity may contain the value of a masked variable, and how to hide it there. */
 import type { RESOURCES, RowOf } from '@grevy/api';
 import type { EntityKind, Filter, Row } from '../query.js';
 import type { Masking } from './masking.js';
@@ -14,7 +14,10 @@ export interface EntityMasking<Item = Row, Name extends string = string> {
   keyOf?(row: Item): string;
   /** The related rows that contain the searched texts, if the texts are not in the entity's own rows. */
   readonly textsWithin?: { readonly kind: EntityKind; readonly filter: Filter };
-  /** The fields that must not be sorted by: a cursor contains the sort value, and a caller can make up a cursor to compare with. */
+  /**
+   * The fields by which a search must not be sorted, because that could reveal a masked value. A page's cursor contains the sort
+   * value, and a caller could also guess the value by forging cursors.
+   */
   readonly unsortable: readonly Name[];
 }
 

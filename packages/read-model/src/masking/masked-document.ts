@@ -9,7 +9,8 @@ export function maskedDocument(variables: JsonDocument, maskedVariables: readonl
   const names = new MaskedNames(maskedVariables);
   const entries = documentEntries(variables);
   const masked = entries.flatMap(([name, json]) => names.valuesIn(name, json));
-  // The writers of the values are unknown, so they are treated like workers, which may have read the masked values.
+  // It is unknown who wrote these variables. So they are treated as written by a worker, which may have copied a masked value
+  // into them.
   const written = entries.map(([name, value]) => ({ name, value, origin: 'worker', isInitial: 0 }) as const);
   const values = new MaskedValues(masked, () => independentTextsIn(written, names, masked));
   return documentFromEntries(

@@ -3,8 +3,9 @@ import { MAX_WILDCARDS_IN_MASKED_TEXT } from '../limits.js';
 import { HIDDEN, HIDDEN_TEXT } from './masked-names.js';
 
 /**
- * Prepares a masked text for matching against a search pattern, so that no match can depend on a hidden part. Each placeholder is
- * replaced by a run of a character that no text contains. The run is too long for the pattern's `?` wildcards to cover.
+ * Prepares a masked text for matching against a search pattern, so that a match reveals nothing about the hidden parts. Each
+ * placeholder is replaced by a filler character that no text contains. The filler is repeated more often than the pattern has `?`
+ * wildcards, so those wildcards cannot match a whole placeholder.
  */
 export function searchableText(shown: string, pattern: string): string {
   if (!shown.includes(HIDDEN_TEXT)) return shown;

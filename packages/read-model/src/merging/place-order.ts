@@ -46,7 +46,7 @@ export class PlaceOrder {
     return cursorText([...values, shard, isLastDescending ? 1 : 0]);
   }
 
-  /** Returns the request for the rows of one read model that come after the start of the search. */
+  /** Returns the page request for one shard's rows that follow `start` in the merged order of all shards. */
   requestFrom(start: StartPlace, shard: number, limit: number): PageRequest {
     const isBehindEqual = this.isBackwards ? shard >= start.shard : shard <= start.shard;
     if (isBehindEqual) return this.requestBehind(start, limit);

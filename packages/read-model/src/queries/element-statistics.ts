@@ -113,9 +113,9 @@ const BODY = BPMN_ELEMENT_TYPES.indexOf('MULTI_INSTANCE_BODY');
 const IS_STUCK_BODY = `incidents > 0 AND type = ${BODY} AND incident IS NOT NULL`;
 
 /**
- * Adds the multi-instance bodies that have an incident of their own to the counts.
- * @param bodies a condition for the element instances that the counts cover
- * @param index the index to use, because SQLite would choose that of all element instances that a definition has ever run
+ * Extends the SQL query `counts` by the multi-instance bodies that have an incident of their own.
+ * @param bodies an SQL condition that selects the element instances to count
+ * @param index the index to force; SQLite would otherwise scan all element instances that the definition has ever run
  */
 function withStuckBodies(counts: string, bodies: string, index = 'elementInstancesWithIncident'): string {
   return `${counts} UNION ALL SELECT element, ${WITH_INCIDENT}, 1 FROM elementInstances INDEXED BY ${index}
@@ -123,8 +123,8 @@ function withStuckBodies(counts: string, bodies: string, index = 'elementInstanc
 }
 
 /**
- * Returns SQL for counts like those of `elementCounts`, for some process instances. It groups by one combined number, which is
- * faster than by two columns.
+ * Returns SQL that counts the element instances of some process instances, by element and state. Element and state are combined
+ * into one number, because grouping by one column is faster than by two.
  */
 function elementInstanceCounts(instances: string): string {
   return `

@@ -1,6 +1,7 @@
 /**
- * Keeps keys that the caller may not see away from queries, so that a query which looks something up by its key cannot
- * forget tenants or permissions. A query over many rows still has to restrict them with `processCondition`.
+ * Before a query runs, replaces each key that the caller may not see with a key that does not exist. So a query that looks
+ * something up by key needs no check of tenants or permissions. A query over many rows still has to restrict them with
+ * `processCondition`.
  */
 import { type Access, FULL_ACCESS } from '@grevy/protocol';
 import { ENTITIES } from '../entities/entities.js';

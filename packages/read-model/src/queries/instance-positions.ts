@@ -10,7 +10,10 @@ const CHANGES = `
   UNION ALL SELECT since, until FROM incidents WHERE instance = ?1
   UNION ALL SELECT since, until FROM processInstances WHERE key = ?1`;
 
-/** Selects two unsorted lists. SQLite would take longer to sort the positions than to read the rows. */
+/**
+ * Selects the log positions at which an instance's rows began (`since`) and ended (`until`), as two unsorted lists. The caller
+ * sorts them, because SQLite would take longer for that than for reading the rows.
+ */
 const POSITIONS = `
   SELECT (SELECT since FROM processInstances WHERE key = ?1) AS first, json_group_array(since) AS since,
     json_group_array(until) FILTER (WHERE until IS NOT NULL) AS until

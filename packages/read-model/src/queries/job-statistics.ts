@@ -15,8 +15,8 @@ export type JobGrouping =
   /** Groups the jobs by the time of their creation. */
   | { readonly by: 'time'; readonly resolutionMs: number }
   /**
-   * Groups only the failures, by their error. Errors are masked with the values of their instance, so a masked query keeps
-   * instances apart.
+   * Groups only the failures, by their error. A query that masks variables sets `separatesInstances`, because each error message
+   * must be masked with the variable values of its own process instance.
    */
   | { readonly by: 'error'; readonly separatesInstances?: true };
 
@@ -126,7 +126,7 @@ function jobStatistics(
     }));
 }
 
-/** The expressions that tell groups apart, and a condition for the events that are counted. */
+/** Returns the SQL expressions by which job events are grouped. `only` is a condition that selects the events to count. */
 function columnsOf(
   grouping: JobGrouping,
 ): Partial<Record<'group' | 'code' | 'message' | 'instance' | 'only', string>> {

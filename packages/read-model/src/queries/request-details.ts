@@ -18,7 +18,10 @@ export interface FoundStep extends RequestStep {
 interface ActiveElement extends Pick<UserTaskRow, 'assignee' | 'candidateUsers' | 'candidateGroups'> {
   readonly key: number;
   readonly instance: number;
-  /** The scope of the element instance, or else the call activity that has started its process instance. */
+  /**
+   * The key of the enclosing element instance. If there is none, it is the key of the call activity that started this process
+   * instance, or null in a root instance.
+   */
   readonly parent: number | null;
   readonly name: string | null;
   readonly task: number | null;

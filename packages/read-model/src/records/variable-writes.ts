@@ -83,14 +83,18 @@ export class VariableWrites {
   }
 
   /**
-   * Takes the variables that a message or signal with this name has written from position `at` on. If several events have the
-   * same name, call it for the latest one first.
+   * Removes and returns the variables that a message or signal with this name has written at or after the log position `at`. If
+   * several have the same name, call this for the latest one first, because the call for an earlier one would take its variables
+   * too.
    */
   ofEvent(kind: 'MESSAGE' | 'SIGNAL', name: string, at: number): JsonDocument {
     return this.#take(({ by, since }) => by?.kind === kind && by.name === name && since >= at);
   }
 
-  /** Returns the variables that clients have set while the instance ran. It must be called after the other methods. */
+  /**
+   * Returns the variables that clients have set while the instance ran. Call it last, because it takes all writes by clients that
+   * the other methods have not claimed.
+   */
   ofClients(): readonly SetVariables[] {
     const isSet = ({ by, job }: VariableWrite) =>
       job === null && (by?.kind === 'USER' || by?.kind === 'CLIENT');

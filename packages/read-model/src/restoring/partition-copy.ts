@@ -1,4 +1,7 @@
-/** Reduces a copy of a single broker's read model to one partition, as a replica keeps it. */
+/**
+ * Turns a copy of a single broker's read model, which holds all partitions, into the read model of one partition, as a replica in
+ * a cluster needs it.
+ */
 import { keepOnlyOwnShare } from '../entities/batch-operations/projection.js';
 import { TABLE_RULES } from '../entities/table-rules.js';
 import { ROWS_PER_CLEANUP } from '../limits.js';

@@ -84,7 +84,8 @@ export class Cleanup {
       write();
       this.#pace.removed(bound, runtime.monotonicMs() - startMs);
     }
-    // A round takes long after the retention was shortened, and a full disk must not wait for its end.
+    // Free pages are returned to the file system after every step, not only at the end of a cleanup round. After the retention
+    // was shortened, a round takes long, and a full disk needs the space sooner.
     const hasFreePages = this.#releaseFreePages(wallClockMs);
     if (!hasMore && !hasFreePages) {
       this.#endedRounds.push({ roundMs: nowMs, wallClockMs });
@@ -126,9 +127,9 @@ export class Cleanup {
   }
 
   /**
-   * Returns the time up to which released document references may be removed. It is the time of the newest cleanup round that
-   * ended at least a grace period ago. The document sweep needs that period to delete the documents, also after a long stop or a
-   * clock jump.
+   * Returns the time up to which the cleanup may remove the rows of released document references. The document sweep needs those
+   * rows for a grace period, to find the documents to delete. So the result is the time of the newest cleanup round that ended at
+   * least that period ago.
    */
   #sweptMs(wallClockMs: number): number {
     const graceMs =

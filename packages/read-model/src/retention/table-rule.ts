@@ -8,7 +8,7 @@ import { HOUR_MS, KEYS_PER_PARTITION } from '../storage/column-values.js';
 /** Defines which rows are no longer referenced; see `unused-rows.ts`. */
 export interface UnusedRule {
   readonly id: 'id' | 'key';
-  /** The condition that no indexed column refers to the row. */
+  /** An SQL condition that is true if no indexed column of another table refers to the row. */
   readonly condition: string;
   /** The unindexed columns that may refer to the row. Their tables are scanned in this order. */
   readonly references?: readonly (readonly [table: string, column: string])[];

@@ -37,8 +37,8 @@ export class TableScan {
   }
 
   /**
-   * Reads the next rows in full, and looks each up by its key.
-   * @param after the place to start after. It may have only the first key column, and is empty at the beginning.
+   * Reads the next rows of the table in full, and checks that each can be found by its primary key.
+   * @param after the primary key to start after. It may have only the first key column, and is empty at the beginning.
    * @param looksUp whether each row is also looked up in every index
    * @throws {Error} an error that `isDamage` recognizes, if the file is damaged
    */

@@ -62,7 +62,8 @@ function compareValue(expression: string, field: Field, name: string, comparison
     default: {
       const value = convert(comparison.value);
       if (value === undefined) return comparison.operator === '$neq' ? ALWAYS : NEVER;
-      // SQLite uses a partial index only if the query has the exact condition of that index.
+      // A boolean field is tested directly, without `= ?`, because SQLite uses a partial index only if the query has exactly the
+      // condition of that index.
       if (field.isBoolean === true) {
         const isWanted = (value === 1) === (comparison.operator === '$eq');
         return isWanted

@@ -42,7 +42,10 @@ export function searchNeededRows(
   );
 }
 
-/** Returns the process instances that the other search can find, or undefined unless they are few. */
+/**
+ * Returns the keys of the process instances that the other search can find. Returns undefined if there are too many, or if they
+ * cannot be determined.
+ */
 function instancesOf(database: Database, { entity, filter }: OtherSearch): readonly string[] | undefined {
   const { table, variablesOf } = entity;
   if (variablesOf === undefined) return undefined;

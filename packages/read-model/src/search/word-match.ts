@@ -41,7 +41,8 @@ export function hasWord(
 ): Condition {
   // The pattern uses only printable ASCII characters that JSON does not escape.
   const unescaped = word.characters.filter((character) => !/[^ -~]|["\\]/.test(character));
-  // `%` and `_` in the word stay wildcards here, which only lets more texts through.
+  // `%` and `_` in the word are not escaped, so they act as wildcards. That is harmless, because LIKE is only a prefilter and
+  // `hasWord` makes the exact check.
   const pattern = unescaped.length === 0 ? '%\\%' : `%${unescaped.join('%')}%`;
   return {
     sql: `CASE WHEN ${value} LIKE ? OR length(${value}) <> octet_length(${value}) OR ${isCut} THEN hasWord(${whole}, ?, ?) END`,
@@ -70,8 +71,8 @@ export function matchIn(
 }
 
 /**
- * Finds the first scalar that contains the word. The placeholder text of a masked value is not searched: a match in it would
- * reveal that the hidden value contains the word too.
+ * Finds the first scalar in a JSON text that contains the word. If the text is masked, the placeholders that stand for hidden
+ * values are left out of the search.
  */
 function partWith(
   json: string,

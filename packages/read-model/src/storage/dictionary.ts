@@ -1,6 +1,6 @@
 /**
- * Assigns small ids to texts that many rows share. A new text is written immediately, so it already exists if its row is lost and
- * the record is replayed. Looking a text up protects it from the current sweep (`retention/unused-rows.ts`).
+ * Assigns small ids to texts that many rows share. A new text is written to the database immediately, ahead of the buffered row
+ * that uses it. Looking a text up keeps the running cleanup of unused texts (`retention/unused-rows.ts`) from removing it.
  */
 import type { Database, SqlValue, Statement } from './sqlite.js';
 import { TupleMap } from './tuple-map.js';

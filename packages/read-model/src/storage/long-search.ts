@@ -20,14 +20,15 @@ const ROWS_PER_CALL = 64;
 const COUNT_ROWS = abortingCall('countRows');
 
 /**
- * An always-true SQL condition that counts the rows read, and so must come first in the WHERE clause. It counts a random sample
- * of the rows, because a sample by key could be skewed by patterns in the keys.
+ * An always-true SQL condition that estimates how many rows a query reads. It must come first in the WHERE clause, so that it
+ * also sees the rows that other conditions reject. It counts a random sample of the rows, because a sample by key could be skewed
+ * by patterns in the keys.
  */
 export const IS_READ = `(random() & ${ROWS_PER_CALL - 1} OR ${COUNT_ROWS})`;
 
 /**
- * `IS_PASSED` counts the entries of a covering index, as `IS_READ` counts rows. It samples the keys that are divisible by this
- * prime, because a random number would cost more than reading the entry.
+ * `IS_PASSED` is an always-true SQL condition that estimates how many index entries a query reads. It calls the counter only for
+ * keys that are divisible by this prime. Sampling with `random()` would cost more than reading an entry.
  */
 const ENTRIES_PER_CALL = 509;
 export const IS_PASSED = `(key % ${ENTRIES_PER_CALL} OR ${COUNT_ROWS})`;
@@ -71,7 +72,10 @@ export function beginQuery(): void {
   current.scanFromRows = current.rows + MAX_ROWS_WITHOUT_SCAN;
 }
 
-/** Says that no index narrows the search. Unless it ends within a few more rows, it counts as a scan. */
+/**
+ * Notes that no index narrows the current search. Unless the search ends within a few more rows, it is then treated as a scan of
+ * the whole history.
+ */
 export function expectScan(): void {
   current.scanFromRows = Math.min(current.scanFromRows, current.rows + MAX_TRIED_ROWS);
 }
@@ -139,8 +143,8 @@ export function withinRows<Result>(rows: number, work: () => Result): Result | u
 
 /**
  * Runs two query plans for the same result alternately, with a growing limit on the rows read, until one finishes. This takes
- * little longer than the better plan alone. A plan whose rows are costly to read, because they are scattered over the file, must
- * report that with `requireRows`.
+ * little longer than the better plan alone. If a plan's rows are costly to read, because they are scattered over the file, the
+ * plan must declare that extra cost with `requireRows`.
  */
 export function soonerOf<Result>(first: () => Result, second: () => Result): Result {
   for (let rows = MAX_TRIED_ROWS; ; rows *= 4) {

@@ -12,7 +12,7 @@ export function isStorageFailure(error: unknown): boolean {
   return STORAGE_FAILURE.test(String(error));
 }
 
-/** Whether a request is larger than a statement may be. */
+/** Whether an error says that an SQL statement exceeds one of SQLite's size limits. */
 export function exceedsStatementLimit(error: unknown): boolean {
   return EXCEEDED_LIMIT.test(String(error));
 }

@@ -1,4 +1,7 @@
-/** A thread for long work. The thread ends when it is idle, because its memory costs more than its next start. */
+/**
+ * A worker thread for long-running queries. It ends when it is idle, because starting it again is cheaper than keeping its memory
+ * allocated.
+ */
 import { QueryThread } from './query-thread.js';
 import type { ThreadRequest } from './messages.js';
 

@@ -34,7 +34,8 @@ const KINDS_BY_RELEASE = {
 } as const;
 
 /**
- * Removes from a response the kinds that an older command line cannot read.
+ * Removes from a response the items, such as instance events and problems, whose kind an older version of the `grevy` CLI cannot
+ * read.
  * @param path the path of the operation that has produced the response
  */
 export function readableToCommandLine(userAgent: string, path: string, response: object): object {
@@ -51,7 +52,8 @@ export function readableToCommandLine(userAgent: string, path: string, response:
       return {
         ...response,
         items: items.filter(({ kind }) => kinds.includes(kind)),
-        // Unknown omissions become GAP, whose message says that events may be missing, which is true of every omission.
+        // `omissions` lists the reasons why events may be missing. A reason that the older CLI does not know is replaced by GAP,
+        // whose generic message fits them all.
         omissions: [...new Set(omissions.map((omission) => (reasons.includes(omission) ? omission : 'GAP')))],
       };
     }

@@ -16,7 +16,8 @@ export function withChangedFields({
   const [after, before] = [new JsonTree(value as JsonText), new JsonTree(former.value as JsonText)];
   const parts = new Map<string, EventVariable>();
   for (const changed of changedPaths) {
-    // Shorten the path to the part that exists after masking.
+    // Masking may have replaced an object on the changed path with a placeholder. So shorten the path until it exists in the old
+    // or the new value.
     let path = changed;
     while (after.at(path) === undefined && before.at(path) === undefined) path = path.slice(0, -1);
     if (path.length === 0) return [variable];

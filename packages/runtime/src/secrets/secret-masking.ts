@@ -34,8 +34,8 @@ const ENDING_ESCAPE = /(?:%(?:25)?[\dA-Fa-f]{2}|\\[nrt]|\\u[\dA-Fa-f]{4})$/;
 const LONGEST_ESCAPE = 6;
 
 /**
- * Matches a string that consists only of Base64, which may also be URL-encoded. `BASIC_CREDENTIALS` also accepts slashes that
- * JSON has escaped.
+ * `WHOLE_BASE64` matches a string that consists only of Base64, which may be URL-encoded. `BASIC_CREDENTIALS` matches `Basic`
+ * followed by Base64, in which JSON may have escaped the slashes.
  */
 const WHOLE_BASE64 = /^[\w+/=%-]+$/;
 const BASIC_CREDENTIALS = /(Basic(?: +|\+|%20))([\w+/%-]+(?:\\\/[\w+%-]*){0,99}={0,2})/gi;
@@ -60,8 +60,8 @@ export function withoutSecrets(text: string, secrets: readonly MaskedSecret[]): 
 }
 
 /**
- * Masks the credentials in a string of a result. Base64 counts only as the whole string or after `Basic`, so that tokens and files
- * stay intact.
+ * Masks the credentials in a string that is part of a result. A Base64-encoded credential is masked only if it is the whole
+ * string or follows the word `Basic`. Masking inside other Base64 text would corrupt tokens and files.
  */
 export function withoutCredentials(text: string, secrets: readonly MaskedSecret[]): string {
   const whole = secrets.find(({ value }) => value === text) ?? secretInWholeBase64(text, secrets);

@@ -127,7 +127,10 @@ export class ChangeExecutor {
     return edited(withChangeEnded(stored, 'COMPLETED', runtime.now()));
   }
 
-  /** Finishes the open step of a cancelled change, and undoes any change that a deposed coordinator has made to a stream. */
+  /**
+   * Cleans up after earlier cluster changes. It finishes a step that a cancelled change has left half done. It also moves a
+   * partition's NATS stream back to its configured brokers, in case a former coordinator has moved it.
+   */
   async #correct(stored: ClusterConfiguration, attempt: StepAttempt): Promise<Outcome | undefined> {
     const broker = stored.brokers.find(({ state }) => state !== 'ACTIVE');
     if (broker !== undefined) {

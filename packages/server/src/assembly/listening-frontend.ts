@@ -95,8 +95,8 @@ export class ListeningFrontend implements Frontend<RunningServedBackend, Omit<Se
     this.#state = 'SHUTDOWN';
     const rest = this.#rest;
     const gateway = this.#gateway;
-    // Connections are drained only after a signal, when clients may be active. A program that calls `stop` should not wait for
-    // its own idle connections.
+    // REST connections are drained only if a signal stops the server, because remote clients may then be active. An embedding
+    // program that calls `stop` should not have to wait for its own idle connections.
     if (this.options.stopped?.aborted === true) await rest?.drain(STOP_DRAIN_MS);
     const restClosed = rest && this.steps.closing('rest', () => rest.close(STOP_GRACE_MS));
     // The REST server and the gateway close together. Job polls of both protocols wait in the gateway, and end only when it
@@ -116,7 +116,8 @@ export class ListeningFrontend implements Frontend<RunningServedBackend, Omit<Se
     const { host, port, gateway, logger, gatewayLogger = logger, loggers } = this.options;
     const { bus, registry } = backend;
     const { processes = 1, ...configured } = gateway ?? {};
-    // An embedding program may give the masks only to the REST API.
+    // A program that embeds the server may have configured masked variables only in the REST options. They apply to the gateways
+    // too, unless the gateway settings name their own.
     const settings = { hiddenNames: this.options.rest?.maskedVariables, ...configured.settings };
     const observer = new GatewayMetrics(registry);
     const gateways = await startGateways(

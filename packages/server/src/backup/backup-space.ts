@@ -41,8 +41,8 @@ export class BackupSpace {
   }
 
   /**
-   * Checks the space for one slice. It is called for each slice, because the sizes of the log and the documents are not known in
-   * advance.
+   * Checks that there is disk space for the next `bytes` of a backup, if the backup store is on the data's disk. It is called for
+   * each slice of the backup, because the sizes of the log and the documents are not known in advance.
    * @throws {InsufficientSpaceError}
    */
   async requireInStore(bytes: number): Promise<void> {

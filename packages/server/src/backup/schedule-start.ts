@@ -9,7 +9,7 @@ import { writeFileAtomically } from '@grevy/broker';
 export async function scheduleStart(dataDirectory: string, nowMs: number): Promise<number> {
   const file = join(dataDirectory, 'backups-scheduled-since');
   const storedMs = Date.parse((await readFile(file, 'utf8').catch(() => '')).trim());
-  // A time that is missing, damaged or in the future is replaced.
+  // A stored time that is missing, unreadable or in the future fails this test, and is replaced by the current time below.
   if (storedMs <= nowMs) return storedMs;
   // A full disk must not prevent the start.
   await writeFileAtomically(file, `${new Date(nowMs).toISOString()}\n`).catch(() => undefined);

@@ -97,7 +97,10 @@ function compatibilityOf(configuration: Configuration): LoadedConfiguration['com
   };
 }
 
-/** For each prefix below which the table of settings accepts any name, a pattern of the names that really have an effect. */
+/**
+ * Some setting prefixes accept any name below them. For each such prefix, this gives a pattern of the names that have an effect,
+ * so that other names can be reported as unknown.
+ */
 const KNOWN_LEAVES = [
   ['zeebe.broker.exporters', /^[^.]+\.(classname|jarpath|recordformat|args\..+)$/],
   ['document.store', /^[^.]+\.(class|path|bucket|bucketpath|bucketttl|endpoint|forcepathstyle)$/],

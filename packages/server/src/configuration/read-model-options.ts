@@ -54,9 +54,9 @@ export function retentionWarnings(configuration: Configuration): readonly string
 }
 
 /**
- * Returns the retention of each process. Setting names are matched loosely, so an entry for `Order` or `order.v2` overrides one
- * for `order`, although these may be different processes. The overridden entry is applied only if it lengthens the retention, so
- * that an upgrade deletes nothing that earlier releases kept.
+ * Returns the retention period of each process. Setting names are matched loosely, so an entry for `Order` overrides one for
+ * `order`, although these may be different processes. Earlier releases ignored the overridden entry. It is applied only if it
+ * lengthens the retention, so that an upgrade deletes no history that they kept.
  */
 function retentionOfProcesses(configuration: Configuration, afterEndMs: number | null) {
   const leaves = configuration.givenLeaves(SETTINGS[OF_PROCESS]);

@@ -24,8 +24,8 @@ const IN_COPY: Readonly<Record<keyof ServerOptions | keyof EmbeddedOptions, InCo
   /** A restored copy sends neither notifications nor alerts. */
   notifications: 'off',
   /**
-   * Backups are off, including their schedule and retention. Even listing the store would mark the original's running backups
-   * with the same node ID as failed.
+   * A restored copy makes no backups, and runs neither their schedule nor their retention. It must not even list the backup
+   * store, because that would mark the original server's running backups with the same node ID as failed.
    */
   backups: 'off',
   /** A restored copy only reads the document stores that it shares with the original: see `documents/shared-storage.ts`. */

@@ -6,7 +6,10 @@ import type { ServerProblem } from '@grevy/rest';
 import { formatMissingHistory } from '../read-model/missing-history-text.js';
 import type { ServerReadModel } from '../read-model/server-read-model.js';
 
-/** The time that a history has for catching up after a pause, or for a repair. */
+/**
+ * How long the read model may lag or fail before that is reported as a problem. It leaves time for catching up after a pause, or
+ * for a repair.
+ */
 const GRACE_MINUTES = 3;
 
 interface Lag {

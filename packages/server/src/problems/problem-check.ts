@@ -27,7 +27,10 @@ export interface Finding extends Omit<ListedProblem, 'kind' | 'processInstanceKe
   /** The key of the incident whose error message represents the whole problem. For failing jobs, `jobKey` has this role. */
   readonly incidentKey?: string | undefined;
   readonly jobKey?: string | undefined;
-  /** The key of the task whose assignee and candidates represent all tasks of the problem. */
+  /**
+   * If the problem concerns several user tasks, the key of a sample task, whose assignee and candidates stand for those of all of
+   * them.
+   */
   readonly userTaskKey?: string | undefined;
   /** Whether a restart or routine maintenance can cause the same finding, in which case its alert is delayed. */
   readonly mayBeTransient?: boolean;
@@ -54,7 +57,7 @@ export interface CheckContext extends Omit<ProblemSources, 'readModel' | 'clock'
   readonly nowMs: number;
   /** The kinds that are checked together with this one. */
   readonly kinds: readonly ProblemKind[];
-  /** Queries all tenants and processes. */
+  /** Runs a query on the read model, across all tenants and processes. */
   readonly ask: <Name extends ProblemQueryName>(
     name: Name,
     query: Omit<Queries[Name]['query'], 'limit'>,

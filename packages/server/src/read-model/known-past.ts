@@ -86,7 +86,10 @@ export async function firstPositionOf(directories: PartitionDirectories): Promis
   }
 }
 
-/** Returns the position after the checkpoint, at which a log without records begins. */
+/**
+ * Returns the position that follows the partition's checkpoint, or undefined if there is no checkpoint file. A log that has no
+ * records begins at that position.
+ */
 async function positionAfterCheckpoint(directory: string): Promise<number | undefined> {
   if (!existsSync(join(directory, DATA_FILE))) return undefined;
   const checkpoints = CheckpointStore.open(directory);

@@ -66,8 +66,8 @@ export type Disturbance =
   | { readonly kind: 'add-partition' };
 
 /**
- * Thrown when a model loops without waiting. The default loop budget would stop it only after far more records than the oracles
- * can check.
+ * Thrown when a model loops endlessly without a wait state. The engine's own loop limit would stop it too, but only after far
+ * more records than the test oracles can check.
  */
 export class EndlessScenario extends Error {
   constructor() {

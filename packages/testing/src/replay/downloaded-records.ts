@@ -13,7 +13,8 @@ export function isDownload(records: readonly AnyRecord[]): boolean {
 /** Converts a download into log events, with each event in a batch of its own. */
 export function eventsOfDownload(records: readonly AnyRecord[]): readonly AnyRecord[] {
   const { length } = records;
-  // The history places an interrupting event behind the elements that it has terminated, so terminations are matched last.
+  // A download lists an interrupting BPMN event after the elements that it has terminated, whereas the engine needs the event
+  // first. So all terminations are sorted to the end.
   const rank = ({ intent }: AnyRecord): number => Number(intent === 'ELEMENT_TERMINATED');
   return records
     .toSorted((one, other) => rank(one) - rank(other))

@@ -248,7 +248,10 @@ export class TestWriter implements ReplayEngine {
     this.#play({ kind: 'evaluateConditional', variables });
   }
 
-  /** Whether the engine has already had this command's effect by itself, as with a signal that the instance has thrown. */
+  /**
+   * Whether the generated test can omit this command, because the engine has already produced its effect. An example is a signal
+   * that the instance itself has thrown.
+   */
   #isNeedless(command: Draft): boolean {
     const { jobs, timers, elementInstances } = this.state;
     const { key, intent } = command;
@@ -275,7 +278,8 @@ export class TestWriter implements ReplayEngine {
     businessId = '',
   ): void {
     const { messageName: name, correlationKey, variables } = message;
-    // With called processes the message is not buffered, because it would also reach those that subscribe later.
+    // If the test involves called processes, the message gets no time to live. A buffered message would also reach called
+    // instances that subscribe later.
     const timeToLiveMs = this.#source.recording.definitions.processCount > 1 ? 0 : USUAL_TTL_MS;
     this.#play({
       kind: 'publish',

@@ -8,7 +8,10 @@ export interface Comparison {
   /** The path of a variable, or of an entry such as `order.total`. */
   readonly path: string;
   readonly constant: FeelValue;
-  /** What is compared: the value itself, the number or time in its text, its items, their count, or the length of its text. */
+  /**
+   * What the condition compares: the value itself (`value`), the number or time that a string is parsed to (`text`), a list's
+   * items (`items`), their number (`count`), or a string's length (`length`).
+   */
   readonly of: 'value' | 'text' | 'items' | 'count' | 'length';
   readonly isOrdered: boolean;
   /**
@@ -160,7 +163,10 @@ export class Comparisons {
   }
 }
 
-/** Returns the paths that must have a value of their constant's type for the condition to be true. */
+/**
+ * Returns the variable paths that must have a value for the condition to be true. For example, `order.total > 5` requires
+ * `order.total`, with a value of the same type as the constant 5.
+ */
 export function requiredPathsOf(node: Node): readonly string[] {
   const required = (subject: Node, others: readonly Node[]): readonly string[] => {
     const path = pathOf(subject);
@@ -177,7 +183,7 @@ export function requiredPathsOf(node: Node): readonly string[] {
       return required(node.value, [node.low, node.high]);
     case 'in': {
       const operands = node.tests.flatMap(operandsOf);
-      // The unary test `true` accepts every value, so it requires no path.
+      // The unary test `true` accepts every value, so the condition can be true whatever the variables are.
       return operands.some((operand) => constantOf(operand) === true) ? [] : required(node.value, operands);
     }
     default:

@@ -33,8 +33,8 @@ export function* forgottenFlows({ models }: DataFlow): Generator<Mistake> {
 }
 
 /**
- * Whether a node lacks an outgoing flow that it should have. BPMN lets paths end without an end event only in a scope without end
- * events. Handlers and links need no flows.
+ * Whether a node lacks an outgoing sequence flow, in a scope that has end events. In such a scope, BPMN requires every path to
+ * finish at an end event. Compensation events, nodes without an incoming flow, and link events need no outgoing flow.
  */
 function isDeadEnd({ outgoing, incoming, elementType, eventType }: FlowNode): boolean {
   if (outgoing.length > 0 || elementType === 'END_EVENT') return false;

@@ -33,8 +33,8 @@ export function* changedValues({ release, before, after }: Comparison): Generato
     const sources = sourcesOf(wrong, before, after);
     const input = after.needs.find((need) => need.input && need.by === by && need.name === variable);
     const isOld = wrongValuesOf(before.flow).has(key);
-    // A wrong value that the running version already has without the release is usually skipped. It is reported only if it
-    // involves the contract and the released version does not have it too.
+    // Usually, skip a wrong value that the running version had even before this release. It is reported only if it involves a
+    // variable of the contract, and the newly released version does not have the same wrong value.
     if (isOld && (wrongValuesOf(release.flow).has(key) || !(input || sources.some(isDeclared)))) continue;
     if (
       read?.kind === 'comparison' &&
@@ -63,13 +63,14 @@ export function* changedValues({ release, before, after }: Comparison): Generato
 }
 
 /**
- * Finds reads of an object field that the new version of a form no longer writes. The other checks miss this, because they assume
- * that the object may have more fields than the form writes.
+ * Finds expressions that read a field of an object variable which the new version of a form no longer writes. The other checks
+ * miss this, because they assume that the object may have more fields than the form writes.
  */
 export function* droppedFields({ release, before, after }: Comparison): Generator<Hazard> {
   if (after === before) return;
-  // Skip the reads whose field was already unlisted before the release, or is unlisted in the new version too. If the new version
-  // still reads a dropped field, it is meant to get the field's earlier value.
+  // Skip a read of a field that no form writes if the same read also occurs in the old or the new version on its own. In the old
+  // version, the release is not the cause. In the new version, the read is deliberate, and is meant to get the field's earlier
+  // value.
   const expected = new Set([before.flow, release.flow].flatMap((flow) => [...unlistedFieldsOf(flow).keys()]));
   for (const [key, placed] of unlistedFieldsOf(after.flow)) {
     const { by, place, read } = placed;
@@ -160,8 +161,8 @@ function wrongValuesOf(flow: ContractFlow): ReadonlyMap<string, WrongValue> {
 }
 
 /**
- * Returns the writes that a value originally comes from, looking through the mappings and scripts of the running version that
- * pass it on.
+ * Returns the variable writes that a wrong value originally comes from. If a mapping or script of the running process version
+ * only passes the value on, the search continues at its source.
  */
 function sourcesOf(
   { position, variable, place, read }: Pick<WrongValue, 'position' | 'variable' | 'place' | 'read'>,
@@ -206,9 +207,9 @@ function testsOf({ reads }: ContractFlow, { process }: ElementData) {
 }
 
 /**
- * Whether a comparison with a string value that a release has removed can send instances the wrong way. That is so only if the
- * value has a replacement, which fails the comparison.
- * @param other the version that already tests for the replacement, or that does not have the replacement yet
+ * Whether a release that renames a string option can send running instances the wrong way. For example, a form now writes
+ * "accepted" but a condition still tests for "approved". An option that was merely removed does no harm.
+ * @param other the version that already tests for the new option, or that does not have it yet
  */
 function divertsOption({ by, read }: WrongValue, other: ContractFlow, flow: ContractFlow): boolean {
   if (read?.kind !== 'comparison') return false;

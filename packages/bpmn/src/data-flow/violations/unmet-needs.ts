@@ -51,9 +51,8 @@ export function* unmetNeeds(flow: ContractFlow, { all }: Exchanges): Generator<V
 }
 
 /**
- * Whether a variable comes from an optional text field, and so may be absent: the server accepts the form without it, and the
- * generated types let a program omit it. Optional numbers, dates and choices need no such rule, because their shapes include
- * null.
+ * Whether a variable comes from an optional text field of a form. Such a variable may be absent, because the server accepts the
+ * form without it. Optional numbers, dates and choices need no such check, because their inferred types already include null.
  * @param isMapped whether the name is the source of an output mapping of the form's task
  */
 function comesFromOptionalText(

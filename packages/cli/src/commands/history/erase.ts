@@ -72,8 +72,8 @@ function maxCasesOf({ maxCases }: EraseOptions): number | undefined {
 }
 
 /**
- * Splits an erasure into several requests. It is not split if some cases are skipped and have waiting messages. The server spares
- * those messages only if the request also names all skipped cases.
+ * Splits an erasure into several requests. If some cases are skipped and have waiting messages, it stays one request. The server
+ * keeps those messages only if the request names all skipped cases, which the split requests do not.
  */
 function partsOf(preview: ErasurePreview): readonly object[] {
   const { processInstanceKeys: keys, skipped, kept } = preview;

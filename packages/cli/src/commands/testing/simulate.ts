@@ -162,7 +162,7 @@ function durationFrom(text: string): number {
     const durationMs = parseDuration(text);
     if (durationMs >= 0) return durationMs;
   } catch {
-    // The usage failure below explains the correct format.
+    // The parser's error is ignored, because the `UsageFailure` below explains the correct format.
   }
   throw new UsageFailure(`--message-ttl needs a duration such as 1h or 30s, but was "${text}"`);
 }

@@ -32,7 +32,10 @@ export interface Answer {
  * §6.4).
  */
 const PLACEHOLDERS = { baseURL: 'https://provider.invalid', apiKey: 'placeholder' };
-/** The library's headers that are passed on. Its other headers contain the placeholder key, or describe this machine. */
+/**
+ * Matches the headers set by the AI SDK that are forwarded to the provider. The SDK's other headers contain only a placeholder
+ * API key, or describe this machine.
+ */
 const API_HEADERS = /^(content-type|anthropic-.+)$/;
 
 /** Calls the language model with exactly one request. Only the job's retries repeat the call. */

@@ -94,7 +94,8 @@ function evaluateModel(
   if (!evaluation.ok) {
     return failed(decisionId, evaluation.failedDecisionId, evaluation.message, evaluatedDecisions);
   }
-  // Decisions work on parsed values, so an object in the result does not keep the original JSON text of its variable.
+  // The result is serialized anew. Decisions work on parsed values, so even an object that is passed through unchanged does not
+  // keep its variable's original JSON text.
   const output = jsonOf(processing, decision, evaluation.value);
   if (!output.ok) return failed(decisionId, decisionId, output.failure, evaluatedDecisions);
   return {

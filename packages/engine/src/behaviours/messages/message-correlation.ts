@@ -75,17 +75,17 @@ export function passMessageOn(processing: Processing, ended: MessageSubscription
 }
 
 /**
- * Like `subscriptionHasEnded`, but also passes an unconsumed message on to the next instance if that message is not buffered. An
- * unbuffered message exists only in the subscription. It would otherwise be lost if the subscribed element, on another partition,
- * had already ended.
+ * Handles the end of a subscription like `subscriptionHasEnded`, and also rescues an unbuffered message that was being correlated
+ * to it. The subscription holds the only copy of such a message. If its element, on another partition, ended without consuming
+ * the message, the message is passed on to the next instance.
  * @param ended the subscription before it ended
  */
 export function passUnbufferedMessageOn(processing: Processing, ended: MessageSubscription): void {
   const { state } = processing;
   const { processInstanceKey, messageKey } = ended.value;
   const isRemote = partitionOfKey(processInstanceKey) !== state.partitionId;
-  // With exactly-once delivery, a subscription that is still correlating proves that its message was not consumed. Without it,
-  // the message may have been consumed and only the acknowledgement lost.
+  // If commands between partitions are delivered exactly once, a subscription that is still correlating proves that its message
+  // was not consumed. At older feature levels, the message may have been consumed and only the acknowledgement lost.
   const isUntaken = ended.correlating && state.featureLevel.has('EXACTLY_ONCE_DELIVERY');
   if (isRemote && isUntaken && !state.messages.table.has(messageKey)) passMessageOn(processing, ended);
   else subscriptionHasEnded(processing, ended);

@@ -55,7 +55,10 @@ export function evaluationContextOf(processing: Evaluator, scopeKey: Key): Evalu
   return { lookup: variablesOf(processing, scopeKey), runtime: runtimeOf(processing, scopeKey) };
 }
 
-/** The runtime of the batch, with the functions whose results depend on the scope. */
+/**
+ * Returns the FEEL runtime for an expression in a scope: the batch's runtime, plus the functions whose results depend on the
+ * scope, such as `caught error`.
+ */
 function runtimeOf({ state, feelRuntime, expressionBudget: budget }: Evaluator, scopeKey: Key): FeelRuntime {
   const { nowMs, zone, random, functions } = feelRuntime;
   const get = (name: string) =>
@@ -145,8 +148,8 @@ export function evaluateBoolean(
 export interface ListResult {
   readonly items: FeelList;
   /**
-   * The variables that determine the items. It is undefined if the items also depend on the clock, randomness, an actor or
-   * `camunda`.
+   * The variables from which the items were computed. It is undefined if the items also depend on something else: the clock,
+   * random numbers, the user who started or completed something, or the `camunda` context.
    */
   readonly sourceVariables: ReadonlyMap<string, JsonVariable | undefined> | undefined;
 }

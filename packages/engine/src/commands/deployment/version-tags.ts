@@ -3,8 +3,8 @@ import { UpgradeNotFinishedError } from '../../kernel/errors.js';
 import type { Processing } from '../../kernel/processing.js';
 
 /**
- * Whether the stored version lacks its file's tag and the cluster can store tags. If so, redeploying the file creates a new
- * version.
+ * Whether a deployed decision or form was stored without the version tag that its file has, and the cluster is new enough to
+ * store tags. If so, deploying the same file again creates a new version, which has the tag.
  */
 export function lacksVersionTag({ state }: Processing, stored: string, ofFile: string): boolean {
   return stored !== ofFile && state.featureLevel.has('ENGINE_OF_8_9');

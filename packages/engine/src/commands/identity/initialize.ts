@@ -50,8 +50,8 @@ export const initializeIdentities: CommandHandler<'IDENTITY_SETUP'> = {
       // Members and owners need not be stored, because the settings may name some that only the identity provider knows.
       const violation = violationOf(state.identities, 'CREATE', entity, true);
       const assignment = assignmentOfEntity(entity);
-      // When deleted initial entries are being recreated, an existing role assignment is granted again, because some of its
-      // authorizations may be among them.
+      // An entry that already exists is skipped, with one exception. While deleted initial entries are being restored, an
+      // existing role assignment is granted again, because some of its authorizations may have been deleted.
       if (violation?.rejectionType !== 'ALREADY_EXISTS' || (isRestoring && assignment !== undefined)) {
         const deletion = deletionOf(entity);
         if (deletion !== undefined) {
@@ -68,7 +68,7 @@ export const initializeIdentities: CommandHandler<'IDENTITY_SETUP'> = {
         } else if (violation === undefined) {
           created.push(create(processing, entity));
         } else {
-          // The next start tries this entry again.
+          // The entry is not marked as seen, so the next server start tries to create it again.
           problems.push(violation.reason);
           continue;
         }

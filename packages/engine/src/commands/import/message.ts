@@ -20,9 +20,9 @@ export const importMessage = contentHandler((processing, value, hash) => {
 });
 
 /**
- * Whether the entry equals the one that was already imported under its key, or undefined if none was. A message is compared by
- * its stored hash. A start lock has no stored hash, because it shares its key with its instance, so it is compared with the
- * state.
+ * Whether the entry equals the one that was already imported under its key, or undefined if none was. A buffered message is
+ * compared by the hash that was stored under its key. A start lock has no such hash, because its key is that of its process
+ * instance, so it is compared field by field with the lock in the state.
  */
 function isSameAsImported(state: EngineState, entry: MessageEntry, hash: string): boolean | undefined {
   if (entry.type === 'BUFFERED_MESSAGE')

@@ -95,7 +95,8 @@ function isAccepted(processing: Processing, change: Change, value: JobPolicyValu
 function reachedLimit(policies: JobPolicies, added: JobPolicyValue): string | undefined {
   if (policies.countOfTenant(added.tenantId) >= MAX_JOB_POLICIES_PER_TENANT)
     return `tenant has ${MAX_JOB_POLICIES_PER_TENANT}`;
-  // A policy for the whole job type is exempt from the limits below, so that narrower policies cannot crowd it out.
+  // A policy that covers a job type in all processes is exempt from the limits below. Otherwise, policies for single processes
+  // could use up the limit and prevent it from being added.
   if (added.bpmnProcessId === '') return undefined;
   if (policies.countOfProcess(added) >= MAX_JOB_POLICIES_PER_PROCESS)
     return `process has ${MAX_JOB_POLICIES_PER_PROCESS}`;

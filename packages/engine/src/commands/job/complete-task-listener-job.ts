@@ -37,8 +37,8 @@ export function completeTaskListenerJob(processing: Processing, jobKey: Key, com
     ...decision,
   });
   const { authorizedTenants, operationReference } = processing.command;
-  // This is processed inline, because a follow-up command could be postponed to another batch and then find another change of the
-  // task.
+  // The command is processed inline. A follow-up command could be postponed to a later batch, and by then a different change of
+  // the user task might be in progress.
   processing.processNested(
     {
       valueType: 'USER_TASK',

@@ -40,8 +40,9 @@ export const publishMessage: CommandHandler<'MESSAGE'> = {
   },
 
   /**
-   * Retries a message that did not fit into the batch because it must also be queued. The retry uses a compact batch, in which
-   * the queued copy takes no extra space. So every message that can be buffered can also be queued.
+   * Handles a batch overflow for a message that must wait in a queue, and so is written twice. The message is published again in
+   * a compact batch, which stores repeated text only once. Thus any message that is small enough to be buffered can also be
+   * queued.
    */
   onError(processing, command, error) {
     const { value } = command;

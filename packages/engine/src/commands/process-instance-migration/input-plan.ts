@@ -1,6 +1,7 @@
 /**
- * Evaluates the input mappings that the target has changed, for a job that is created anew or a task that is updated (spec 30 §8.7).
- * The other inputs and fields keep their values, so a generated idempotency key and a corrected local variable survive.
+ * Evaluates the input mappings that differ in the migration's target element, when the migration recreates its job or updates its
+ * user task (spec 30 §8.7). All other inputs keep their values. Thus a generated idempotency key or a manually corrected local
+ * variable is not lost.
  */
 import { fromJson } from '@grevy/feel';
 import { documentFromEntries, JSON_NULL, type JsonText, type SecretPlace } from '@grevy/protocol';
@@ -23,7 +24,7 @@ import { PartialInputs } from './partial-inputs.js';
 export interface InputPlan {
   readonly values: ReadonlyMap<string, JsonText>;
   readonly secretPlaces: readonly SecretPlace[];
-  /** The local variables of inputs that the target lacks. */
+  /** The local variables to delete, because the target element no longer has an input mapping for them. */
   readonly dropped: readonly string[];
   /** The variables that the element instance will see after the migration. */
   readonly variables: EvaluationContext;
@@ -79,8 +80,9 @@ export function planInputs(
 }
 
 /**
- * Writes the new input variables, and deletes those that the target no longer maps. Exporters do not see deletions. So that they
- * still show the right value, such a variable is first set to the value of the outer variable with the same name.
+ * Writes the new input variables, and deletes the local variables that the target element no longer maps. Exporters do not see
+ * deletions, and would keep showing the old value. So a variable is first set to the value that becomes visible after its
+ * deletion: that of the outer variable with the same name, or null.
  */
 export function migrateInputs(context: ElementContext, { values, secretPlaces, dropped }: InputPlan): void {
   const { processing, key, value } = context;

@@ -99,8 +99,8 @@ function pendingInstructions(modification: Modification, repairKey: Key): Resolv
 }
 
 /**
- * Terminates the children of the elements that this part of a modification terminates. Children that the part names itself are
- * left alone. Returns false if the batch is full.
+ * A large modification is applied in parts. This terminates the descendants of the elements that the current part terminates,
+ * except for descendants that have a termination instruction of their own. Returns false if the batch is full.
  */
 function emptyTerminated(
   root: ElementContext,

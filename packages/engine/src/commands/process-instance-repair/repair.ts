@@ -1,9 +1,9 @@
 /**
- * A migration or modification that fits into no batch is checked as a whole, and then applied in parts (ADR 271).
- *
+ * A migration or modification whose records do not fit into one batch is validated as a whole, and then applied in parts (ADR
+ * 271). The state of such an unfinished change is called a repair.
  * Invariants:
- *  1. The process instance is suspended as long as it has a repair, so no token moves between two parts.
- *  2. The client gets its response after the last part.
+ * 1. The process instance is suspended as long as it has a repair, so no token moves between two parts.
+ * 2. The client gets its response after the last part.
  */
 import {
   type Key,
@@ -66,7 +66,10 @@ export function endRepair(
   if (!wasSuspended) RESUMING.write(processing, instance, BY_THE_ENGINE);
 }
 
-/** Whether a part must end. Half of the batch is kept free, because the size of the next element's records is not known. */
+/**
+ * Whether the current part of a large migration or modification must end here. Half of the batch is kept free, because the size
+ * of the next element's records is not known.
+ */
 export function isPartFull(
   { batch, environment }: Processing,
   { partSize }: Repair,

@@ -76,8 +76,8 @@ function deleteDistributed(processing: Processing, command: RecordOf<'RESOURCE_D
     if (!awaitsDefinitions(processing)) {
       const resource = findResource(processing.state, resourceKey);
       if (resource === undefined) return processing.rejectWith(noSuchResource(resourceKey));
-      // If the definition has running instances on this partition, it drains. Rejecting the deletion is no option, because the
-      // client already has a success response.
+      // If the definition has running instances on this partition, it drains: it is deleted once they have ended. This
+      // distributed deletion cannot be rejected, because the client has already been told that it succeeded.
       const alwaysDrains = processing.state.featureLevel.has('GREVY_1_1');
       if (!alwaysDrains && !checkUnused(processing, command.value)) return;
     }
@@ -121,7 +121,10 @@ function noSuchResource(key: Key): Rejection {
   return notFound(`Expected to delete resource but no resource found with key \`${keyToText(key)}\``);
 }
 
-/** Returns whether the resource may drain or has no running instance, and rejects the command otherwise. */
+/**
+ * Returns whether the deletion can proceed, and otherwise rejects the command. It can proceed if the resource has no running
+ * instance, or if the command allows running instances to finish (`mayDrain`).
+ */
 function checkUnused(
   processing: Processing,
   { resourceKey, mayDrain }: ValueOf<'RESOURCE_DELETION'>,

@@ -18,7 +18,10 @@ export const triggerSignalBatch: CommandHandler<'SIGNAL'> = {
       triggerWaitingElement(processing, subscription, value);
   },
 
-  /** Splits the subscriptions again if the batch overflows, which large variables can cause. */
+  /**
+   * If triggering all subscriptions exceeds the batch size, which large variables can cause, this divides them among several
+   * further batches.
+   */
   onError(processing, { key, value }, error) {
     const subscriptions = stillWaiting(processing, value);
     if (!(error instanceof BatchSizeExceededError) || subscriptions.length < 2) return false;

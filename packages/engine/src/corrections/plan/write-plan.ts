@@ -35,8 +35,8 @@ export function updateOf(scopeKey: Key, writes: Iterable<Write>): Update {
 }
 
 /**
- * Writes the variables, and returns the VARIABLE_DOCUMENT updates that describe these writes, for the caller to log afterwards.
- * Exporters and replays do not see deletions. So a variable that is to be removed is first set to the value that its scope will
+ * Writes the variables, and returns the VARIABLE_DOCUMENT updates for the caller to log afterwards. Exporters and replays do not
+ * see deletions, and would keep the old value. So a variable that is to be removed is first set to the value that its scope will
  * see after the removal.
  */
 export function writeVariables(processing: Processing, writes: ChangePlan['writes']): readonly Update[] {

@@ -9,8 +9,8 @@ import {
 import type { EngineState } from '../../state/engine-state.js';
 
 /**
- * Returns why a key is invalid, or undefined. A counter above the source's highest is invalid, because the target could issue it
- * too.
+ * Returns why an imported key is invalid, or undefined if it is valid. A key's counter must not exceed the highest counter that
+ * the source has declared, because this installation may issue any key above that itself.
  */
 export function keyViolation({ imports }: EngineState, key: Key, partitionId?: number): string | undefined {
   if (partitionOfKey(key) < 1 || counterOfKey(key) < 1) return 'has no valid key';

@@ -31,8 +31,8 @@ export class GroupIndex<V extends Entity, G extends string | number> implements 
   }
 
   /**
-   * The keys of the group from `fromKey` on, ascending, one at a time. The table may change between two steps:
-   * keys added further on are visited, removed ones are not.
+   * Yields the group's keys from `fromKey` on, in ascending order. The table may change during the iteration: keys that are added
+   * after the current key are visited, and removed keys are not.
    */
   *keysOf(group: G, fromKey = 0): Generator<number, void, undefined> {
     let key = this.first(group, fromKey);

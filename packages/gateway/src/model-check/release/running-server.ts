@@ -22,8 +22,8 @@ export function stateOf(group: InstanceGroup): InstanceState {
 }
 
 /**
- * The files of open tasks and called instances, by form key or process definition key: a form, or a process with the models that
- * it links to.
+ * The model files that running instances depend on. The key of an open task's form maps to that form. The definition key of a
+ * called instance maps to its process and to the models that this process links to.
  */
 export type OpenFiles = Map<string, readonly BoundModel[]>;
 

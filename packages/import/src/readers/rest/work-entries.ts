@@ -61,7 +61,8 @@ function jobEntry(
   // In doubt, a job counts as activated. It then only waits for its deadline, whereas the opposite mistake would run it twice.
   const isActivated = !hasFailed && deadline > (job.lastUpdateTime ? Date.parse(job.lastUpdateTime) : 0);
   const blocked = incident?.errorType === 'UNHANDLED_ERROR_EVENT' ? 'ERROR_THROWN' : 'FAILED';
-  // An update or a migration replaces the state FAILED, but the job keeps its error message.
+  // A job in an UPDATED or MIGRATED state may also be in a retry backoff. Those states replace FAILED in the search result, and
+  // only the error message still shows the failure.
   const mayBackOff =
     job.state === 'FAILED' || (/UPDATED|MIGRATED/.test(job.state) && Boolean(job.errorMessage));
   if (incident === undefined && mayBackOff)

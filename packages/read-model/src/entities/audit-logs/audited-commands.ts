@@ -36,8 +36,8 @@ const INTERNAL = 'internal';
 /** Marks a value type whose command is itself a complete audit entry. */
 const REPORTED = 'reported';
 /**
- * The commands of this value type are not audited from the log. The gateway reports the denied ones, and the messages and signals
- * that people send from the web pages.
+ * Marks a value type whose commands on the log create no audit entries. The gateway still reports two cases itself: commands that
+ * it denies, and messages and signals that people send from the web pages.
  */
 const NOT_AUDITED = 'not audited';
 
@@ -97,8 +97,9 @@ export const AUDIT_RULES: {
       FAIL: 'UPDATE',
       THROW_ERROR: 'UPDATE',
     },
-    // A completion is always audited if it comes from a user or carries an agent's decision for an ad-hoc sub-process. So is
-    // every report that ignores a lease or assigns a business id.
+    // A worker's ordinary job results are routine, and need not be audited. A completion is not routine if it comes from a user
+    // or carries an agent's decision for an ad-hoc sub-process. Nor is any command that ignores the job's lease or assigns a
+    // business id.
     isRoutine: ({ intent, sender, value }) =>
       !value.ignoresLease &&
       value.businessId === '' &&

@@ -194,7 +194,8 @@ export function subjectOfOutcome({ valueType, intent, key, value }: AnyRecord): 
       if (intent === 'CANCELING') return { result: AuditResult.FAIL, description: 'The task was canceled.' };
       if (intent.endsWith('_DENIED'))
         return { result: AuditResult.FAIL, description: `${DENIED_BY_LISTENER}: ${value.deniedReason}` };
-      // A listener may have corrected the assignee.
+      // The assignee is taken from the ASSIGNED event rather than from the command, because a task listener may have corrected
+      // it.
       return {
         description: value.action,
         ...(intent === 'ASSIGNED' && { assignee: value.assignee || null }),

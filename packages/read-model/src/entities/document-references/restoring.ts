@@ -41,7 +41,7 @@ export function completeDocumentReferences(database: Database, partitionId: numb
     .prepare<{ position: number }>(`${UNSCANNED_PARTITIONS} AND id = ?`)
     .get(partitionId);
   if (unscanned === undefined) return;
-  // Other partitions can write the file during the scan.
+  // The scan runs before the transaction, so that other partitions can write to the database meanwhile.
   const rows = scanVariables(database, makeKey(partitionId, 0), makeKey(partitionId, MAX_KEY_COUNTER));
   inTransaction(database, () => {
     insert(database, rows);
@@ -56,8 +56,8 @@ export function completeDocumentReferences(database: Database, partitionId: numb
 }
 
 /**
- * Advances the position up to which the references are complete, unless they were already incomplete. It must run in the
- * transaction that advances the position of the partition.
+ * Advances the log position up to which a partition's document references are known to be complete. It does nothing if they were
+ * already incomplete before `from`. It must run in the transaction that advances the partition's own position.
  */
 export function advanceDocumentScan(
   { statements }: Tables,

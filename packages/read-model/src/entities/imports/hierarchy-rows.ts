@@ -44,8 +44,8 @@ class ImportedRows {
   ) {}
 
   /**
-   * Reconstructs the event that the source installation wrote. Its time is 0 if the source does not know it, so that no duration
-   * is counted.
+   * Reconstructs the event that the source installation wrote for an imported entry. If the source does not know the event's
+   * time, the timestamp is 0, which the read model treats as unknown when it computes durations.
    * @param ownerKey the element instance whose time is used for an entry without a time of its own
    */
   eventOf<V extends ValueType>(
@@ -72,8 +72,8 @@ export function projectHierarchy(
 }
 
 /**
- * Writes the rows of an imported element instance. They look like the rows of an instance whose beginning is missing from the
- * history.
+ * Writes the rows of an imported element instance. The read model has none of its earlier records, so the rows are built as if
+ * its history began with ELEMENT_ACTIVATED.
  */
 function projectElement(rows: ImportedRows, entry: ImportedElementInstance): void {
   const { tables } = rows;
@@ -81,7 +81,8 @@ function projectElement(rows: ImportedRows, entry: ImportedElementInstance): voi
   const event = rows.eventOf<'PROCESS_INSTANCE'>(entry, 'ELEMENT_ACTIVATED');
   const startedMs = event.timestamp;
   rows.elements.set(key, entry);
-  // The start time is a column that updates do not write, so the whole row is written again.
+  // An ordinary update of a row does not write its start time. To store the imported start time, the whole row is written again
+  // with `put`.
   if (value.bpmnElementType === 'PROCESS') {
     const row = instanceOf(tables, event);
     changeInstance(tables, row, { startedMs });

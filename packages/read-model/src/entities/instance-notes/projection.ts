@@ -21,9 +21,9 @@ export function projectInstanceNotes(tables: Tables): Projector<never> {
 }
 
 /**
- * Determines which event triggers a signal has caused, because a PROCESS_EVENT record does not name its cause. A signal writes
- * its triggers one after the other, with only records of boundary events between them. So all triggers belong to the signal until
- * a record of another element or of a message appears.
+ * Determines which PROCESS_EVENT records (event triggers) a signal has caused, because those records do not name their cause. A
+ * signal's triggers are consecutive on the log, with only records of boundary events between them. So each trigger after a signal
+ * is attributed to it, until a record of another element or of a message appears.
  */
 class Signals {
   readonly #senders = new CommandSenders();

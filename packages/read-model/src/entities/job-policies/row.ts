@@ -20,7 +20,7 @@ export interface JobPolicyRow {
   readonly policy: string;
 }
 
-/** The activations that count against the rate of a policy. Only the first partition knows them. */
+/** The recent job activations that count against a job policy's rate limit. Only partition 1 knows them. */
 export interface RateWindowRow {
   readonly limitKey: number;
   /** The `activations` of a `PermitLedger` as JSON. */

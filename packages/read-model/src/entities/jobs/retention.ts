@@ -19,8 +19,8 @@ const OF_JOB: TableRule = {
 };
 
 /**
- * The retention rule for job tables that older releases do not know. Such a release removes a job but leaves these rows behind,
- * so rows without a job count as expired.
+ * The retention rule for tables about jobs that older releases do not know. If such a release runs on this database, it removes a
+ * job but leaves the job's rows in these tables. So rows without a job count as expired.
  */
 const ADDED_TO_JOB: TableRule = {
   ...OF_JOB,
@@ -38,7 +38,8 @@ export const JOB_RETENTION: TableRules<JobTables> = {
   jobs: { ...PART_OF_INSTANCE, trimmed: IS_TRIMMED },
   jobActivations: {
     partition: null,
-    // The column `type` refers to a name, which is either a job type or the JSON list `[tenant, job type]`.
+    // An old row expires once no job of its type is left. Its column `type` refers to a row of `names`, whose text is either a
+    // job type or the JSON list `[tenant, job type]`.
     expired: `activatedMs < ?1 AND NOT EXISTS (
       SELECT 1 FROM names own CROSS JOIN names n ON n.name IN (own.name, iif(json_valid(own.name), own.name ->> 1, NULL))
       CROSS JOIN jobs j ON j.type = n.id WHERE own.id = jobActivations.type)`,

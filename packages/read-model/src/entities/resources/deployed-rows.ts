@@ -1,6 +1,6 @@
 /**
- * Helps to write deployed resources. Every partition repeats their events, so a row is written at once and only if it is new. All
- * partitions then find the same row, whichever of them comes first.
+ * Writes the rows of deployed resources. Every partition has the same deployment events, so a row is inserted immediately, and
+ * only if it is new. All partitions then find the same row, whichever of them is projected first.
  */
 import { deflateRawSync } from 'node:zlib';
 import type { Tables } from '../../projection/tables.js';

@@ -10,8 +10,8 @@ export const VARIABLE_EXPORT = {
     keyColumn: 'key',
     joins: `CROSS JOIN names n ON n.id = r.name
       CROSS JOIN processInstances i ON i.key = r.instance CROSS JOIN processes p ON p.id = i.process`,
-    // Export an instance's first variables again when the instance appears. They are created before its row, from which they get
-    // their tenant.
+    // A process instance's initial variables are created before the instance's own row, which provides their tenant. So they are
+    // exported again when that row appears.
     dependentKeys: `SELECT v.key FROM json_each(?1) k CROSS JOIN processInstances i ON i.key = k.value
       CROSS JOIN variables v ON v.instance = i.key WHERE i.since > ?2 AND v.since <= ?2`,
     columns: {

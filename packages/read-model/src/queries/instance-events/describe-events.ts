@@ -41,7 +41,8 @@ export function describeEvents(
     events.map(({ row, source, instance, facts }) => {
       owners.read(instance, after);
       const writes = owners.writesOf(source, source === 'failure' ? row.position : row.key);
-      // The start variables of a called instance are copies of its caller's, so they are listed only with `allSteps`.
+      // A called instance starts with copies of its caller's variables. These copies are nothing new, so they are listed only if
+      // the query asks for `allSteps`.
       const areCopies = source === 'start' && instance.parent !== null;
       const shown = allSteps ? writes : writes.filter(({ isInput }) => !isInput && !areCopies);
       const removed = removals.get(instance.key) ?? removalsIn(database, instance.key);

@@ -56,8 +56,8 @@ const MESSAGES = `
 const WRONG_MOMENTS: ReadonlySet<string> = new Set(['EXPIRED_BEFORE', 'EXPIRED_SUSPENDED', 'SENT_AFTER']);
 
 /**
- * An internal step of the query `instance-events`, which masks the combined result. This query cannot mask its own result, so it
- * returns nothing if a caller with masked variables runs it directly.
+ * Finds the messages that a case has missed, as an internal step of the query `instance-events`, which masks the combined result.
+ * This query cannot mask its own result. So if it is run directly, it returns nothing to a caller from whom variables are masked.
  */
 export const MISSED_MESSAGES: QueryDefinition<MissedMessagesQuery, readonly MissedMessage[]> = {
   permission: READ_INSTANCES,

@@ -1,4 +1,7 @@
-/** Lists the running instances that an error of the engine has stopped. They are rare, so each is a group of its own. */
+/**
+ * Lists the running instances that the engine has banned after an internal error. They are rare, so each is listed as a separate
+ * problem instead of being grouped.
+ */
 import { keyTextOf } from '../result-rows.js';
 import { type ProblemGroup, problemGroupsQuery, PROCESS_COLUMNS } from './problem-group.js';
 

@@ -1,4 +1,7 @@
-/** Describes the latest completions of the job types that have had timeouts, to find jobs that succeed only after a timeout. */
+/**
+ * Finds jobs that succeed only after they have timed out. It examines the latest completed jobs of each job type that has had
+ * timeouts.
+ */
 import { IS_COMPLETED_JOB } from '../../entities/jobs/row.js';
 import { COMPLETED_JOB_SAMPLE, JOB_TIMEOUT_SAMPLE } from '../../limits.js';
 import { JOB_COLUMNS, JOB_JOINS, type JobGroup } from './job-group.js';

@@ -1,4 +1,7 @@
-/** Reads the work that a restart would repeat or lose, and the work that the cancellation has done (ADR 320). */
+/**
+ * For the restart of an ended process instance, reads which of its work the restart would repeat or lose, and which cancel
+ * listeners have run (ADR 320).
+ */
 import type { AwaitedMessage, CanceledElement, SourceDetails, SourceStep } from '@grevy/api';
 import {
   BPMN_ELEMENT_TYPES,
@@ -84,7 +87,7 @@ const CHANGED_VARIABLES = `
 const RUN_AS_A_WHOLE: readonly BpmnElementType[] = [...UNLISTED_CONTENT, 'CALL_ACTIVITY'];
 
 /**
- * Reads the details of a restart's source.
+ * Reads the details of the ended process instance that is to be restarted.
  * @param elements the canceled elements, or an empty list for a restart from the beginning
  */
 export function detailsOf(

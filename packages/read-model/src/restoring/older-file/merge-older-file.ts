@@ -81,8 +81,8 @@ function checkSameOrigin(older: Database): void {
       'The history goes further than the data of this broker. It is from another installation, or the broker is behind: let it run until it has caught up.',
     );
   }
-  // Imported instances (`since` is 0) are left out of the comparison of start times, because importing their history may have
-  // corrected that time.
+  // An instance that has different start times in the two files shows that they are from different installations. Imported
+  // instances (`since` is 0) are exempt, because importing their history may have corrected their start time.
   const isForeign =
     finds(`SELECT 1 FROM main.processInstances o JOIN newer.processInstances n USING (key)
       WHERE o.since > 0 AND n.startedMs > 0 AND o.startedMs <> n.startedMs`) ||

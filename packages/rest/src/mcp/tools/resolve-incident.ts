@@ -55,8 +55,8 @@ export const resolveIncident: RunTool = async (resolution, all, call) => {
 };
 
 /**
- * Applies the correction. A report of the changes is requested only if the argument `edits` is given. The other arguments must
- * also work during an upgrade to 1.6, when the cluster cannot provide reports yet.
+ * Corrects the variables of an incident. It requests a report of the changes only if the tool argument `edits` is given. A call
+ * without `edits` must also work during an upgrade to 1.6, when the cluster cannot provide reports yet.
  */
 async function correct(given: ToolArguments, call: Call): Promise<object | undefined> {
   if (!given.has('edits')) {
@@ -68,7 +68,10 @@ async function correct(given: ToolArguments, call: Call): Promise<object | undef
   return { changes, kept, hasMoreKept };
 }
 
-/** Returns the open incidents of the step, or undefined if the caller may not read them. */
+/**
+ * Returns an open incident of the element instance whose incident was just resolved, as a list of at most one. Returns undefined
+ * if the caller may not read the resolved incident.
+ */
 async function successorsOf(incidentKey: string, call: Call): Promise<readonly Incident[] | undefined> {
   const resolved = await (
     await call.currentReadModel(incidentKey)

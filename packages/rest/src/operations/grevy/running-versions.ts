@@ -1,4 +1,7 @@
-/** The operations that the release check of a deployment reads (ADR 304). */
+/**
+ * The REST operations with which a client checks, before a deployment, whether the new models would break running instances (ADR
+ * 304).
+ */
 import {
   boundModel,
   instanceGroup,

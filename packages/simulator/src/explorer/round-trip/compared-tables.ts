@@ -95,8 +95,8 @@ export function removeRowsOf(state: EngineState, keys: ReadonlySet<number>): voi
 }
 
 /**
- * Gives the twin's subscriptions and timers their source keys back, because the import issues new keys where it does not know the
- * old ones.
+ * Restores the original keys of subscriptions and timers in `twin`, the state that was imported from `source`. The import issues
+ * new keys where it does not know the old ones, which would make equal rows look different.
  */
 export function restoreKeys(source: EngineState, twin: EngineState, tableNames: readonly string[]): void {
   for (const [name, tableOf] of Object.entries(INSTANCE_TABLES)) {

@@ -20,7 +20,9 @@ export class Situation {
     readonly product: Product,
     readonly keys: Keys,
     readonly dice: Dice,
-    /** Whether the scenario has many instances and few disturbances, so that a round trip has much to compare. */
+    /**
+     * Whether the scenario has many instances and few faults, so that an export followed by an import has much state to compare.
+     */
     readonly isCrowded = false,
   ) {}
 

@@ -1,7 +1,7 @@
 /**
- * Replays one instance in step with its records (ADR 219). Each input becomes a command. For every other event, the engine runs
- * until it has written the corresponding event, in any order. Whenever the recorded engine was idle, this engine must be idle
- * too, with no extra events.
+ * Replays one process instance in step with its recorded events (ADR 219). An event that was caused from outside becomes a
+ * command. For every other event, the replay's engine runs until it has written a matching event, in any order. Wherever the
+ * original engine was idle, the replay's engine must be idle too, and have written no extra events.
  */
 import {
   NO_KEY,
@@ -36,13 +36,14 @@ import type { VolatileResult } from './volatile-results.js';
 
 export interface ReplayConditions {
   /**
-   * Whether the replay assumes that follow-up commands were still pending when two batches are close in time. It then derives the
-   * order of the commands from their events. That order is a guess, because some commands leave no event.
+   * Whether the replay assumes a race if two recorded batches are close in time: the first batch's follow-up commands may still
+   * have been pending during the second. The replay then infers the order of the commands from their events. That order is a
+   * guess, because some commands write no event.
    */
   readonly assumesRaces: boolean;
   /**
-   * Relaxes the comparison for a generated test, whose engine runs ahead and computes its own values. Only events of `valueTypes`
-   * must match, and extra events count only at the end.
+   * Relaxes the comparison with the recording for a generated test, whose engine runs ahead of the recording and computes its own
+   * values. Only events of `valueTypes` must match, and additional events are checked only at the end of the replay.
    */
   readonly pathOnly?: { readonly valueTypes: readonly ValueType[]; readonly mayGoFurther: boolean };
 }
@@ -87,7 +88,10 @@ export class InstanceReplay implements InputContext {
   #current: Placed;
   #ownPlace: Place;
   #lastMatchedPosition = 0;
-  /** The first event of the current batch, if no input or follow-up command explains that batch yet. */
+  /**
+   * The first event of the recorded batch that is being replayed, as long as the replay has found no command that caused this
+   * batch.
+   */
   #uncaused: AnyRecord | undefined;
 
   constructor(recording: Recording, engine: ReplayEngine, { assumesRaces, pathOnly }: ReplayConditions) {
@@ -226,8 +230,8 @@ export class InstanceReplay implements InputContext {
   }
 
   /**
-   * Compares a recorded event with the replay's. At a nondeterministic element the replay continues with the recorded value, and
-   * volatile-results.ts checks the mismatch later.
+   * Compares a recorded event with the replay's matching event. A mismatch at a nondeterministic element does not stop the
+   * replay: it continues with the recorded value, and volatile-results.ts checks the mismatch later.
    */
   #compare({ event, place }: Placed, own: AnyRecord): void {
     const mismatch = mismatchOf(event, own);
@@ -325,9 +329,9 @@ export class InstanceReplay implements InputContext {
       this.#reportSurplus(instead);
     const { action } = wordsOf(event);
     const recorded = { recorded: sentence(event), recordedNextId: enteredBy(event) };
-    // The replay's unmatched event is reported as the counterpart of the recorded one only if the two seem related. An event at
-    // another element usually belongs to a parallel branch, unless it is an incident or the recorded event enters the next
-    // element.
+    // A recorded event has no match, and the replay has written another event instead. The two are reported as one difference
+    // only if they seem related: they are at the same element, the replay's event is an incident, or the recorded event enters
+    // the next element. Otherwise the replay's event probably belongs to a parallel branch.
     const isRelated =
       instead?.place.elementId === place.elementId ||
       instead?.event.valueType === 'INCIDENT' ||

@@ -24,8 +24,8 @@ export interface ShadowEngineOptions {
   /** Returns a random number for the command with the given number. */
   random(command: number): number;
   /**
-   * A variation of the clock or the random numbers. It applies only to elements that compute values, so that gateways keep their
-   * paths.
+   * A deliberate change of the clock or the random numbers, which reveals the values that depend on them. It applies only to
+   * elements that compute values, so that BPMN gateways still take the recorded paths.
    */
   readonly probe: Probe | undefined;
 }

@@ -283,8 +283,8 @@ function createsBatch({ value }: RecordOf<'BATCH_OPERATION_CREATION'>, context: 
     .filter(({ messageType }) => !value.isErasure || messageType === 'NONE');
   // Deleting a resource's history uses the same operation type, but has its own permission.
   const kinds = type.startsWith('DELETE') ? [type, type.replace('INSTANCE', 'DEFINITION')] : [type];
-  // A migration's target needs a permission only if it is a process in one of the caller's tenants. With any other target, every
-  // item fails anyway.
+  // A migration needs a permission on its target only if the target is a process in one of the caller's tenants. With any other
+  // target, no instance can be migrated anyway.
   const targetProcess = context.entities.get(target);
   const hasTarget = targetProcess?.kind === 'process' && context.rights.hasTenant(targetProcess.tenantId);
   const needsReading = filtersByBusinessData(context.fields) && type !== 'DELETE_DECISION_INSTANCE';

@@ -90,8 +90,8 @@ function onPeople(judge: (people: TaskPeople, context: Context) => Verdict): Jud
 }
 
 /**
- * Whether the task list could have sent this completion. Returns undefined if the task is unassigned or the request has variables
- * or a result, because the answer then depends on the form and the listeners.
+ * Whether the task list's page could have sent this request to complete a user task. Returns undefined (undecided) if the task is
+ * unassigned, or if the request has variables or a result. The answer then depends on the task's form and listeners.
  */
 function completes({ assignee }: TaskPeople, { rights, fields }: Context): Verdict {
   if (![rights.username, ''].includes(assignee)) return false;

@@ -145,8 +145,8 @@ class CorrectedCase {
       dice.times(1, 3, () => (dice.chance(0.7) ? dice.anyOf(read) : undefined) ?? dice.oneOf(PATHS)),
     );
     return [...paths].map((path) => {
-      // The new price may equal the price in the other row. This tests that the engine does not mistake such an edit for a
-      // reordering of the rows.
+      // The new price of a list item may equal the price of the other item. This tests that the engine does not mistake such an
+      // edit for a reordering of the list.
       const value = path.endsWith('price') ? dice.oneOf([10, 20, 30]) : dice.oneOf(['right', '030', 'Ulm']);
       const isRemoved = path !== 'customer.bic' && !path.endsWith('price') && dice.chance(0.15);
       const hasScope = !read.includes(path) || dice.chance(0.5);

@@ -91,8 +91,8 @@ function isSupported(event: Item, history: History): boolean {
     signalName === null ||
     (scopes.some(({ value }) => value.elementId === elementId && value.bpmnEventType === 'SIGNAL') &&
       history.eventsOf('SIGNAL').some(({ value }) => value.signalName === signalName));
-  // The product needs the model or an unbroken history to tell whether a terminated throw event has thrown. The explorer leaves
-  // no gaps in the history, so the outcome may be unknown only if the model was deleted.
+  // Grevy needs the model or a complete history to tell whether a terminated throw event had already thrown. These tests leave no
+  // gaps in the history, so Grevy may report an unknown outcome only if the model was deleted.
   const mayHaveThrown = (scope: Scope) =>
     scope.state === 'TERMINATED' &&
     /END_EVENT|THROW_EVENT/.test(scope.value.bpmnElementType) &&
@@ -162,7 +162,7 @@ function isSupported(event: Item, history: History): boolean {
       );
     case 'VARIABLES_SET':
     case 'VARIABLES_WRITTEN':
-      // The list may be empty, because a client can set variables to the values that they already have.
+      // The event's list of variables may be empty, because a client can set variables to the values that they already have.
       return listIn(event['variables']).length === 0 || recordsOf(history, 'VARIABLE', instance).length > 0;
     default:
       // All other events come from the audit log, so each must have a command with the same timestamp.
@@ -247,8 +247,8 @@ function checkCounts(query: Query, events: readonly Item[], instance: string, hi
   const steps = recordsOf(history, 'PROCESS_INSTANCE', instance);
   const caught = steps.filter(({ key, intent, value, position }) => {
     if (intent !== 'ELEMENT_COMPLETED' || value.bpmnEventType !== 'SIGNAL') return false;
-    // An intermediate catch event is triggered while it waits. A start or boundary event is triggered before its activation, so
-    // any later trigger belongs to another token.
+    // Only a trigger that came in time can belong to this element instance. An intermediate catch event is triggered while it
+    // waits, so before it completes. A start or boundary event is triggered before it is activated.
     const waits = value.bpmnElementType === 'INTERMEDIATE_CATCH_EVENT';
     const before = waits ? position : (steps.find((each) => each.key === key)?.position ?? position);
     return (
@@ -349,7 +349,8 @@ async function checkOutcome(
   if (!isRight) throw violation(query, 'has a wrong outcome', { expected, end: end ?? null });
   const operation = 'GET /grevy/requests/{processInstanceKey}';
   const request = await product.call(ADMINISTRATOR, { api: 'rest', operation, path: { processInstanceKey } });
-  // The request is only returned if the administrator started the instance.
+  // The "My requests" endpoint returns an instance only to the user who started it, so this call fails unless that was the
+  // administrator.
   if (request.isSuccess && itemIn(request.body)['outcome'] !== expected)
     throw violation(query, 'disagrees with the request on the outcome', { expected, request: request.body });
 }
