@@ -79,7 +79,10 @@ const VARYING_PARTS: readonly (readonly [RegExp, string])[] = [
 /** An HTTP status code of a failure: at the start, in brackets, or after a word that announces it. */
 const STATUS_CODE =
   /(?:30[0-8]|4[0-3]\d|451|499|5[0-3]\d)(?<=(?:^|[[(]|(?:status|code|http(?:\/[\d.]{1,3})?|error|exception|response|returned|responded|(?:responded|failed) with)[\s"'\\:=]{1,6})\d{3})(?!\w|[.,:/-]\d| ?ms\b)/i;
-/** Matches a capitalized word inside a sentence. After a colon, a word that begins a new sentence is not matched. */
+/**
+ * Matches a capitalized word inside a sentence, which is probably a name. A word that begins a new sentence after a colon is not
+ * matched.
+ */
 const NAME = /(?:(?<=[^.!?:] |[\p{L}]-|\()|(?<=: )(?!\p{L}+ \p{Ll}))\p{Lu}\p{Ll}+(?![\p{L}\d_])/gu;
 /** A private-use character, which keeps the place of the status code while the other numbers are replaced. */
 const STATUS_PLACE = '\ue000';

@@ -43,8 +43,8 @@ export const MAX_LISTED_ROWS = 10_000;
 export const MAX_COUNTED_ENTRIES = 1_000;
 
 /**
- * An unfiltered `grevy audit` searches this many of the newest entries for each row of `--limit`. The search needs a limit,
- * because no index finds the entries of a tenant.
+ * An unfiltered `grevy audit` searches only the newest entries: this many for each row of `--limit`. The caller's tenants have to
+ * be filtered without an index, so an unlimited search could read the whole audit log.
  */
 export const AUDIT_ENTRIES_PER_ROW = 1_000;
 
@@ -168,7 +168,10 @@ export const DOCUMENTS_PER_DELETION = 20;
 /** The number of cases that `grevy erase` sends in one request, so that each response can confirm their erasure. */
 export const CASES_PER_ERASURE = 100;
 
-/** After this time, a deployment starts no further request for its warnings about running instances. */
+/**
+ * How long `grevy deploy` spends on checking whether it would break running instances. After this time, it sends no further
+ * request for that check.
+ */
 export const RELEASE_WARNINGS_TIMEOUT_MS = 10_000;
 
 /** The maximum number of failed steps whose inputs a dry run lists. The dry run still checks all steps. */

@@ -22,8 +22,8 @@ export class CollectedSettings {
   readonly configuration = new Configuration(this.#values, this.#trees);
 
   /**
-   * Collects the given settings. A flag wins over a unified name, which wins over an older name from any source. Otherwise, the
-   * later value wins.
+   * Collects the given settings. A command-line flag wins over a setting under Camunda's unified name, which wins over an older
+   * name from any source. Otherwise, the later value wins.
    * @param profiles the active Spring profiles
    */
   constructor(given: readonly GivenSetting[], profiles: ReadonlySet<string>) {

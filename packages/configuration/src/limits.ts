@@ -34,8 +34,9 @@ export const MAX_CLOCK_SKEW_MS = 300_000;
 export const MAX_GATEWAY_PROCESSES = 64;
 
 /**
- * The distance between the highest key of another engine and Grevy's lowest one. It covers the other partitions of that engine,
- * and the keys that it goes on to issue: 10,000 a second on one partition for 79 days, or 100 a second for 21 years.
+ * When Grevy replaces another engine, its keys start this far above that engine's highest known key. The margin covers that
+ * engine's other partitions, and the keys that it still issues: 10,000 a second on one partition for 79 days, or 100 a second for
+ * 21 years.
  */
 export const LOWEST_KEY_MARGIN = 2 ** 36;
 

@@ -12,7 +12,8 @@ type Rule = (configuration: Configuration) => string | undefined;
 const NODE_ID: Rule = (configuration) => {
   const nodeId = configuration.value(SETTINGS['zeebe.broker.cluster.nodeId']);
   const clusterSize = configuration.value(SETTINGS['zeebe.broker.cluster.clusterSize']);
-  // Only a single server must have id 0. In a cluster, a broker with an id beyond the cluster size waits until it is added.
+  // The node id must be 0 only for a server that runs alone. In a cluster, a broker with an id beyond the cluster size waits
+  // until it is added.
   const isAlone = clusterSize === 1 && configuration.value(SETTINGS['grevy.nats.url']).length === 0;
   return nodeId === 0 || (nodeId > 0 && !isAlone)
     ? undefined

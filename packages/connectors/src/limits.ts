@@ -30,7 +30,9 @@ export const RUNNING_JOBS_PER_FREE_SLOT = { process: 2, tenant: 5 } as const;
 export const WAITING_JOBS_SHARE = { max: 1 / 2, polling: 1 / 4 } as const;
 /** A process counts as stalled when one of its jobs has waited this long for a slot. */
 export const STALLED_AFTER_MS = 1_000;
-/** The backoff of a job that is yielded because its process is stalled. */
+/**
+ * The backoff of a job that the connector worker yields, because the jobs of its process have waited too long for a free slot.
+ */
 export const YIELD_BACKOFF_MS = { min: 2_000, max: 10 * 60_000 } as const;
 /** How long a job is locked. The lock is renewed while the job runs, so this is how long a killed worker delays it. */
 export const DEFAULT_LEASE_MS = 60_000;
@@ -43,7 +45,10 @@ export const DEFAULT_CONNECT_TIMEOUT_MS = 20_000;
 export const MAX_CONNECT_TIMEOUT_MS = 120_000;
 /** The default read timeout: how long the target of a request may send nothing. */
 export const DEFAULT_READ_TIMEOUT_MS = 20_000;
-/** The read timeout of `network.fetch`. It is longer, because its responses may be event streams. */
+/**
+ * The read timeout of `network.fetch`. It is longer than the default, because its responses may be server-sent event streams,
+ * which can be silent for long.
+ */
 export const FETCH_READ_TIMEOUT_MS = 5 * 60_000;
 /** The time limit for one HTTP request with its redirects, even if the response keeps arriving. */
 export const MAX_REQUEST_MS = DEFAULT_JOB_TIMEOUT_MS;
@@ -95,8 +100,9 @@ export const SEARCH_PAGE_ITEMS = 500;
  */
 export const MAX_SECRET_PLACES = 1_000;
 /**
- * The most possible values that are derived from a model for the URL of a task that uses a stored credential. Further values, and
- * values longer than `MAX_TRACED_CHARACTERS`, are treated as if they came from a variable.
+ * A stored credential may be sent to URLs that the model itself spells out, so the possible values of a task's URL are derived
+ * from the model. This is the most values that are derived. Further values, and those longer than `MAX_TRACED_CHARACTERS`, count
+ * as coming from a variable.
  */
 export const MAX_TRACED_TEXTS = 250;
 export const MAX_TRACED_CHARACTERS = 500;
@@ -141,8 +147,8 @@ export const DEFAULT_EMAIL_INTERVAL_MS = 20_000;
 export const MAX_EMAIL_BYTES = 70 * 1024 * 1024;
 export const MAX_EMAIL_ATTACHMENTS = 1_000;
 /**
- * How long an e-mail is remembered after it has started an instance. If a crash leaves the e-mail in its folder, it starts no
- * second instance during this time. An element's `messageTtl` overrides it.
+ * How long an e-mail is remembered after it has started an instance. If a crash leaves the e-mail in its folder, it does not
+ * start a second instance during this time. An element's `messageTtl` overrides this default.
  */
 export const EMAIL_START_TTL_MS = 7 * 24 * 60 * 60_000;
 /** How long an IMAP server may be silent. */
@@ -178,7 +184,8 @@ export const MAX_TOOL_CALLS_PER_ANSWER = 128;
 /** The longest name of a tool that all providers take. */
 export const MAX_TOOL_NAME_CHARACTERS = 64;
 /**
- * The largest conversation that is stored in a variable. Two copies of it and the last answer must fit within `MAX_RESULT_BYTES`.
+ * The largest AI agent conversation that is stored in a variable. A job's result may contain it twice, together with the last
+ * answer, and must stay within `MAX_RESULT_BYTES`.
  */
 export const MAX_CONVERSATION_VARIABLE_BYTES = 700_000;
 /** The largest total size of the documents in one call of a language model. */

@@ -158,8 +158,9 @@ export function textOf(value: FeelValue): string {
 }
 
 /**
- * Returns the initial value of a choice field. With computed options, which change while the form is filled in, the variable is
- * returned unchanged and `OpenedForm.untouchedValue` filters it later.
+ * Returns the initial value of a choice field, which is the part of the variable that is among its options. Computed options
+ * change while the form is filled in. For those, the variable is returned unchanged, and `OpenedForm.untouchedValue` filters it
+ * later.
  */
 function shownChoice(variable: FeelValue, type: FieldType, context: FieldContext): FeelValue {
   if (hasComputedOptions(context.field)) return variable;
@@ -183,8 +184,8 @@ const METADATA = [
 ];
 
 /**
- * Returns whether a document reference has only the properties that an upload returns. Any other property could carry an address
- * or another reference.
+ * Returns whether a document reference has only the properties that an upload returns. Other properties are not allowed, because
+ * they could smuggle in a URL or a reference to another document.
  */
 function isStoredDocument(reference: FeelValue): boolean {
   const metadata = childOf(reference, 'metadata');

@@ -32,8 +32,8 @@ export const MAX_CHECKED_FORM_CHARACTERS = 200_000;
 export const FORM_UPDATE_STEPS = 20 * FORM_CHECK_STEPS.total;
 
 /**
- * To restore the masked values in an edited list item, the item is matched with its stored version by its unchanged fields. The
- * match is given up if each of these fields occurs in more than this many items.
+ * When a user edits a list with masked values, each submitted item is matched with a stored item by its unchanged fields, to
+ * restore those values. The match is given up if each of these fields occurs in more than this many items.
  */
 export const MAX_COMPARED_ROWS = 1_000;
 

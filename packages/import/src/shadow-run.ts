@@ -35,7 +35,7 @@ export async function shadowRun(source: RecordSource, options: ShadowRunOptions 
   for await (const hierarchy of hierarchies) {
     const { events, start } = hierarchy;
     const first = start ?? events.find((event) => event.valueType === 'PROCESS_INSTANCE');
-    // If the start of an instance is not in the records, it is taken to lie before `sinceMs`, so the instance is skipped if that
+    // If the records lack an instance's start, it is assumed to have started before `sinceMs`. So the instance is skipped if that
     // option is set.
     if (
       first === undefined ||

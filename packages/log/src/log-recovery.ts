@@ -175,7 +175,10 @@ async function refuseDamage(
   }
 }
 
-/** Returns whether the file has, at or after `offset`, an intact batch from a write that began with `batchNumber` or later. */
+/**
+ * Batches are written in groups. Returns whether the file has, at or after `offset`, an intact batch whose group began with
+ * `batchNumber` or a later batch.
+ */
 async function holdsGroupFrom(
   batchNumber: number,
   path: string,

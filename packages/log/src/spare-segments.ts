@@ -17,7 +17,7 @@ export class SpareSegments {
   readonly #segmentBytes: number;
   readonly #openFile: OpenSegmentFile;
   #spares: number[];
-  /** Spares that are out of use, and whose files may still exist. */
+  /** The numbers of the spare segment files that are to be deleted, and that may still exist on disk. */
   #discarded: number[] = [];
   #nextSpareNumber: number;
   #preparing: Promise<void> | undefined;
@@ -51,7 +51,10 @@ export class SpareSegments {
     await syncDirectory(this.#directory);
   }
 
-  /** Deletes all spares, because a recycled one still has its old batches. */
+  /**
+   * Deletes all spare segment files. A spare that was recycled from the log still contains its old records, which this removes
+   * from the disk.
+   */
   async discard(): Promise<void> {
     this.#discarded.push(...this.#spares.splice(0));
     for (const spare of this.#discarded) await rm(sparePath(this.#directory, spare), { force: true });

@@ -61,7 +61,10 @@ export async function beginSegment(
   await syncDirectory(directory);
 }
 
-/** Opens the segment that is written next, and writes its last group again to make it durable. */
+/**
+ * Opens the last segment for writing. The batches of its last write may not have reached the disk before a crash, so they are
+ * written and synced again.
+ */
 export async function openLastSegment(
   directory: string,
   { segments, lastGroupOffset, offset }: RecoveredLog,

@@ -11,8 +11,8 @@ export function isLongDecimal(text: string): boolean {
   if (size === 0 || size === Infinity || text.length > MAX_NUMBER_LENGTH) return false;
   const digits = significantDigits(text);
   if (digits === significantDigits(String(size))) return false;
-  // The number may be a double that was printed with more digits than needed. C prints up to 17 digits, and Java up to 18 for
-  // large numbers.
+  // A number does not count as long if it is just a double that was printed with more digits than needed. C prints up to 17
+  // digits, and Java up to 18 for large numbers.
   const mayBeDouble = digits.length <= (size < 1e17 ? 17 : 18);
   return !(mayBeDouble && digits === significantDigits(size.toPrecision(digits.length)));
 }

@@ -103,7 +103,7 @@ export interface TaskListLimit {
 
 /** The permissions of a caller. They are plain data, so that they can be passed to other threads and brokers. */
 export type Permissions =
-  /** Authorizations are disabled, or the server itself is the caller. */
+  /** Everything is permitted, because authorizations are disabled or the server itself is the caller. */
   | { readonly kind: 'all' }
   | {
       readonly kind: 'granted';

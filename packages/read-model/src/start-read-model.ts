@@ -41,7 +41,10 @@ export interface StartedReadModel extends Gaps {
   readonly schemaRevision: number;
   /** Where the former file is now, if it was damaged and had to be replaced. */
   readonly damagedFile: string | undefined;
-  /** Why a file of an older release could not be converted to the format that gives disk space back. */
+  /**
+   * The reason why a database file of an older release could not be converted to the format in which it can shrink, if the
+   * conversion failed.
+   */
   readonly shrinkFailure: string | undefined;
   /**
    * The configuration of the exporter that writes the read model, which every partition of this node must run. The exporter's id
@@ -85,7 +88,7 @@ export interface StartedReadModel extends Gaps {
    * @throws if the file is damaged
    */
   scrub(pace: Pace, progress?: ScrubProgress): Promise<boolean>;
-  /** Overwrites the remains of deleted rows. */
+  /** Overwrites the bytes that deleted rows have left in the database file. */
   erase(pace: Pace): Promise<void>;
   /** Sets the one listener that is called shortly after incidents were created. */
   onIncidents(listener: (incidents: NewIncidents) => void): void;

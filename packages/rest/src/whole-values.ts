@@ -1,6 +1,6 @@
 /**
- * Replaces the truncated variables of a page with their full values. A value may have megabytes, so few are read at once, and all
- * count towards the memory limit.
+ * Replaces the truncated variable values in a page of results with their full values. A value may have megabytes, so only a few
+ * are read at once, and all count towards the memory limit for responses.
  */
 import type { Access } from '@grevy/protocol';
 import { assembleResult } from '@grevy/read-model';

@@ -21,7 +21,10 @@ import { WaitingPolls } from './waiting-polls.js';
 const SIZE = { brokers: 3, partitions: 3 };
 const FAULTY_MS = 90_000;
 const LONGEST_RECOVERY_MS = 120_000;
-/** The longest pause of a partition. It exceeds the time after which a partition resends an unanswered command. */
+/**
+ * The longest time for which the simulation pauses a partition. It is long enough that other partitions resend their unanswered
+ * commands.
+ */
 const LONGEST_LATENESS_MS = 50_000;
 /** Within this time, every broker that a fault has stopped or killed is running again. */
 const LAST_FAULT_MS = 10_000;
@@ -257,7 +260,7 @@ class SimulatedCluster {
         this.runtime.after(this.#upTo(8000), () => this.#network.heal());
       },
       () => {
-        // The broker's delayed writes arrive when another broker already leads.
+        // Delay the broker's writes and then restart it, so that those writes may arrive when another broker already leads.
         for (const each of streams) each.delaysMs.set(broker, this.#upTo(3000));
         this.runtime.after(this.#upTo(2000), () => this.#restart(nodeId, this.#upTo(5000)));
       },

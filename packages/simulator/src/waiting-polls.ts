@@ -1,9 +1,10 @@
 /**
- * A workload of long polls with different tenants, permissions and capacities, some of which disconnect early, at two current
- * gateways and one of 1.6.0 (ADR 28).
- * Under faults, a poll must get only permitted jobs and no more than it asked for, and a locked job must reach its poll or be
- * yielded unless a request has failed. Without faults, a new job must go to a gateway's oldest waiting poll and, except for
- * 1.6.0, be activated in the append that creates it.
+ * A workload of long polls for jobs, at two current gateways and one of release 1.6.0 (ADR 28). The polls differ in tenants,
+ * permissions and capacity, and some disconnect early.
+ * Even under faults, a poll must get only permitted jobs, and no more than it asked for. A locked job must reach its poll or be
+ * yielded, unless a request has failed.
+ * Without faults, a new job must go to a gateway's oldest waiting poll. At a current gateway, it must be activated in the log
+ * append that creates it.
  */
 import { openGateway, type GatewayServices, type PolledJob } from '@grevy/gateway';
 import {
@@ -78,8 +79,8 @@ export class WaitingPolls {
   readonly #gateways: readonly Gateway[];
   readonly #polls = new Map<string, Poll>();
   /**
-   * The polls whose activation failed, and the jobs whose yield failed. They are exempt from checks, because their gateways
-   * cannot know the outcome.
+   * The polls whose activation request failed, and the jobs whose yield request failed. They are exempt from the checks, because
+   * a gateway cannot know whether a failed request took effect.
    */
   readonly #unknown = new Set<string | Key>();
 

@@ -33,7 +33,10 @@ export const MAX_SMALL_CHECKPOINT_BYTES = 16 * 1024 * 1024;
  */
 export const MAX_MAPPED_BYTES = 16 * 1024 * 1024;
 
-/** A rewrite commits after this many bytes, which bounds its memory and the syncs that compete with the log's. */
+/**
+ * A rewrite of the store's file commits after this many bytes. That limits its memory use, and keeps each disk sync small,
+ * because those syncs compete with the log's.
+ */
 export const REWRITTEN_BYTES_PER_COMMIT = 8 * 1024 * 1024;
 
 /**

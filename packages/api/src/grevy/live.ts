@@ -105,7 +105,9 @@ export const batchedQuery = object({
 });
 
 export const batchedResponse = object({
-  /** The HTTP status of the query. 202 means that the query has to be sent as a separate request. */
+  /**
+   * The HTTP status of one query in the batch. 202 means that it was not answered here, and has to be sent as a separate request.
+   */
   status: integer,
   answer: optional(document),
   /** The reason why `answer` is absent. */

@@ -21,8 +21,8 @@ export interface SentMessage {
   /** The date at which the message's time to live ends. */
   readonly expiryDate: string;
   /**
-   * The reason why the message was rejected, if it was. `NO_SUBSCRIPTION` is the rejection of a request to correlate the message
-   * immediately.
+   * The reason why the message was rejected, if it was. `NO_SUBSCRIPTION` means that the sender asked for an immediate
+   * correlation, but no subscription was waiting.
    */
   readonly rejection: 'DUPLICATE_ID' | 'NO_SUBSCRIPTION' | null;
   readonly receivers: readonly MessageReceiver[];

@@ -31,8 +31,8 @@ export type Filter =
       readonly comparison: Comparison;
       readonly isLocal?: true;
       /**
-       * A regular expression for the names of masked variables, as in `ValueFilter`. It applies to the values that an ended user
-       * task has seen: a `$like` pattern does not match their masked parts.
+       * A regular expression for the names of masked variables. It matters when the filter compares the values that a user task
+       * had when it ended: a `$like` pattern never matches the masked parts of those values.
        */
       readonly maskedNames?: string;
     }
@@ -50,7 +50,7 @@ export interface ValueFilter {
    * variable.
    */
   readonly path?: string | undefined;
-  /** Without a path, whether values within objects and lists count too. */
+  /** Whether a filter without a path also matches values that are nested in objects and lists. */
   readonly isDeep?: boolean | undefined;
   readonly comparison: ValueComparison;
   /** A regular expression for the names of masked variables. Neither they nor copies of their values match. */

@@ -31,7 +31,10 @@ export function isInt64(text: string): boolean {
   return /^[+-]?\d+$/.test(text) && BigInt.asIntN(64, BigInt(text)) === BigInt(text);
 }
 
-/** Whether a number can be a key: a partition id above bit 51, and a counter below bit 45. Few business numbers are. */
+/**
+ * Whether a number has the bit layout of a key: a partition id from bit 51 on, and a counter below 2^45. Order numbers and other
+ * business data rarely do.
+ */
 export function looksLikeKey(text: string): boolean {
   if (!isInt64(text)) return false;
   const number = BigInt(text);

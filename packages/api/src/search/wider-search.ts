@@ -4,8 +4,8 @@ import { CONTAINS, INSTANCE_TERMS } from './instance-terms.js';
 import { FIND, type Term, termsOf, VARIABLE_PREFIX } from './terms.js';
 
 /**
- * Returns the terms of a line with each bare value and each `anywhere:` replaced by `contains:`, or undefined if no term would
- * change. A number that looks like a key counts as a value too, because it may be part of an account number.
+ * Widens a search line by turning each bare value and each `anywhere:` term into a `contains:` term. Returns undefined if no term
+ * would change. A number that looks like a key is widened too, because it may be part of an account number.
  */
 export function widerSearch(words: readonly string[]): readonly Term[] | undefined {
   const terms = words.flatMap((word) => termsOf(word, { ...INSTANCE_TERMS, ofNumber: FIND }));
@@ -32,8 +32,8 @@ function withContains(
 }
 
 /**
- * Returns the text for a `contains:` term, without surrounding wildcards. It is empty for an object, a list, or a value that
- * consists of wildcards.
+ * Converts a search term's value into the text for a `contains:` term, by removing surrounding wildcards. Returns an empty string
+ * for an object, a list, or a value that consists only of wildcards.
  */
 function partOf(value: string): string {
   const json = jsonOf(value);

@@ -58,7 +58,8 @@ export function* spreadTokens(
   waiting: Set<GraphNode>,
   closed?: ReadonlySet<GraphNode>,
 ): Generator<GraphNode> {
-  // A join that fires may release an inclusive join that was visited before, so the search repeats until it finds nothing new.
+  // When one join fires, an inclusive join that was checked earlier may become able to fire too. So the search repeats until it
+  // reaches no new node.
   for (let size = 0; size < reached.size;) {
     size = reached.size;
     for (const node of reached) {

@@ -55,8 +55,8 @@ export function placeNodes(
     if (!isMissing(next) || graph.hosts.has(next) || graph.lanes.get(next) !== graph.lanes.get(last))
       return false;
     if (isUnconnected(last) && isUnconnected(next)) return row.length < UNCONNECTED_PER_ROW;
-    // Two nodes share a row only if their flows lead to the same existing shape. This keeps a new branch out of the row of an
-    // existing path.
+    // Two new nodes share a row of the diagram only if their sequence flows lead to the same existing shape. This keeps a new
+    // branch out of the row of an existing path.
     if (drawnAfter.get(last) !== drawnAfter.get(next)) return false;
     const [only, other] = inflows.get(next) ?? [];
     return only?.source === last && other === undefined;

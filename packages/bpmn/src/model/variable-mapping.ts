@@ -6,7 +6,10 @@ export interface VariableMapping {
   readonly text: string;
   /** The compiled expression. It evaluates to a context with one entry for each target variable. */
   readonly compiled: FeelExpression;
-  /** The entries of that context, each with the text of its expression. `mappedTargetsOf` takes them apart. */
+  /**
+   * The entries of the context that the mappings produce, each with the text of its expression. `mappedTargetsOf` splits them
+   * into the individual mappings.
+   */
   readonly targets: readonly { readonly name: string; readonly source: string }[];
   /** The secrets that input mappings refer to as `camunda.secrets.NAME` (spec 36 §7). */
   readonly secretNames: readonly string[];

@@ -5,7 +5,7 @@ import { MAX_POSITIONS_OF_BATCH, SKIP_EPOCH_MS, SKIP_MARGIN, SKIPPED_PER_MS } fr
 import type { PartitionEnd } from './partition-end.js';
 
 export interface Skip extends PartitionEnd {
-  /** All key counters and positions after the skip are higher than this value. */
+  /** After a restore, a partition skips ahead, so that all its new key counters and log positions are higher than this value. */
   readonly floor: number;
   readonly timestamp: number;
   readonly brokerVersion: string;
@@ -28,8 +28,8 @@ export function floorOfSkip(highestKnown: number, nowMs: number): number {
 }
 
 /**
- * Yields batches of equal size that use up all positions up to `skip.floor`. Each has a record at its first and at its last
- * position.
+ * Yields the filler batches with which a log jumps ahead to the position `skip.floor`. Each batch covers an equal range of
+ * positions, but contains only two records: one at its first position and one at its last.
  */
 export function* batchesOfSkip(skip: Skip): Generator<AppendRequest> {
   let { position } = skip;

@@ -123,7 +123,10 @@ export class OutboxSender {
     this.#awaited = [...this.#awaited.slice(0, 1), { index: this.#acknowledgedIndex, responseSequence }];
   }
 
-  /** Notes that this partition has processed the receiver's commands up to the sequence number. */
+  /**
+   * Notes that this partition has processed the other partition's responses up to this sequence number. The outbox entries that
+   * waited for those responses may then be removed.
+   */
   responsesProcessed(sequence: number): void {
     const met = this.#awaited.findLast(({ responseSequence }) => responseSequence <= sequence);
     if (met === undefined) return;

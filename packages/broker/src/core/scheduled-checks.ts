@@ -35,9 +35,12 @@ const NO_PAUSE = new Period(0, { nowMs: 0, monotonicMs: 0 });
 
 type CheckName = keyof typeof SCHEDULED_KINDS;
 
-/** One pass of a check over all due work. The limit of commands may split a pass into several runs. */
+/**
+ * One pass of a scheduled check over all work that is due. A check writes only a limited number of commands at a time, so a pass
+ * may take several runs.
+ */
 interface Pass {
-  /** The keys whose commands are on the log and not yet processed. */
+  /** The keys of the timers, jobs or messages for which this pass has written commands that are not processed yet. */
   readonly waiting: Set<number>;
   isUnfinished: boolean;
 }
@@ -163,8 +166,8 @@ export class ScheduledChecks {
   }
 
   /**
-   * Must be called after an operator's ban. A ban has no command, but may free a job's permit or end the last instance of a
-   * draining definition.
+   * Must be called after an operator has banned an instance, because no command is processed for that. The ban may free a slot
+   * under a job policy's limit, or end the last instance of a definition that is waiting to be deleted.
    */
   instanceBanned(): void {
     this.jobQueues.checkAll();
@@ -177,7 +180,8 @@ export class ScheduledChecks {
    */
   commandProcessed(command: AnyRecord): void {
     const { isOnHold } = this.#state.imports;
-    // Imported timers and jobs do not report their due dates, so everything is checked again after an import.
+    // An import creates timers and jobs without announcing their due dates to this scheduler. So everything is checked again when
+    // the import has ended.
     if ((this.#wasOnHold || command.valueType === 'IMPORT') && !isOnHold) this.resumed();
     if (command.valueType === 'PURGE') this.resumed();
     this.#wasOnHold = isOnHold;
@@ -276,7 +280,10 @@ function isCheck(intent: string): intent is CheckName {
   return intent in SCHEDULED_KINDS;
 }
 
-/** Whether the check runs at due dates. The other checks run periodically. */
+/**
+ * Whether the check is scheduled for the exact due dates of its work, as for timers and retry backoffs. The other checks run
+ * periodically.
+ */
 function hasDueDates(name: CheckName): boolean {
   return name === 'TRIGGER' || name === 'RECUR_AFTER_BACKOFF';
 }

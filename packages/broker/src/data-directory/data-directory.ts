@@ -139,7 +139,8 @@ async function refuseZeebe(path: string): Promise<void> {
 async function takeLock(path: string): Promise<FileHandle> {
   // The native library is loaded lazily, because other threads import this file too but never take the lock.
   const { tryLock } = await import('fs-native-extensions');
-  // Windows cannot truncate a file that is open for appending, and `w+` would erase the process id of the lock's holder.
+  // The file is opened with explicit flags, because no standard mode fits. With `a+`, Windows could not truncate it later. `w+`
+  // would erase the process id of the lock's current holder.
   const handle = await open(join(path, 'lock'), constants.O_RDWR | constants.O_CREAT);
   try {
     if (!tryLock(handle.fd)) {

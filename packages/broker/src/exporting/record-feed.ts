@@ -129,7 +129,10 @@ export class RecordFeed {
 class Reader implements FeedReader {
   readonly #feed: RecordFeed;
   readonly #form: RecordForm;
-  /** The reader's own source, which it uses while it cannot read from the shared source and its cache. */
+  /**
+   * This reader's private cursor into the log. It is used while the reader's position is neither in the shared cache nor next for
+   * the shared cursor.
+   */
   #own: RecordSource | undefined;
   position: number;
 

@@ -34,7 +34,10 @@ export function takesJobVariables(filter: RecordFilter): boolean {
 export class WholeJobs {
   readonly #options: RebuildOptions;
   #reader = new JobVariableReader();
-  /** The bases that were noted, in log order. Several are kept, because the stored position lags behind the reader. */
+  /**
+   * For several log positions in ascending order, how far back the later job records refer. More than one is kept, because the
+   * exporter's acknowledged position lags behind what has been read.
+   */
   #bases: NotedBase[] = [];
   /** The position from which earlier records must be reread before the first batch is handled. */
   #resumePosition: number | undefined;
@@ -109,7 +112,10 @@ export class WholeJobs {
     return { records, isComplete: this.#reader.missingValues === missingValues };
   }
 
-  /** Resets the reader and rereads the records before a batch, as far as the log still has them. */
+  /**
+   * Rebuilds the variable values that jobs may refer to, by rereading the log from `from` up to this batch. If the log was
+   * compacted beyond `from`, it reads what is left.
+   */
   async #readAgain(from: number | 'start', batch: FeedBatch): Promise<void> {
     this.#reader = new JobVariableReader();
     try {

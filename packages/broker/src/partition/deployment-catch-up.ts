@@ -1,9 +1,9 @@
 /**
  * Holds back requests that use the latest definitions until this partition has received all deployments from partition 1.
  * Otherwise it might start an old version, or accept a start message and start nothing (ADR 120).
- * A partition cannot notice that it was cut off, so it asks partition 1 whether it has missed commands. A successful check stays
- * valid for a lease period. That is safe, because partition 1 waits longer than the lease before it confirms a deployment that
- * this partition has not acknowledged.
+ * A partition cannot notice that it was cut off, so it asks partition 1 whether it has missed commands. It then trusts the answer
+ * for a lease period. That is safe: if this partition does not acknowledge a deployment, partition 1 waits until the lease has
+ * expired before it confirms the deployment to the client.
  */
 import type { CommandRequest, Runtime, Timer, ValueType } from '@grevy/protocol';
 import { probeTo } from '../core/command-exchange.js';
@@ -44,8 +44,8 @@ interface Check {
   /** The sequence number of the last command that partition 1 had sent when it responded; infinite until it responds. */
   awaitedSequence: number;
   /**
-   * The time left until the check times out. It is reduced with each probe, instead of being measured by the clock. Time during
-   * which this process was stalled, and could not receive a response, thus does not count.
+   * The time left until the check times out. Each probe subtracts from it, and the clock is not consulted. Thus a stall of this
+   * process, during which it could not receive a response, does not count.
    */
   remainingMs: number;
   hasRequestedRetransmission: boolean;

@@ -22,7 +22,7 @@ export interface ClusteredBroker {
   partitions(): readonly PartitionPort[];
   /** See `SyncProbe.latencyMs`. */
   readonly syncMs: () => number;
-  /** Returns undefined if the disk is not monitored. */
+  /** Returns the broker's disk space, or undefined if the disk is not monitored. */
   readonly disk: () => DiskSpace | undefined;
 }
 
@@ -61,7 +61,10 @@ export interface BrokerCluster {
   readonly partitionClosed?: (partitionId: number) => void;
   /** Asks all leaders that are not the preferred replica to step down. Undefined if there are no other replicas. */
   readonly rebalance?: () => void;
-  /** Called when the disk is almost too full for the logs, and when it has recovered; undefined where no log is shared. */
+  /**
+   * Called with false when the disk is almost too full for the logs, and with true when it has space again. It is undefined if
+   * the logs are not replicated.
+   */
   readonly setLogCapacity?: (hasCapacity: boolean) => void;
   /** Called when the partitions are closed. */
   close(): Promise<void>;

@@ -57,8 +57,8 @@ function addressVariables({ gatewayAddress, hasGatewayTls, restUrl }: ServerAddr
     // The Spring Boot starters of Camunda 8.5 ignore the addresses if their settings have a cluster ID, unless this mode is set.
     ZEEBE_CLIENT_CONNECTIONMODE: 'ADDRESS',
     ZEEBE_CLIENT_SECURITY_PLAINTEXT: String(!hasGatewayTls),
-    // Later 8.8 starters would read the connection mode above as their client mode, and fail to start. Only an empty mode suits
-    // all starters.
+    // Later versions of Camunda's 8.8 Spring Boot starter would read `ZEEBE_CLIENT_CONNECTIONMODE` as their client mode, and fail
+    // to start. An explicitly empty client mode is the only value that suits all starter versions.
     CAMUNDA_CLIENT_MODE: '',
   };
 }

@@ -24,8 +24,8 @@ export function knowsRestAddress(flags: FlagValues, { address }: ClientSettings)
 }
 
 /**
- * Returns warnings about running instances. It never fails, because a deployment needs neither the REST API nor a read
- * permission.
+ * Returns warnings about what a deployment would break in running instances. It never fails, because deploying must also work
+ * without the REST API or the permission to read instances.
  */
 export async function releaseWarnings(
   files: readonly LocalFile[],

@@ -29,7 +29,8 @@ export function restTransportOf(
   keepAlive = false,
 ): RestTransport {
   const restAddress = flags.restAddress || (settings.restAddress ?? '');
-  // The CA file is read from the flag or variable, because the gRPC client's settings omit it if the gateway has no TLS.
+  // The CA file is read directly from the flag or the environment variable. The gRPC client's settings omit it if the gateway has
+  // no TLS, but the REST API may still need it.
   const caCertificateFile = flags.caCertificateFile || process.env['ZEEBE_CA_CERTIFICATE_PATH'] || undefined;
   const tls = {
     clientCertificateFile: undefined,

@@ -69,8 +69,8 @@ export class PeerDiscovery {
     const heartbeat = decodeHeartbeat(bytes);
     if (heartbeat === undefined) return;
     const { nodeId, member, shape, layout, host, port, partitions } = heartbeat;
-    // A heartbeat proves that a broker has data only if it lists partitions, because a bootstrapping broker sends heartbeats
-    // before the cluster exists.
+    // A heartbeat alone does not prove that a broker has data, because a new broker sends heartbeats before the cluster exists.
+    // It has data only if the heartbeat lists partitions.
     const hasData = partitions.length > 0;
     const memberOfVersion = layout?.brokerIds.includes(nodeId) === true ? layout.version : undefined;
     this.#record({

@@ -1,6 +1,6 @@
 /**
- * Logs the brokers that are down. Their loss could otherwise go unnoticed: the partitions fail over, and the `nats-server` of a
- * killed broker keeps its replicas of the logs up to date.
+ * Logs the brokers that are down. Without this, a lost broker could go unnoticed, because nothing else fails: other brokers take
+ * over its partitions, and its separate `nats-server` process keeps replicating the logs.
  */
 import type { BrokerLogger } from '@grevy/broker';
 import type { Runtime, Timer } from '@grevy/protocol';

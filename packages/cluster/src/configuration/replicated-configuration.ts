@@ -50,9 +50,9 @@ export class ReplicatedConfiguration implements ConfigurationStore {
   }
 
   /**
-   * Brings `current` up to date, without creating anything.
-   * @returns the last sequence of the stream; undefined when nothing is stored
-   * @throws when the leader of the stream does not respond
+   * Reads the stored cluster configuration from its NATS stream into `current`. It does not create the stream if that is missing.
+   * @returns the stream's last sequence number; undefined if nothing is stored
+   * @throws if the leader of the stream does not respond
    */
   async refresh(): Promise<number | undefined> {
     const stored = await this.stream.readFromLeader();
@@ -74,8 +74,8 @@ export class ReplicatedConfiguration implements ConfigurationStore {
   }
 
   /**
-   * Refreshes the configuration periodically, because a writer may exit before any heartbeat announces its version. It also
-   * stores the first version, once all brokers are running.
+   * Rereads the stored configuration periodically. Heartbeats normally announce a new version, but the process that stored it may
+   * exit before it sends one. This also stores the first version, once all brokers are running.
    */
   keepCurrent(waiting: WaitingOptions): void {
     repeatUntilClosed(CONFIGURATION_CHECK_PERIOD_MS, waiting, async () => {

@@ -1,7 +1,7 @@
 /**
  * Syncs the newest block file of a stream to disk when it gets its first message, and when another block is deleted (ADR 267).
- * Otherwise a purge could delete all blocks that `nats-server` has synced. After a power cut, the stream would then be behind its
- * Raft snapshot on every replica, and each replica would wait for a leader to catch up from.
+ * Otherwise a purge could delete every synced block, and a power cut could then lose the rest. Every replica would be behind its
+ * own Raft snapshot, and would wait forever for a leader to catch up from.
  */
 import { type FSWatcher, watch } from 'node:fs';
 import { open, stat } from 'node:fs/promises';
@@ -23,7 +23,7 @@ interface WatchedStream {
    */
   readonly identity: string;
   watcher: FSWatcher | undefined;
-  /** The newest block, once its first message is synced. */
+  /** The name of the stream's newest block file, once its first message has been synced to disk. */
   syncedBlock: string | undefined;
 }
 

@@ -20,7 +20,8 @@ export interface LostLogOptions extends WaitingOptions {
 }
 
 /**
- * Throws if the log's stream no longer exists. Waits for a majority of JetStream, which knows the existing streams.
+ * Throws if the log's NATS stream no longer exists. It first waits until a majority of the NATS servers is available, because
+ * only then can JetStream tell which streams exist.
  * @throws {ClusterError} LOST_LOG, CLOSED
  */
 export async function refuseLostLog(options: LostLogOptions): Promise<void> {

@@ -41,8 +41,9 @@ export async function leadStreamHere(
 }
 
 /**
- * Takes over a stream from a leader with a slow disk, which would not respond to the checks of `leadStreamHere` in time. NATS
- * rejects the request if the connection's server is already the leader.
+ * Asks NATS to move a stream's leadership to this connection's server, without first checking the stream as `leadStreamHere`
+ * does. A current leader with a slow disk would not answer those checks in time. NATS rejects the request if this server already
+ * leads.
  */
 export function claimStream(connection: NatsConnection, stream: string): void {
   const placement = { preferred: connection.info?.server_name };

@@ -65,8 +65,8 @@ export function withPaddedRoutes(role: ServerRole): ServerRole {
 
 /**
  * Returns the role for a broker's NATS server that temporarily runs without streams. The server gets another name, so that the
- * other servers do not expect replicas on it. The name has a random suffix: a broker with a duplicate node ID could otherwise not
- * connect, and so never learn of the duplicate.
+ * other servers do not expect replicas on it. A random suffix keeps the name unique even if two brokers have the same node ID.
+ * Both can then connect, and so detect the duplicate.
  */
 export function withoutStreams(role: ServerRole): ServerRole {
   const name = `gateway-of-${role.name}-${randomBytes(4).toString('hex')}`;

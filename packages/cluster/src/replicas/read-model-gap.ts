@@ -22,7 +22,8 @@ export interface KnownPast {
 export type FillReadModel = (past: KnownPast, defersGap: boolean) => Promise<boolean>;
 
 /**
- * Calls `fill` if the log has been compacted.
+ * If the log has been compacted, the read model may lack the compacted records. This then calls `fill` to close that gap from the
+ * checkpoint.
  * @returns the position up to which the read model no longer needs compacted records; undefined if a gap remains
  */
 export async function fillReadModelGap(
@@ -32,7 +33,8 @@ export async function fillReadModelGap(
 ): Promise<number | undefined> {
   const start = await log.find('start');
   if (start.position === 0) return 0;
-  // The position is read first, because the replica may write newer checkpoints while the gap is being filled.
+  // Read the checkpoint's position before the gap is filled, because the replica may write newer checkpoints meanwhile, which the
+  // filling does not cover.
   const { position } = checkpoints;
   const isFilled = await fill({
     partitionId: log.partitionId,

@@ -66,8 +66,8 @@ export class StallMonitor {
   }
 
   /**
-   * Steps down only if the log is completely silent. A slow log is no reason to step down, because the next leader would wait for
-   * the same disks.
+   * Makes the leader step down if its log has neither confirmed an append nor answered a probe for too long. A log that is merely
+   * slow is no reason to step down, because the next leader would wait for the same disks.
    */
   #checkSilence(): void {
     const { writer, probe, stepDown } = this.options;

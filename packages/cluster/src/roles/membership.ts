@@ -37,8 +37,8 @@ export interface MembershipOptions extends BrokerIdentity {
    */
   readonly electionTimeoutMs?: number;
   /**
-   * Returns whether a partition's read model has caught up, which a replica needs in order to count as caught up. The replica
-   * cannot check that itself, because its read model is on another thread.
+   * Returns whether a partition's read model has caught up. A replica counts as caught up only if its read model has too. The
+   * replica cannot check that itself, because the read model is on another thread.
    */
   readonly isReadModelCaughtUp?: ((partitionId: number) => boolean) | undefined;
   /**
@@ -73,8 +73,8 @@ export class Membership {
   readonly #featureLevel: ClusterFeatureLevel;
   readonly #stopFollowing: (() => void) | undefined;
   /**
-   * Whether the broker was started as part of a restored copy. The value is read once, so releasing the copy takes effect at the
-   * next start.
+   * Whether the broker was started as part of a restored copy of an installation. The value is read only once, so ending that
+   * mode takes effect at the next start.
    */
   readonly #isCopy: boolean;
   #cluster: AnnouncedCluster;
@@ -152,7 +152,10 @@ export class Membership {
     return this.#isIneligible;
   }
 
-  /** The fitness that this broker has last announced. Its threads learn the value from its heartbeats. */
+  /**
+   * The fitness (the health of its network links and its disk) that this broker has last announced. Its worker threads learn the
+   * value from its heartbeats.
+   */
   get fitness(): Fitness | undefined {
     return this.#fitness;
   }

@@ -56,7 +56,7 @@ export interface ReplicatedPartitionOptions extends LeaderFailureDetectorSetting
   readonly claimStreams?: () => void;
   /** Called when the leader steps down because of a fault. */
   readonly onStepDown?: (reason: string) => void;
-  /** Access to the replica's pauses; undefined if the replica cannot be paused. */
+  /** Reads and changes the replica's pause state; undefined if the replica cannot be paused. */
   readonly pausable?: PausableReplica;
   readonly onRole?: (role: ReplicaRole, epoch: number) => void;
   /** Called once, when the replica has failed. */
@@ -252,8 +252,8 @@ export class ReplicatedPartition {
   }
 
   /**
-   * Resolves when this leader has to step down, because the preferred replica should lead or this replica no longer takes part.
-   * The latter may already be the case when it becomes the leader.
+   * Resolves when this leader has to step down, because the preferred replica should lead or this replica may no longer take part
+   * in the partition. If it is already excluded when it becomes the leader, this resolves at once.
    */
   #whenGivingWay(): Promise<void> {
     this.#givesWay = false;
@@ -373,7 +373,8 @@ export class ReplicatedPartition {
     const { candidateAtMs, leaderId } = this.#failureDetector;
     const nowMs = this.#options.runtime.monotonicMs();
     const waitMs = candidateAtMs - nowMs;
-    // The delay is checked again after at most one heartbeat interval, because any heartbeat may remove the reason for it.
+    // Once the leader counts as gone, a lower-ranked replica delays its candidacy further. That delay is checked again after at
+    // most one heartbeat interval, because any heartbeat may change the ranking.
     return waitMs > 0
       ? waitMs
       : Math.min(waitMs + this.#ranking.candidacyDelayMs(leaderId, nowMs), HEARTBEAT_MS);
@@ -390,8 +391,9 @@ export class ReplicatedPartition {
   }
 
   /**
-   * Handles a leader's initial entry that was read from the log. The entry may be from this process's own attempt to lead, which
-   * was confirmed only after the process had given up. The partition then has no leader.
+   * Handles a leader's initial entry that was read from the log. The entry may come from this process's own attempt to lead,
+   * which it had already given up when the entry was stored. Nobody leads in that case, so the entry's author is treated as
+   * having stepped down.
    */
   #marked({ nodeId, member }: LeaderInfo, epoch: number): void {
     this.#leads(nodeId, epoch);
@@ -463,7 +465,8 @@ export class ReplicatedPartition {
 
   #heartbeat(): PartitionHeartbeat {
     const { log, neededPosition, isUnhealthy, isBlocked, pausable, replicas, runtime } = this.#options;
-    // Only a leader whose broker is stopping names a successor. After a transfer or a removal, the order of the replicas decides.
+    // Only a leader whose broker is shutting down names its successor. If it steps down for a leadership transfer or because its
+    // replica is removed, the configured order of the replicas decides who leads next.
     const isStopping =
       this.#role === 'resigned' && this.#closed.signal.aborted && replicas.ownState === 'ACTIVE';
     const successor = isStopping

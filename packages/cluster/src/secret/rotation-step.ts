@@ -29,8 +29,8 @@ export type RotationStep =
   { readonly kind: 'switch' | 'finish' } | { readonly kind: 'wait'; readonly reason: string };
 
 /**
- * Whether a server belongs to a member broker, so that every process needs a route to it. The servers of waiting and removed
- * brokers are named like those of gateways.
+ * Whether a NATS server belongs to a broker that is a cluster member. Every process needs a route to such a server. Brokers that
+ * wait to be added or were removed do not match, because their servers are named like those of gateways.
  */
 export function isBrokerServer(name: string): boolean {
   return name.startsWith('broker-');

@@ -22,8 +22,8 @@ export interface AgentStep {
   /** The elements to activate. If there are none, the agent has its final answer. */
   readonly calls: readonly ElementCall[];
   /**
-   * The call of the language model, with its answer. It is undefined if no call was made, because MCP gateway elements first have
-   * to list their tools.
+   * The call of the language model, with its answer. It is undefined if this step made no call, which happens while the agent
+   * first asks its MCP servers for their tools.
    */
   readonly answered?: AnsweredCall;
 }

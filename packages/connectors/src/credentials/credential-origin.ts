@@ -18,7 +18,10 @@ export interface Destination {
 }
 
 export class ForeignOriginError extends ConnectorInputError {
-  /** The message without the origin, for the monitor's page of a listener, which must not show values from variables. */
+  /**
+   * The error message without the target's origin. The monitor shows this one for an inbound listener, because the origin comes
+   * from a variable and must not be displayed there.
+   */
   readonly messageWithoutOrigin: string;
 
   constructor(name: string, origin: string, chooser: string) {
@@ -31,9 +34,9 @@ export class ForeignOriginError extends ConnectorInputError {
 }
 
 /**
- * Checks a request's destination before it is sent, and installs a check for its redirects.
- * @param writtenAt returns the literal texts that the model itself puts into an input of the request
- * @throws ForeignOriginError
+ * Checks that a stored credential may be sent to a request's destination, and installs the same check for redirects.
+ * @param writtenAt returns the literal texts that the model itself, and not a variable, puts into an input of the request
+ * @throws ForeignOriginError if a variable has chosen an origin that the credential is not meant for
  */
 export function confineCredential(
   { name }: CredentialReference,
@@ -62,8 +65,8 @@ export function confineCredential(
     if (site.origin !== url.origin && !isAllowed(site) && !isWritten(site, ['headers', header], scheme))
       throw new ForeignOriginError(name, site.origin, "a variable in the header 'Host'");
   }
-  // Redirects need a check only for an API key in the query. Headers are dropped on a redirect to another origin, but the
-  // redirect's URL may repeat the key.
+  // Redirects need a check only if the credential is an API key in the query string, because the redirect's URL may repeat that
+  // key. Credentials in headers are dropped anyway on a redirect to another origin.
   const authentication = readAuthenticationType(credential.authentication, 'authentication');
   if (authentication.type !== 'apiKey' || authentication.apiKeyLocation !== 'query') return;
   secrets.checkRedirect = (target) => {

@@ -13,8 +13,8 @@ import { durationMs, evaluateExpression, type ExpressionRuntime } from './expres
 
 export const FUNCTION_KEY = 'camunda.function.type';
 /**
- * The function that creates a GitHub app token. A REST call's authentication evaluates it, because only that knows which GitHub
- * server is meant.
+ * The name of the function that creates a GitHub app token. Unlike the document functions, it is evaluated when a REST call is
+ * authenticated, because only the call's URL says which GitHub server is meant.
  */
 export const GITHUB_APP_FUNCTION = 'createGithubAppInstallationToken';
 

@@ -154,8 +154,8 @@ async function sendAll(
           ? await createInstance(rest, first)
           : await sendMessage(rest, first.message, group, {
               verdicts,
-              // Only the first message is checked against the latest process version. If a later one failed that check, the event
-              // would be handled again although it was already partly delivered.
+              // Only the first message is rejected if a newer process version has been deployed meanwhile. Rejecting a later one
+              // would make the event be handled again, although it was already partly delivered.
               latestDefinitionKey: delivery === undefined ? latestDefinitionKey : undefined,
             });
       delivery ??= { element: first.element, correlation };

@@ -139,8 +139,8 @@ export class InboundRuntime {
   }
 
   /**
-   * Loads the connectors of these elements in advance, so that a new webhook can take over its path before the next request is
-   * read.
+   * Loads the code of these elements' connectors in advance. A newly deployed webhook can then take over its URL path without
+   * delay, before the next request is read.
    */
   async #loadConnectorsOf(elements: readonly InboundElement[]): Promise<void> {
     const types = new Set(elements.map(({ type }) => type));

@@ -9,7 +9,7 @@ import { kindOf, parseIp } from '@grevy/runtime/outgoing/ip-address';
 
 export interface AddressPolicy {
   readonly allowed: readonly HostPattern[];
-  /** Whether public addresses have to be listed too. */
+  /** Whether even public addresses may be called only if they are in `allowed`. */
   readonly isListedOnly: boolean;
   /**
    * The IP addresses and ports on which Grevy listens. Grevy trusts its own machine, so a model must not reach them by accident.

@@ -1,4 +1,7 @@
-/** The secrets of one job or listener: it replaces their placeholders, and remembers what to mask and where they may go. */
+/**
+ * Tracks the secrets that one job or inbound listener uses. It replaces their placeholders, and remembers which values to mask
+ * and to which hosts they may be sent.
+ */
 import { unescape } from 'node:querystring';
 import { secretVariableOf } from '@grevy/runtime/secret-layout';
 import { MIN_UNIQUE_CHARACTERS } from '@grevy/runtime/secrets/secret-masking';

@@ -23,8 +23,8 @@ export function batchOperationSteps({ batchOperations }: EngineState, limit: num
       key: batchOperationKey,
       value: VALUE_TYPES.BATCH_OPERATION_EXECUTION.value.create({ batchOperationKey }),
     };
-    // An operation without open items gets one last step, which completes the operation on this partition. That step is not
-    // written together with the steps of the last items, so it comes after their effects in the log.
+    // An operation without open items gets one last EXECUTE command, which completes the operation on this partition. That
+    // command is written only after the last items have been executed, so the completion follows their effects in the log.
     return Array.from({ length: Math.max(1, Math.min(share, openItems)) }, () => step);
   });
 }

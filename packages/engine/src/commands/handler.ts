@@ -16,8 +16,8 @@ export interface CommandHandler<V extends ValueType> {
    */
   onError?(processing: Processing, command: RecordOf<V>, error: unknown): boolean;
   /**
-   * Handles a command that does not even fit into a compact batch (ADR 271). Returns false to leave it to the default: a rejection
-   * for a client, and an incident for a command of the engine.
+   * Handles a command whose records exceed the batch size even in the compact encoding (ADR 271). Returning false selects the
+   * default handling: a client's command is rejected, and a command of the engine raises an incident.
    */
   onTooLarge?(processing: Processing, command: RecordOf<V>): boolean;
 }

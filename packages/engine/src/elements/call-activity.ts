@@ -15,7 +15,10 @@ export const callActivity: ElementProcessor<CallActivity, Call> = {
     return 'wait';
   },
 
-  /** Terminates the called process first. Its end continues this termination (behaviours/activities/called-processes.ts). */
+  /**
+   * Terminates the called process first. When that has ended, the call activity's own termination continues
+   * (behaviours/activities/called-processes.ts).
+   */
   terminate(context) {
     const { state } = context.processing;
     const called = state.elementInstances.get(state.instanceOf(context.key).calledChildInstanceKey);

@@ -4,7 +4,10 @@ import { MAX_CHECKED_DELETED_RESOURCES } from '../limits.js';
 import type { EngineState } from '../state/engine-state.js';
 import type { Applier } from './applier.js';
 
-/** Records a deletion, but only on the partitions to which it was distributed. */
+/**
+ * Remembers that a resource was deleted, so that a duplicate of the distributed command is recognized. The partition on which the
+ * deletion began does not need that.
+ */
 export const resourceDeleted: Applier<'RESOURCE_DELETION'> = (
   state,
   key,
@@ -19,8 +22,8 @@ export const resourceDeleted: Applier<'RESOURCE_DELETION'> = (
 };
 
 /**
- * Forgets earlier resource deletions that all partitions have acknowledged. Such a deletion is never sent again, and any
- * duplicate of it has arrived before the current deletion (ADR 106).
+ * Deletions are remembered so that a duplicate of one is recognized. This forgets those that all partitions have acknowledged.
+ * Such a deletion is never sent again, and any duplicate of it has arrived before the current deletion (ADR 106).
  */
 function forgetSettled({ deletedResources }: EngineState, key: Key, oldestPendingKey: Key): void {
   const rows = [];
@@ -28,7 +31,7 @@ function forgetSettled({ deletedResources }: EngineState, key: Key, oldestPendin
     if (rows.push(row) === MAX_CHECKED_DELETED_RESOURCES) break;
   for (const { resourceKey, distributionKey } of rows) {
     // A deletion that was stored before feature level 6 has no distribution key. It gets the key of the current deletion, which
-    // is a safe upper bound.
+    // is at least as high as its real key, so that it is never forgotten too early.
     if (distributionKey === NO_KEY) deletedResources.put(resourceKey, { resourceKey, distributionKey: key });
     else if (distributionKey < oldestPendingKey) deletedResources.delete(resourceKey);
   }

@@ -50,7 +50,8 @@ function allowlistEntryOf({ valueType, intent, value }: AnyRecord): AllowedComma
 function givenFields({ valueType, value, operationReference = 0n }: AnyRecord): ReadonlySet<string> {
   const names = valueTypeDescription(valueType)
     .value.fields.filter(([name, field]) => !isDefault(field, Reflect.get(value, name)))
-    // An update clears an attribute by naming it and leaving its value at the default.
+    // An update can clear an attribute by listing it in `changedAttributes` and leaving its value at the default. So the
+    // attributes in that list count as given too.
     .flatMap(([name]) => (valueType === 'USER_TASK' && name === 'changedAttributes' ? value[name] : name));
   return new Set(operationReference === 0n ? names : [...names, 'operationReference']);
 }

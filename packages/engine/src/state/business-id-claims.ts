@@ -63,8 +63,8 @@ export class BusinessIdClaims {
   }
 
   /**
-   * Returns the pending claims that lock a correlation key. While a start message waits for the reply to its claim, its
-   * correlation key is locked, just as it will be by the started instance.
+   * Returns the pending business id claims that lock a correlation key. A start message must claim its business id before it
+   * starts an instance. Its correlation key is already locked during that wait, as it will be while the instance runs.
    */
   locking(correlationKey: string): readonly BusinessIdClaimValue[] {
     if (this.own.size === 0 || correlationKey === '') return [];
@@ -78,7 +78,7 @@ export class BusinessIdClaims {
       : [...this.#byMessage.keysOf(messageKey)].map((key) => this.own.getOrThrow(key));
   }
 
-  /** Returns the waiting claim on a business id that belongs to the oldest unexpired message. */
+  /** Among the claims that wait for a business id to become free, returns the oldest one whose message has not expired. */
   firstWaitingFor(id: BusinessIdEntry, now: number): WaitingClaim | undefined {
     for (const key of this.#waitingById.keysOf(businessIdText(id), '')) {
       const claim = this.waiting.getOrThrow(key);

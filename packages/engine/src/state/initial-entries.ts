@@ -13,7 +13,8 @@ import type { TableSet } from './table/table-set.js';
 const remembered = object(() => ({}));
 
 /**
- * The ID of a marker row. While this row is missing, an older version may have deleted identity entries without recording which.
+ * The ID of a marker row, which shows that deletions of initial entries are being tracked. If the row is missing, an older
+ * release may have deleted such entries without leaving a trace.
  */
 export const TRACKING_ID = 'TRACKING';
 

@@ -31,7 +31,10 @@ export class People {
     return this.#entries.size;
   }
 
-  /** A key that changes with every deletion and every purge. It is the key of the last deletion, or else of the first entry. */
+  /**
+   * A key that changes whenever people are deleted or purged, so that a holder of a copy can tell that it is outdated. It is the
+   * key of the last deletion, or else of the first entry.
+   */
   get generationKey(): Key {
     return this.#summary.get(ONLY_ROW)?.generationKey ?? NO_KEY;
   }

@@ -1,4 +1,7 @@
-/** The tenants that own webhook IDs (ADR 160). A claim outlasts the definitions of its tenant. Only partition 1 has any. */
+/**
+ * Records which tenant has claimed each webhook ID (ADR 160). A claim remains after the tenant's process definitions are deleted.
+ * Only partition 1 stores claims.
+ */
 import { isKey, type Key, VALUE_TYPES, type WebhookClaimValue } from '@grevy/protocol';
 import { entityCodec } from './entity-codec.js';
 import { GroupIndex } from './table/group-index.js';

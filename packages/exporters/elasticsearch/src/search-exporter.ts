@@ -23,7 +23,8 @@ import { SequenceCounters } from './sequence-counters.js';
 import type { ServerPreparation } from './server-preparation.js';
 
 /**
- * During a backlog, one request carries up to this many bulks, because a request's overhead equals that of a few hundred records.
+ * During a backlog, one request carries up to this many times the configured bulk size. That pays off, because the overhead of a
+ * request equals the cost of a few hundred records.
  */
 const MAX_BULKS_AT_ONCE = 5;
 

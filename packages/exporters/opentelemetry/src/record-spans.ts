@@ -112,7 +112,8 @@ function jobSpan({ key, intent, value }: RecordOf<'JOB'>): RecordSpan | undefine
     ...(jobListenerEventType !== 'UNSPECIFIED' && { 'bpmn.job.listener_event': jobListenerEventType }),
     ...(intent === 'ERROR_THROWN' && { 'bpmn.error.code': errorCode }),
   };
-  // After an error that nothing catches, the job stays, with an incident.
+  // If no event catches a thrown BPMN error, the job remains and gets an incident. So this counts as a failed attempt, and not as
+  // the end of the job.
   const isUncaught = intent === 'ERROR_THROWN' && value.elementId === NO_CATCH_EVENT_FOUND;
   if (intent !== 'FAILED' && intent !== 'TIMED_OUT' && !isUncaught) {
     return { name: `job ${type}`, processInstanceKey, key, parentKey: elementInstanceKey, attributes };
@@ -150,7 +151,8 @@ function elementAttributes(
     'bpmn.process.id': value.bpmnProcessId,
     'bpmn.process_definition.key': keyToText(value.processDefinitionKey),
     'bpmn.process_instance.key': keyToText(value.processInstanceKey),
-    // After an error that nothing catches, the job and its incident have this marker in place of their element.
+    // After an uncaught BPMN error, the records of the job and its incident have the marker `NO_CATCH_EVENT_FOUND` instead of an
+    // element ID. The attribute is then omitted.
     ...(value.elementId !== NO_CATCH_EVENT_FOUND && { 'bpmn.element.id': value.elementId }),
     'bpmn.element_instance.key': keyToText(elementInstanceKey),
     'bpmn.tenant.id': value.tenantId,

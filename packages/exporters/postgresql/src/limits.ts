@@ -6,7 +6,10 @@ export const MAX_CONNECTIONS = 4;
 /** How often a leader checks its change feed. */
 export const POLL_PERIOD_MS = 500;
 
-/** How often an idle leader confirms its row of `export_status`, and how often a follower reads that row. */
+/**
+ * How often an idle leader updates its row in the table `export_status` to show that it is alive, and how often a follower reads
+ * that row.
+ */
 export const HEARTBEAT_PERIOD_MS = 3_000;
 
 /**
@@ -66,7 +69,7 @@ export const ROWS_PER_REMOVAL = 5_000;
 /** Process instances that one statement removes, with all of their rows. */
 export const INSTANCES_PER_REMOVAL = 500;
 
-/** The shortest interval between retention runs. Within the bounds, the interval is half the retention time. */
+/** The bounds of the interval between two retention runs. Within these bounds, the interval is half the retention time. */
 export const MIN_RETENTION_PERIOD_MS = 1_000;
 export const MAX_RETENTION_PERIOD_MS = 60_000;
 

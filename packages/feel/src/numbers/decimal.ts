@@ -50,7 +50,10 @@ const ORDINARY_BOUND = powerOfTen(2 * DECIMAL_PRECISION);
 
 export class Decimal {
   #cachedDouble: number | undefined;
-  /** The number of digits that operations are charged for. It is zero for a number of ordinary length. */
+  /**
+   * The number of digits by which operations on this number count against the evaluation budget. It is zero for a number of
+   * ordinary length.
+   */
   readonly #chargedDigits: number;
 
   private constructor(
@@ -103,7 +106,8 @@ export class Decimal {
    * doubles.
    */
   toDouble(): number {
-    // The charge is low, because the double is nearly always cached, or was paid for by the calculation that made this number.
+    // Only a small cost counts against the evaluation budget. The double is nearly always cached, or its cost was covered by the
+    // calculation that made this number.
     spend(STEPS.comparison);
     return (this.#cachedDouble ??= Number(`${this.unscaled}e${-this.scale}`));
   }
@@ -130,7 +134,8 @@ export class Decimal {
     if (shift === 0) return this;
     if (this.unscaled === 0n) return this.#with(0n, scale);
     if (shift > 0) return this.#with(this.unscaled * powerOfTen(shift), scale);
-    // If all digits lie far below the last kept one, only the number's sign affects the rounding.
+    // If the number is much smaller than the last decimal place that is kept, only its sign affects the rounding. That avoids
+    // computing a huge power of ten.
     if (-shift > this.precision + 1) return this.#with(roundQuotient(BigInt(this.sign), 100n, mode), scale);
     return this.#with(roundQuotient(this.unscaled, powerOfTen(-shift), mode), scale);
   }
@@ -211,7 +216,8 @@ export class Decimal {
       const rounded = exact.#round(precision);
       return rounded.compare(exact) === 0 ? rounded.#stripZeros(preferredScale) : rounded;
     }
-    // Appending a non-zero (sticky) digit to the inexact quotient keeps half-even rounding correct.
+    // The quotient is truncated, so a final digit 1 is appended to stand for the remainder. Otherwise a value just above a tie
+    // would be rounded as if it were exactly a tie.
     const sticky = dividend < 0n === divisorUnscaled < 0n ? 1n : -1n;
     return this.#with(quotient * 10n + sticky, scale + 1).#round(precision);
   }
@@ -266,8 +272,8 @@ export class Decimal {
     if (left < right) return -1;
     if (left > right) return 1;
     if (this.sign !== other.sign || this.unscaled === 0n) return this.sign - other.sign;
-    // Numbers of very different magnitudes can convert to the same double (infinity or zero). Their exponents are compared first,
-    // because aligning their scales would be expensive.
+    // The doubles are equal, but the numbers may still differ hugely, if both overflow to infinity or underflow to zero. So
+    // compare their exponents first, because bringing such numbers to the same scale would be expensive.
     const byExponent = this.precision - this.scale - (other.precision - other.scale);
     if (byExponent !== 0) return byExponent > 0 === this.sign > 0 ? 1 : -1;
     const scale = Math.max(this.scale, other.scale);

@@ -54,8 +54,8 @@ export function contextOf(entries: Iterable<readonly [string, FeelValue]>): Feel
 }
 
 /**
- * Merges contexts; later entries win. The result remembers which entries came from variables, since messages format them
- * differently.
+ * Merges contexts; later entries win. The result remembers which entries came from variables, because error messages format those
+ * entries differently.
  */
 export function mergedContext(contexts: readonly FeelContext[]): FeelContext {
   const values = new Map<string, FeelValue>();

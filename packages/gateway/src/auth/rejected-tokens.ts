@@ -21,7 +21,10 @@ export class WrongClaimError extends Error {
 }
 
 export class RejectedTokens {
-  /** Each claim has its own rate limit, so that many expired tokens do not hide one with a wrong issuer. */
+  /**
+   * One rate-limited log for each claim that can be wrong. Thus a flood of expired tokens does not suppress the warning about a
+   * token with a wrong issuer.
+   */
   readonly #logs = new Map<string | undefined, RefusalLog>();
 
   constructor(

@@ -70,7 +70,8 @@ export const createProcessInstance: UnaryCommand<
     const created = commands.create('PROCESS_INSTANCE_CREATION', creation, caller);
     if (scopedKey === undefined) return (await created).value;
     const { key, value } = await created.catch(nameKeyDuringUpgrade);
-    // A repeated request writes no event, so its response carries the instance's key instead of an event key.
+    // Detect a repeated request with the same idempotency key. The engine writes no event for it, so the response carries the
+    // instance's key instead of an event key.
     return key === value.processInstanceKey ? markRepetition({ ...value }) : value;
   },
 };
@@ -96,8 +97,8 @@ export const createProcessInstanceWithResult: UnaryCommand<
       tenantId,
       scopedKey,
     );
-    // Allow at least the normal timeout even if the token is about to expire, because without an idempotency key the client
-    // cannot safely retry.
+    // The wait for the result is limited to the time for which the caller's token stays valid, but is at least the normal request
+    // timeout. An early timeout would be harmful, because without an idempotency key the client cannot safely retry.
     const allowedMs = Math.max(tokenTimeLeftMs(caller, runtime), settings.requestTimeoutMs);
     const timeoutMs =
       requestedMs > 0 ? Math.min(requestedMs, allowedMs, MAX_TIMER_MS) : settings.requestTimeoutMs;

@@ -25,7 +25,8 @@ function changeSuspension(intent: 'SUSPEND' | 'RESUME'): UnaryCommand<ChangeSusp
           intent,
           keyOfRecord: 'entity',
           operationReference,
-          // The value omits the instance's key, so that the engine also responds for a banned instance (spec 10 §1.5.4).
+          // The command's value omits the process instance key. If the value named a banned instance, the engine would drop the
+          // command without a response (spec 10 §1.5.4).
           valueFor: () =>
             VALUE_TYPES.PROCESS_INSTANCE_SUSPENSION.value.create({
               includesCalledInstances: includeCalledInstances,

@@ -1,7 +1,7 @@
 /**
- * Moves clients that reset every stream to a new connection (RFC 9113 §6.8) before `node:http2` closes the old one.
- * grpc-js before 1.10, which zeebe-node uses, resets each stream after reading its trailers. `node:http2` treats a burst of over
- * 1,000 resets, or over 33 a second, as an attack (CVE-2023-44487) and fails all open calls, but counts no resets after a GOAWAY.
+ * Asks clients that reset every HTTP/2 stream to open a new connection, by a GOAWAY (RFC 9113 §6.8). grpc-js before 1.10, which
+ * zeebe-node uses, is such a client. `node:http2` treats a burst of over 1,000 resets, or over 33 a second, as an attack
+ * (CVE-2023-44487) and fails all open calls. A timely GOAWAY prevents that, because no resets are counted after it.
  */
 import { type Http2Session, type IncomingHttpHeaders, type ServerHttp2Stream, constants } from 'node:http2';
 import type { Runtime } from '@grevy/protocol';
@@ -27,8 +27,9 @@ export class ConnectionHandover {
   ) {}
 
   /**
-   * Must be called for every new stream. If it returns a promise, serve the stream only afterwards: after a GOAWAY, `node:http2`
-   * stops reading once no stream is open, and would miss the calls that are still in transit.
+   * Must be called for every new stream. If it returns a promise, keep the stream open and serve it only when the promise
+   * resolves. After a GOAWAY, `node:http2` stops reading as soon as no stream is open, and would miss the calls that are still in
+   * transit.
    */
   begun(stream: ServerHttp2Stream, headers: IncomingHttpHeaders): Promise<void> | undefined {
     const { session } = stream;
@@ -44,7 +45,10 @@ export class ConnectionHandover {
 }
 
 class ResettingClient {
-  /** How many more resets the client may send. Every open stream can cause a reset at any time. */
+  /**
+   * How many more stream resets the client may send before `node:http2` would close the connection. Each open stream may still
+   * use one of them.
+   */
   #left = MAX_STREAM_RESETS;
   #countedAtMs: number;
   #open = 0;

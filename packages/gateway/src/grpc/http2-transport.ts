@@ -28,7 +28,8 @@ const HTTP2_OPTIONS: ServerOptions = {
   settings: { maxConcurrentStreams: MAX_CALLS_PER_CONNECTION, maxHeaderListSize: MAX_REQUEST_HEADER_BYTES },
   // Allow as many header fields as fit into the size limit.
   maxHeaderListPairs: MAX_REQUEST_HEADER_BYTES / FIELD_OVERHEAD,
-  // No limit per session is needed, because the gateway limits requests and unread responses across all connections.
+  // No memory limit per HTTP/2 session is needed, because the gateway limits requests and unread responses across all
+  // connections.
   maxSessionMemory: Number.MAX_SAFE_INTEGER,
 };
 

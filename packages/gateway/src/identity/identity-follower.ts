@@ -190,8 +190,9 @@ export class IdentityFollower implements IdentityDirectory {
   }
 
   /**
-   * Sends the initial data to partition 1, once after the start and again after a purge.
-   * @returns the initial entities that apply although they cannot be stored yet, or undefined if the copy must not be used
+   * Sends the configured initial identity data to partition 1, once after the start and again after a purge.
+   * @returns the initial entities that the gateway must use although they cannot be stored yet, or undefined if the gateway's
+   * copy of the identity data must not be used
    */
   async #initialize(): Promise<readonly IdentityEntity[] | undefined> {
     const isDue =
@@ -203,8 +204,8 @@ export class IdentityFollower implements IdentityDirectory {
     const entries = entities.map(entryOf);
     const { restoreToken } = this.#initialData;
     if (entities.every((entity) => this.#copy.has(idOfEntity(entity)))) {
-      // All entities exist, so the partition only has to record that they were applied. Do not wait for that, because it may be
-      // paused.
+      // All entities already exist, so partition 1 only has to record that the initial data was applied. Do not wait for its
+      // response, because the partition may be paused.
       this.#initialization = 'stored';
       void this.#setUp('APPLY', { entries, restoreToken }).then((outcome) => {
         if (!this.#report(outcome)) this.#initialization = 'due';
@@ -221,15 +222,17 @@ export class IdentityFollower implements IdentityDirectory {
       if (!this.#copy.isUnwritten) return this.#postpone();
       const olderEntities = withoutReadyRoles(entities);
       outcome = await this.#setUp('INITIALIZE', { entries: olderEntities.map(entryOf) });
-      // At the lowest feature levels no identity data can be stored, so use the entities from the settings directly.
+      // If even the older setup command is rejected, the brokers are too old to store identity data. So the gateway uses the
+      // entities from the settings directly.
       if (isDuringUpgrade(outcome)) return olderEntities;
     }
-    // Keep using the stored data, so that a partition that is paused or out of disk space does not lock out existing users.
+    // The setup has failed, for example because partition 1 is paused or out of disk space. Keep using any identity data that is
+    // already stored, so that existing users are not locked out.
     if (!this.#report(outcome)) return this.#copy.isUnwritten ? undefined : [];
     const { version } = this.#copy;
     if (!(await this.#fetch())) return undefined;
-    // The data has changed but is still empty, so try again. With several partitions, a purge deletes the data twice, and may
-    // have deleted the entries that were just stored.
+    // If the identity data has a new version but is still empty, store the initial data again. A purge of several partitions
+    // deletes the data twice, and the second deletion may have removed the entries that were just stored.
     if (this.#copy.isUnwritten && this.#copy.version !== version) return undefined;
     if (this.#copy.isUnwritten) this.#initialization = 'rejected';
     else this.#initialization = isUpgrading ? 'due' : 'stored';

@@ -11,8 +11,8 @@ import { type FedStream, type FeedDependencies, StreamFeed } from './stream-feed
 export class StreamFeeds {
   readonly #feeds = new ScopeMap<StreamFeed>();
   /**
-   * The number of open polls, keyed by both `scopeIdOf` and `workerIdOf`. It is kept outside the feeds, because a poll may open
-   * before the first stream.
+   * The number of open polls for each job scope (`scopeIdOf`) and for each worker (`workerIdOf`). It is not kept in the per-scope
+   * feeds, because a feed exists only once a stream has opened, and a poll may open earlier.
    */
   readonly #openPolls = new Map<string, number>();
 

@@ -182,8 +182,9 @@ export class People {
    */
   #supersedes(person: PersonValue, stored: PersonValue): boolean {
     const laterMs = person.signedInAt - stored.signedInAt;
-    // The stored sign-in time is renewed after a share of the retention period. That period is capped, so that active people do
-    // not expire if a long or unlimited retention is shortened later.
+    // A person's entry expires a retention period after the stored sign-in time, so that time is renewed once a fraction of the
+    // period has passed. The period used here is capped. Otherwise, if a very long retention were shortened later, active people
+    // would expire at once.
     const periodMs = Math.min(this.#retentionMs, DEFAULT_PEOPLE_RETENTION_MS);
     if (laterMs >= periodMs * PERSON_RENEWAL_SHARE) return true;
     return laterMs >= 0 && !isDeepStrictEqual({ ...person, signedInAt: 0 }, { ...stored, signedInAt: 0 });

@@ -1,7 +1,8 @@
 /**
- * A FIFO queue for commands that a busy partition has refused. Each response from the partition wakes one command. Capacity can
- * also free up without a response, so a timer wakes commands too, doubling their number until one is refused again.
- * Commands may wait long during a burst. Once a command has timed out in the queue, the overload counts as sustained, and
+ * A FIFO queue for commands that a busy partition has refused. Each response from the partition wakes one command for a retry.
+ * Capacity can also free up without a response, so a timer wakes commands as probes, doubling their number until one is refused
+ * again.
+ * During a burst, commands may wait long. Once one has timed out in the queue, the overload counts as sustained, and later
  * commands are rejected early ("controlled delay", Fail at Scale, ACM Queue 13/8).
  */
 import type { Runtime } from '@grevy/protocol';
@@ -41,7 +42,10 @@ export class BackpressureQueue {
   readonly #again = new Map<Wake, number>();
   readonly #fresh = new Map<Wake, number>();
   #isProbeScheduled = false;
-  /** When a command was last rejected for the length of the queue or of its wait, although the partition was responding. */
+  /**
+   * When a command was last rejected although the partition was responding: because the queue was too long (`#overflowAtMs`), or
+   * because the command had waited too long (`#expiredAtMs`).
+   */
   #overflowAtMs = -Infinity;
   #expiredAtMs = -Infinity;
   /** When the partition last had capacity for a waiting command. */
@@ -49,7 +53,10 @@ export class BackpressureQueue {
   #probes = 1;
   #areProbesTaken = false;
   #refusalMs = 0;
-  /** The earliest time for the next round of probes. Before it, a refusal of the previous probes may still be in transit. */
+  /**
+   * The earliest time at which the timer may again wake waiting commands to probe for capacity. Until then, a refusal of the
+   * previous probes may still be in transit.
+   */
   #nextRoundAtMs = -Infinity;
   /** A decaying count that estimates how many commands the partition answers during one command's maximum wait. */
   #recentAnswers = 0;

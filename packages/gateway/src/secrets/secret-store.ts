@@ -124,7 +124,8 @@ export class SecretStore {
     if (known !== undefined && known.validUntilMs === undefined) return known;
     if (known?.validUntilMs !== undefined && usesCache && startedMs < known.validUntilMs) return known;
     const outcome = this.#source.read(name, tenantId).then((read) => {
-      // Cache a slow result for a minimum time, so that it is still there when the jobs that were postponed for it return.
+      // If reading the secret was so slow that jobs were postponed, cache the result for a minimum time. It is then still there
+      // when those jobs are activated again.
       const leastMs = this.#ageMs(reading) > MAX_SECRET_WAIT_MS ? DEFAULT_SECRET_CACHE_TTL_MS : 0;
       const ttlMs = read.kind === 'value' ? Math.max(this.#cacheTtlMs, leastMs) : leastMs;
       reading.validUntilMs = this.#runtime.monotonicMs() + ttlMs;

@@ -86,7 +86,8 @@ export class ModelNeeds {
           ? ' of the same deployment'
           : '';
     const name = `${kind} '${targetId}'${version} for ${place}`;
-    // A search silently omits resources that its user may not read, so it never proves that a resource is absent.
+    // A REST search silently omits the resources that its user may not read. So if the source was read through searches, a
+    // resource that was not found may still exist, and is reported as missing from the bundle.
     if (!showsAll || this.reader === 'rest')
       return [finding('missing-resource', `The bundle lacks the ${name}.`)];
     this.undeployed.add(name);
@@ -94,8 +95,8 @@ export class ModelNeeds {
   }
 
   /**
-   * Creates a finding about state that the source does not show. If the source is read through REST searches, the kind is always
-   * `not-in-searches`, because no setting of the source makes those searches show more.
+   * Creates a finding about state that the import cannot see in the source. If the source is read through REST searches, `kind`
+   * is replaced by `not-in-searches`, because no setting of the source could make those searches show more.
    */
   unseen(kind: FindingKind, reason: string): Finding {
     return finding(this.reader === 'rest' ? 'not-in-searches' : kind, reason);

@@ -55,7 +55,7 @@ export interface ResourceData {
   readonly highestVersions: Map<string, DeletedVersion>;
   /** Definitions whose deletion waits for their instances. */
   readonly deleting: Set<Key>;
-  /** The versions that the source has named without having shown their files. */
+  /** The resource versions that the source's records refer to, but whose files have not been found. */
   readonly named: Map<Key, NamedVersion>;
   /** The files that `--models` has added, and that no checksum of the source confirms. */
   readonly unverified: Set<Key>;
@@ -171,8 +171,8 @@ export class DeployedResources {
     const findings: Finding[] = [];
     const deletedVersions = new Map(this.data.highestVersions);
     const decisions = groupBy(this.data.decisions.values(), (each) => each.decisionRequirementsKey);
-    // Only the import partition's start timers are kept. After a version is deleted, every partition has the previous version's
-    // timers, and each would start an instance (spec 14 §5).
+    // Only the start timers from one partition are kept. After a version is deleted, every partition has a copy of the previous
+    // version's timers, and each imported copy would start an instance (spec 14 §5).
     const ownTimers = [...this.data.startTimers.values()].filter(
       ({ key }) => partitionOfKey(key) === IMPORT_PARTITION_ID,
     );
@@ -221,8 +221,8 @@ export class DeployedResources {
   }
 
   /**
-   * Adds a resource. Every partition of the source has a copy, so later copies are ignored unless they replace an unverified
-   * file.
+   * Adds a resource. Every partition of the source has a copy of it, so a second copy is ignored. The exception is that a copy
+   * from the source replaces a file that the user supplied and that no checksum has confirmed.
    */
   #add(key: Key, entry: DeployedEntry): void {
     if (this.data.entries.has(key) && !this.data.unverified.delete(key)) return;

@@ -33,8 +33,8 @@ interface Attempt {
 
 export class StreamLeadership {
   /**
-   * The last attempt, whose initial entry may still reach the log. The next attempt from the same cursor resends the same bytes,
-   * and so recognizes that entry as its own.
+   * The last attempt to become the leader, whose initial entry may still reach the log. The next attempt from the same cursor
+   * resends the same bytes, so that it recognizes such a late entry as its own.
    */
   #attempt: Attempt | undefined;
 

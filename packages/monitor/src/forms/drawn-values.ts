@@ -28,8 +28,8 @@ export function hasOptions({ instance }: FilledField): boolean {
 }
 
 /**
- * Returns a field's options for form-js. Each has a key in place of its value, so that form-js cannot alter long numbers or
- * masked properties.
+ * Returns a field's options for form-js. Each option's value is replaced by a string key, so that form-js never handles the real
+ * value and cannot alter its long numbers or masked properties.
  */
 export function drawnOptionsOf({ instance }: FilledField): readonly object[] {
   return [...(instance.options() ?? [])].map(([key, { value, label }]) => ({

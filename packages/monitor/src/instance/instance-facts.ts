@@ -76,8 +76,8 @@ export async function instanceFacts(key: string, signal: AbortSignal): Promise<F
     get<Items<WaitState>>(`/grevy/process-instances/${of}/waiting-reasons`, signal),
     momentAt(key, undefined, signal),
     get<InstanceSteps>(`/grevy/process-instances/${of}/steps`, signal),
-    // A failure is ignored. The restart links of an ended instance are read from all partitions, and the page must work while an
-    // unrelated partition is down.
+    // The links between this instance and its restarts are optional, so a failure is ignored. For an ended instance they are read
+    // from all partitions, and the page must work while an unrelated partition is down.
     get<RestartLinks>(`/grevy/process-instances/${of}/restart`, signal).catch(() => undefined),
     found.then(({ processInstanceKey }) =>
       post<SearchPage<ListedInstance>>(

@@ -2,7 +2,10 @@
 import { HIDDEN } from '@grevy/api/search';
 import { mayHaveHiddenPart } from '@grevy/protocol/masked-placeholder';
 
-/** Masking is assumed until the server has responded, so that a placeholder is never stored by mistake. */
+/**
+ * Masking is assumed until the server has responded, so that the placeholder `(hidden)` is never saved as if it were a variable's
+ * real value.
+ */
 let serverHasMasks = true;
 
 export function noteMasks(hasMasks: boolean): void {

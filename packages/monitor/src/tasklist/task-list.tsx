@@ -25,10 +25,12 @@ export function TaskList({ items, username, openKey, whenEmpty, children }: Task
   const [selectedKeys, setSelectedKeys] = useState<ReadonlySet<string>>(new Set());
   const latest = new Map(items.map((item) => [keyOf(item), item]));
   const shown = useRef(latest);
-  // Merging the maps keeps each shown row in its position, and appends the new rows.
+  // While the mouse is over the list, rows must not move. So the rows already shown keep their positions, and new rows are
+  // appended.
   shown.current = isPointedAt ? new Map([...shown.current, ...latest]) : latest;
   const user = useContext(CurrentUser);
-  // Every permission to change a task includes claiming it, so `mayClaim` decides whether any action is available.
+  // A task can be selected if the user may perform any action on it. Checking `mayClaim` is enough, because every permission to
+  // change a task also allows claiming it.
   const isSelectable = ({ task }: InboxItem) => !hasEnded(task) && mayClaim(user, task);
   const selectable = items.filter(isSelectable);
   const selected = selectable.filter((item) => selectedKeys.has(keyOf(item))).map(({ task }) => task);

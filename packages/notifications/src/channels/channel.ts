@@ -16,9 +16,12 @@ export type SendOutcome =
   | { readonly kind: 'failed'; readonly reason: string };
 
 export interface Message {
-  /** Identifies the message among those of one notification. The value is stored and logged. */
+  /**
+   * The recipient, which distinguishes this message from the other messages of the same notification. The value is stored and
+   * logged.
+   */
   readonly recipient: string;
-  /** Replaces a masked recipient in the log. */
+  /** The text that is logged instead of `recipient`, if the recipient comes from a masked variable. */
   readonly loggedAs?: string;
   /**
    * Sends the message.

@@ -61,13 +61,17 @@ export const WEBHOOK_FORMATS: Readonly<Record<WebhookFormat, (notice: Notice) =>
     };
   },
 
-  // Mattermost interprets a `type` field as the type of the post, and always renders `text` as Markdown.
+  // Only `text` is sent, because Mattermost would interpret a `type` field as the type of the post. The text is escaped, because
+  // Mattermost always renders it as Markdown.
   mattermost: ({ headline, chatLines, link }) => ({
     text: [...[headline, ...chatLines].map(escapeMattermost), link.url].join('\n'),
   }),
 };
 
-/** Unlike a `TextBlock`, a `TextRun` has no Markdown. A zero-width space keeps `{{DATE(…)}}` from being evaluated. */
+/**
+ * Builds one line of a Microsoft Teams card. It uses a `TextRun`, which does not interpret Markdown as a `TextBlock` would. A
+ * zero-width space keeps Teams from evaluating `{{DATE(…)}}`.
+ */
 function cardLine(line: string, weight: 'bolder' | 'default'): object {
   const text = line.replace(/\{(?=\{)/g, '{\u200B');
   return { type: 'RichTextBlock', inlines: [{ type: 'TextRun', text, weight }] };

@@ -1,9 +1,8 @@
 /**
  * Queues the outgoing items of one side of a remote bus, and sends them in packets by kind when the event loop's turn ends. While
  * the other side is busy, the outbox may wait for more items (ADR 26).
- *
- * Invariant: kinds are sent in the order in which their queues were created, so a request never arrives after the notification
- * that it was forgotten.
+ * Invariant: kinds are sent in the order in which their queues were created. So a request always arrives before the notification
+ * that its sender no longer waits for it.
  */
 import type { BatchWriter } from '../codec/batch-writer.js';
 import type { Runtime, Timer } from '../runtime.js';
@@ -80,8 +79,8 @@ export class Outbox {
   }
 
   /**
-   * The number of packets sent so far. An item that is being written goes into the packet with this zero-based number, or into a
-   * later packet.
+   * The number of packets sent so far. An item that is queued now will be sent in the packet with this zero-based number, or in a
+   * later one.
    */
   get sends(): number {
     return this.#sends;

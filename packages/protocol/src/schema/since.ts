@@ -45,7 +45,8 @@ export interface Since {
   /** The oldest record format that shows the addition; undefined if no format does. */
   readonly recordFormat: RecordFormat | undefined;
   /**
-   * Excludes a small field that was added to common records from the record size, so that batches that fitted before still fit.
+   * Whether the field is left out when the size of a record is calculated. This is for small fields that were added to common
+   * records, so that a batch which fitted before the addition still fits.
    */
   readonly isUncounted?: true;
 }

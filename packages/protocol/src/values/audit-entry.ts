@@ -19,8 +19,8 @@ export const AUDITED_IDENTITIES = [
 ] as const;
 
 /**
- * The entity types of audit entries. Their indexes are stored. Generated API clients throw on other types, so consider an
- * `AuditedKind` instead of adding one.
+ * The entity types of audit entries. Their indexes are stored. Clients that were generated from the published API throw on an
+ * unknown type, so prefer a new `AuditedKind` to a new type in this list.
  */
 export const AUDITED_ENTITIES = [
   'BATCH',

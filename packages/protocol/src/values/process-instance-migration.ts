@@ -161,8 +161,8 @@ export const immediateEvent = object((field) => ({
 }));
 
 /**
- * A declaration from an earlier definition that still applies after a migration. `ownerKey` is the element instance, job or
- * subscription that keeps it.
+ * A model property for which a migration has kept the value of an earlier definition. `ownerKey` is the key of the element
+ * instance, job or subscription that keeps it.
  */
 export const keptDeclaration = object((field) => ({
   ownerKey: field.key(),
@@ -217,8 +217,8 @@ export const processInstanceMigration = object((field) => ({
   updatedTaskIds: field.identifiers(STORED_ONLY_SINCE_1_5),
   reportsKeptProperties: field.boolean(false, STORED_ONLY_SINCE_1_5),
   /**
-   * The properties for which the instance keeps what the old definition declared. It is set in MIGRATED and CHECKED. The list
-   * also covers the entries of `changedEvents` and `changedJobs`, which remain for older gateways.
+   * The model properties for which the migrated instance keeps the old definition's value. The field is set in MIGRATED and
+   * CHECKED. It also covers the entries of `changedEvents` and `changedJobs`, which remain for older gateways.
    */
   keptProperties: field.listOf(keptProperty, STORED_ONLY_SINCE_1_5),
   /**

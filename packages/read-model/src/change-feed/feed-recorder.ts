@@ -22,7 +22,7 @@ export class FeedRecorder {
 
   /**
    * Creates the recorder of one partition.
-   * @param hasGap whether a gap is being restored, which changes rows without records
+   * @param hasGap whether a gap in the history is being filled, which changes rows that no log record accounts for
    */
   constructor(
     private readonly partitionId: number,
@@ -39,8 +39,8 @@ export class FeedRecorder {
   }
 
   /**
-   * Records a skip of positions in `feedSkips`. The first record of the skip inserts the row, and its other records change
-   * nothing.
+   * Records in `feedSkips` that the log has jumped over a range of positions, as it does after a restore. One jump has several
+   * LOWEST_KEY records; the first inserts the row, and the others change nothing.
    */
   noteSkip({ statements }: Tables, { position, timestamp, value }: RecordOf<'LOWEST_KEY'>): void {
     const highestKey = makeKey(this.partitionId, value.previousCounter);
@@ -65,8 +65,8 @@ export class FeedRecorder {
   }
 
   /**
-   * Resets the recorder after a commit. While a gap in the records is being restored, the noted deletions are kept for a later
-   * write, because the change feed's position does not reach them until the gap is filled.
+   * Resets the recorder after a commit. While a gap in the history is being filled, the noted deletions are kept for a later
+   * write, because nothing is added to the change feed until then.
    */
   written(tables: Tables, { isRestoring }: RecordedWrite): void {
     tables.noted.written({ keepsDeletions: isRestoring });

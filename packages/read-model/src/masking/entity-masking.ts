@@ -8,7 +8,7 @@ export interface EntityMasking<Item = Row, Name extends string = string> {
   maskRows(rows: readonly Item[], masking: Masking): Promise<readonly Item[]>;
   /** The filter fields whose text a worker or an expression may have made from variables. */
   readonly searchedTexts: readonly Name[];
-  /** Whether exact searches (`$eq` and `$in`) still find a row by a text that is hidden. */
+  /** Whether a caller who already knows a masked text can still find its row with an exact search (`$eq` or `$in`). */
   readonly findsExactTexts?: true;
   /** Returns the value of the key field, for rows that do not include that field. */
   keyOf?(row: Item): string;

@@ -28,7 +28,8 @@ export function positionsOf(database: Database, instance: number, limit: number)
     (text) => JSON.parse(text ?? '[]') as readonly number[],
   );
   const all = Float64Array.from([...(since ?? []), ...(until ?? [])]).sort();
-  // The variables of the creation are older than the instance itself, and there is nothing to show at their positions.
+  // Positions before the instance's activation are left out. Its initial variables are written there, but there is no instance to
+  // show yet.
   const first = Math.max(found?.first ?? 0, 1);
   const positions: number[] = [];
   for (const position of all) {

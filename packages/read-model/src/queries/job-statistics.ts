@@ -63,9 +63,9 @@ export const JOB_STATISTICS: QueryDefinition<JobStatisticsQuery, readonly JobEve
 const hasState = (state: (typeof JOB_STATES)[number]): string => `state = ${JOB_STATES.indexOf(state)}`;
 
 /**
- * Selects the creations, completions and failures of the jobs. A failure's truncated message is replaced by the full one from the
- * job's row if they match. A job in the state FAILED without a recorded failure, as older releases left it, counts as one
- * failure.
+ * Selects one row for each creation, completion and failure of the jobs. Failure messages are stored truncated, so the job's full
+ * error message is used if it begins with the same text. Older releases recorded no failures, so a FAILED job without any counts
+ * as one failure.
  */
 const EVENTS = `
   SELECT 'created' AS status, type, createdMs, instance, createdMs AS atMs, worker, '' AS code, '' AS message FROM found

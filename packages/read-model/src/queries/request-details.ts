@@ -42,8 +42,9 @@ const ACTIVE_ELEMENTS = `
   WHERE e.state = ${ACTIVE} ORDER BY e.key LIMIT ${MAX_ELEMENTS_OF_REQUEST}`;
 
 /**
- * Selects the variables from which a case may get its name: the display name variable, and the variables with which the instance
- * was started. Later values are excluded, because the requester must not see data such as a worker's `apiKey`.
+ * Selects the variables from which a case may get its display name: the dedicated display name variable, and the variables with
+ * which the instance was started. Values written later are excluded, because the user who started the case must not see data such
+ * as a worker's `apiKey`.
  */
 const CASE_VARIABLES = `
   SELECT n.name, v.value, v.scope FROM variables v INDEXED BY variablesByInstance CROSS JOIN names n ON n.id = v.name
@@ -69,8 +70,8 @@ export class RequestDetails {
   }
 
   /**
-   * Returns the innermost active elements as steps. Elements that look the same form one step, and the requester's own tasks come
-   * first.
+   * Returns the current steps of a request, which are its innermost active element instances. Instances that would be displayed
+   * identically are merged into one step. Tasks that are assigned to the requester come first.
    */
   stepsOf(
     root: number,

@@ -98,8 +98,8 @@ export class Cleanup {
 
   #betweenRounds(wallClockMs: number): number {
     const untilRoundMs = this.#untilRoundMs;
-    // The remaining wait is set to 0 temporarily. If releasing the pages throws, the next step is scheduled a full period later,
-    // and must then begin a round without waiting further.
+    // The time until the next round is set to 0 while pages are released, in case that throws. After an error the next step runs
+    // a full period later, so it must begin a round without waiting further.
     this.#untilRoundMs = 0;
     const hasFreePages = this.#releaseFreePages(wallClockMs);
     this.#untilRoundMs = untilRoundMs;
@@ -107,8 +107,9 @@ export class Cleanup {
   }
 
   /**
-   * Returns the pause until the next step while no cleanup round is running. If the file has many free pages, the pause is at
-   * most `checkMs`. The pages can then be released early if writes stop, for example because the disk is full.
+   * Returns the pause until the next step while no cleanup round is running. While the file has many free pages, the pause is at
+   * most `checkMs`. Those pages are kept for coming writes, so a frequent check lets them be released soon if writes stop, for
+   * example on a full disk.
    */
   #pauseBetweenRounds(checkMs = this.#load.windowMs): number {
     const keepsPages = hasManyFreePages(this.projection.tables.database);

@@ -12,38 +12,44 @@ export interface UnusedRule {
   readonly condition: string;
   /** The unindexed columns that may refer to the row. Their tables are scanned in this order. */
   readonly references?: readonly (readonly [table: string, column: string])[];
-  /** Whether the rows of other tables whose `ownerKey` has the key are removed too. */
+  /**
+   * Whether the row is a deployed resource. If so, the rows of other tables whose `ownerKey` column refers to it are removed with
+   * it.
+   */
   readonly isResource?: true;
 }
 
 interface RuleOptions {
-  /** SQL for the id of a row's partition. Null if the read model of every partition has the row. */
+  /**
+   * An SQL expression for the ID of the partition that a row belongs to. It is null for a table whose rows every partition's read
+   * model has.
+   */
   readonly partition: string | null;
   /** A condition for the rows that are removed together with a set of process instances; see `IN_INSTANCES`. */
   readonly ofInstance?: string;
   /**
-   * Statements for the rows that the removed instances share with other instances. They run before any of the instances' own rows
-   * is removed.
+   * SQL statements that handle the rows which the process instances being removed share with other instances. They run before any
+   * of the instances' own rows is removed.
    */
   readonly sharedWithInstance?: readonly string[];
   /** A condition for the rows that have expired by themselves. `?1` is the time before which everything that ended has expired. */
   readonly expired?: string;
   /**
-   * Whether the table grows with the history and no index finds its expired rows. Each round then checks only a part of the
-   * table.
+   * Whether each cleanup round checks only a part of the table. This is for tables that grow with the history and have no index
+   * that finds their expired rows.
    */
   readonly isCheckedInParts?: true;
   /** The tables whose rows are removed with an expired row, each with the column that refers to that row. */
   readonly expiredDetails?: Readonly<Record<string, string>>;
   /**
-   * An SQL condition for the old rows that are removed while their process instance `?1` still runs: those that ended before the
-   * time `?2`. Audit entries use the time `?3` instead.
+   * An SQL condition for the old rows that are removed even while their process instance still runs. `?1` is the instance's key,
+   * and rows that ended before the time `?2` are old. Audit entries use the time `?3` instead.
    */
   readonly trimmed?: string;
   readonly unused?: UnusedRule;
   /** How long the rows are kept, if not as long as the history. */
   readonly retentionMs?: number | 'audit';
-  /** Why retention need not remove anything. */
+  /** The reason why the table's rows are kept, for a table from which retention removes nothing. */
   readonly kept?: string;
   /**
    * Conditions for the further rows that a HISTORY_DELETION event removes. `?1` is the key that the event names. For a decision
@@ -53,11 +59,14 @@ interface RuleOptions {
     Partial<Record<HistoryDeletionValue['resourceType' | 'messageType'], string>>
   >;
   /**
-   * The column with the key of the deployed resource that a row describes. A purge deletes only the rows with older keys, because
-   * resources that were deployed after the purge may already have been written.
+   * The column with the key of the deployed resource that a row describes. A purge of all data uses it to spare the rows with
+   * newer keys, because resources that were deployed after the purge may already have been written.
    */
   readonly resourceKey?: string;
-  /** The column with the key of the resource that the row is removed with. The default is `resourceKey`. */
+  /**
+   * The column with the key of the deployed resource whose removal also removes this row. The default is the column that
+   * `resourceKey` names.
+   */
   readonly ownerKey?: string;
 }
 
@@ -70,7 +79,10 @@ export type TableRule = RuleOptions &
     | { readonly kept: string }
   );
 
-/** Rows are removed in the order of the properties, so a table comes before the tables that its conditions read. */
+/**
+ * The retention rule of each table. Tables are cleaned up in the order of the properties, so a table must come before the tables
+ * that its conditions read.
+ */
 export type TableRules<Rows> = { readonly [Table in keyof Rows]: TableRule };
 
 /** SQL for `ofInstance` and `sharedWithInstance`, whose parameter `?1` is a JSON list with the keys of the process instances. */
@@ -81,8 +93,8 @@ export function partitionOf(keyColumn: string): string {
 }
 
 /**
- * The partition for tables of sums, which cannot be split by partition. Only the first partition keeps them, so that merged
- * results are exact.
+ * The partition to which tables of aggregated sums are assigned, because their rows cannot be split by partition. When a read
+ * model is split, only partition 1 keeps them, so that merged results count nothing twice.
  */
 export const FIRST_PARTITION = '1';
 
@@ -111,8 +123,8 @@ export function isInNoneOf(value: string, ...columns: readonly `${string}.${stri
 }
 
 /**
- * Returns the retention rule for a deployed resource. Once a resource is deleted and its file is gone, searches hide it (ADR
- * 125), but its rows are removed only when no history refers to them any more.
+ * Returns the retention rule for the table of a deployed resource. Once a resource and its model file have been deleted, searches
+ * hide it (ADR 125). Its rows are removed later, when no history refers to them any more.
  */
 export function deletableResource(
   table: string,
@@ -126,8 +138,8 @@ export function deletableResource(
 }
 
 /**
- * SQL for the `trimmed` rules that selects the element instances of instance `?1` that ended before `?2`. The children of a
- * multi-instance body are left out until the body is that old too, because they show its progress.
+ * SQL that selects the old element instances to remove from the still running process instance `?1`: those that ended before the
+ * time `?2`. The children of a multi-instance body are kept until the body itself is that old, because they show its progress.
  */
 export const TRIMMED_ELEMENTS = `SELECT key FROM elementInstances old WHERE instance = ?1 AND endedMs < ?2 AND NOT EXISTS (
   SELECT 1 FROM elementInstances body WHERE body.key = old.scope AND coalesce(body.endedMs, ?2) >= ?2

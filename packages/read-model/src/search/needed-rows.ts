@@ -1,4 +1,7 @@
-/** Narrows a search to the process instances that another search can find, as `Query.neededFor` allows. */
+/**
+ * Speeds up a search whose rows are needed only for the process instances that another search finds (`Query.neededFor`). If those
+ * instances are few, the search is restricted to them.
+ */
 import { type Access, type Key, keyToText } from '@grevy/protocol';
 import { FEW_LOOKED_UP_ROWS } from '../limits.js';
 import type { Filter, Query } from '../query.js';

@@ -9,7 +9,7 @@ import { hasTag } from './tags.js';
 
 export interface LimitedSearch {
   readonly entity: Searchable;
-  /** The time of the newest row that is left out. Undefined if no row is. */
+  /** The time of the newest row that the search depth excludes from the search. It is undefined if all rows are searched. */
   readonly unsearchedMs?: number;
 }
 
@@ -31,7 +31,7 @@ export function withinDepth(database: Database, entity: Searchable, query: Query
   return { entity: { ...entity, ...limited }, unsearchedMs };
 }
 
-/** Whether a filter searches tags. A business value without a path may match a tag too. */
+/** Whether a filter searches tags. A search for a value that names no variable path counts too, because it may match a tag. */
 function searchesTags(filter: Filter): boolean {
   if ('filters' in filter) return filter.filters.some(searchesTags);
   return filter.kind === 'value'

@@ -7,8 +7,8 @@ import type { Condition } from './searchable.js';
 import { ALWAYS } from './sql-conditions.js';
 
 /**
- * Returns the condition for the rows of the caller's tenants.
- * @param source the source of a row's tenant
+ * Returns the SQL condition for the rows of the caller's tenants.
+ * @param source the column, or the reference to another table, that gives a row's tenant
  * @param table the name of the table, if its rows may be checked one by one
  */
 export function tenantCondition(

@@ -34,8 +34,9 @@ const ENTRIES_PER_CALL = 509;
 export const IS_PASSED = `(key % ${ENTRIES_PER_CALL} OR ${COUNT_ROWS})`;
 
 /**
- * Returns a variant of the row-counting condition `IS_READ` for an inner query. It mentions a column of the inner table, because
- * SQLite may merge the two queries, and would then evaluate the condition only once per outer row.
+ * Returns a variant of the row-counting SQL condition `IS_READ` for a subquery. SQLite may merge a subquery into the outer query,
+ * and would then count only the outer rows. Mentioning a column of the inner table forces it to evaluate the condition for each
+ * inner row.
  */
 export function isReadFrom(table: string): string {
   return `(random() & ${ROWS_PER_CALL - 1} OR ${COUNT_ROWS} OR ${table}.key)`;
@@ -81,8 +82,8 @@ export function expectScan(): void {
 }
 
 /**
- * Whether the current query counts as a scan. This depends on rows and not on time, because a short search is slow too if its
- * pages come from the disk.
+ * Whether the current query has read so many rows that it counts as a scan of the history. Elapsed time would be a poor measure,
+ * because a short search is slow too if its pages come from the disk.
  */
 export function isScanning(): boolean {
   return current.rows > current.scanFromRows;
@@ -126,8 +127,8 @@ export function readingAtMost<Result>(rows: number, work: () => Result): Result 
 }
 
 /**
- * Runs the work, or returns undefined if it has to read more than this many rows. Its call of `expectScan` is then undone,
- * because another plan may follow.
+ * Runs the work, or returns undefined if it has to read more than this many rows. If the abandoned work has announced a scan with
+ * `expectScan`, that is undone, because the caller may try another query plan.
  */
 export function withinRows<Result>(rows: number, work: () => Result): Result | undefined {
   const { scanFromRows } = current;

@@ -34,11 +34,13 @@ export class OccasionalThread {
     let keepAliveMs = 0;
     try {
       const result = await this.#thread.ask<Result>(file, request, deadlineMs, signal);
-      // After a failure the thread is not kept, because it may still be in a step that cannot be interrupted.
+      // The thread is kept alive only after a success. After a failure, it may still be busy with work that cannot be
+      // interrupted.
       keepAliveMs = this.keepAliveMs;
       return result;
     } finally {
-      // The thread is kept after an abort, because a caller that has replaced its search is about to send the next one.
+      // The thread is kept after an abort, because a caller usually aborts a search in order to replace it, and is about to send
+      // the next one.
       void release(signal?.aborted === true ? this.keepAliveMs : keepAliveMs);
     }
   }

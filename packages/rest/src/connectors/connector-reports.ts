@@ -11,7 +11,10 @@ import {
 
 /** The report of one connector runtime. It consists of plain JSON values. */
 export interface ConnectorReport {
-  /** A JSON list of the reporter and the runtime ID, so that one reporter cannot replace another's report. */
+  /**
+   * The report's ID, which is a JSON list of the caller that sent it and the runtime's own ID. It includes the caller so that
+   * nobody can replace another caller's report.
+   */
   readonly id: string;
   readonly host: string;
   /** The tenant IDs of the report, or null for all tenants. */

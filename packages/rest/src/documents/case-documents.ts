@@ -23,7 +23,10 @@ export interface StoredDocument {
 
 export interface FoundDocuments {
   readonly own: readonly StoredDocument[];
-  /** The number of other referenced documents: those that are damaged, and those that the reference does not own. */
+  /**
+   * The number of referenced documents that are not in `own`, because they are damaged or do not really belong to the reference
+   * (see `belongsTo`).
+   */
   readonly otherCount: number;
 }
 

@@ -7,7 +7,7 @@ import { problemWordsOf } from '@grevy/api/problem-words';
 
 const COMMAND_LINE = /^grevy\/(0\.1|1\.[0-6])\.\d+(?: |$)/;
 
-/** The kinds that each release has added, separated by white space. */
+/** For each enumeration in a response, the values that each release has added, separated by white space. */
 const KINDS_BY_RELEASE = {
   events: {
     '1.5': `INSTANCE_STARTED INSTANCE_COMPLETED INSTANCE_CANCELED INSTANCE_OUTCOME_UNKNOWN ELEMENT_COMPLETED ELEMENT_CANCELED
@@ -78,7 +78,8 @@ function withKnownProblems({ items, totals, unchecked }: ProblemList, kinds: rea
   const isKept = ({ kind }: Pick<ListedProblem, 'kind'>) => kind !== 'server' && kinds.includes(kind);
   const asServerProblem = (problem: ListedProblem): ListedProblem => {
     const { title, describe } = problemWordsOf(problem.kind);
-    // `jobType` and `errorType` are removed, because an older command line would use them to attach this problem to jobs.
+    // `jobType` and `errorType` are removed. An older CLI would otherwise use them to show this problem next to the matching
+    // jobs.
     const { jobType, errorType: _, ...rest } = problem;
     const subject = jobType === undefined ? title : `${title} (${jobType})`;
     return { ...rest, kind: 'server', errorMessage: `${subject}: ${describe(problem)}` };

@@ -96,7 +96,10 @@ function sendEmpty({ response, headers }: Exchange, status: number): undefined {
   response.writeHead(status, [...headers]).end();
 }
 
-/** A short string is written together with the headers, which costs less than a buffer. Node.js would copy a long one for that. */
+/**
+ * Sends a text body. A short text is sent as a string, which Node.js writes together with the headers. A long one is encoded into
+ * a buffer first, because Node.js would copy it to join it with the headers.
+ */
 function sendText(
   exchange: Exchange,
   status: number,

@@ -47,7 +47,7 @@ function tenantOf(requested: string, scope: RunningScope | undefined): string {
   );
 }
 
-/** Fetches only the variables and the cluster variables that the expression asks for. */
+/** Evaluates an expression. Variables and cluster variables are fetched only when the evaluation turns out to need them. */
 async function evaluate(
   given: ExpressionRequest,
   tenantId: string,

@@ -1,4 +1,7 @@
-/** Reduces an overwritten object or list to the parts that differ. Both values are already masked, and a changed hidden field is named too. */
+/**
+ * Reduces a change of an object or list variable to the fields that differ. The old and the new value are already masked. A
+ * masked field that has changed is still listed, with its placeholder.
+ */
 import type { EventVariable } from '@grevy/api';
 import { JSON_NULL, type JsonText } from '@grevy/protocol';
 import { JsonTree } from '@grevy/protocol/json-tree';

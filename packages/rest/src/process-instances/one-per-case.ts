@@ -1,4 +1,7 @@
-/** Chooses one instance of each case among the matches of a search, because called instances repeat the values of their callers. */
+/**
+ * Reduces the matches of a search to one instance per case (a root instance with its called instances). Called instances copy
+ * their caller's variables, so a case would otherwise match several times.
+ */
 import type { Filter, ProcessInstance } from '@grevy/api';
 import { like } from '@grevy/api/compared-values';
 

@@ -47,7 +47,8 @@ export function agentOf(protocol: string, { agents, options }: ConnectionPool = 
 
 function createAgent(protocol: string, pool: PoolOptions): Agent {
   const { guard, tls, idleMs = IDLE_CONNECTION_MS } = pool;
-  // Bun and Deno are rejected, because they may connect without asking the agent, which would bypass the guard.
+  // Bun and Deno are rejected, because they may open a connection without using the HTTP agent. That would bypass the guard,
+  // which checks the target address.
   if (guard !== undefined && ('bun' in process.versions || 'deno' in process.versions))
     throw new Error('addresses can only be checked on Node.js');
   const reuse = idleMs > 0 ? { keepAlive: true, timeout: idleMs } : {};

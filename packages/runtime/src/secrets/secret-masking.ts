@@ -1,6 +1,7 @@
 /**
- * The two rules by which the gateway and the connectors mask secrets (ADR 157). In an error, every occurrence of a secret is
- * masked. A result is business data, so the more a credential resembles ordinary text, the fewer of its occurrences are masked.
+ * Masks secrets for the gateway and the connectors, by two rules (ADR 157). In an error message, every occurrence of a secret is
+ * masked. A result is business data, which masking could corrupt. There, the more a credential resembles ordinary text, the fewer
+ * of its occurrences are masked.
  */
 import { unescape } from 'node:querystring';
 import { MAX_BASIC_USER_CHARACTERS, MIN_MASKED_PART_CHARACTERS, MIN_UNIQUE_CHARACTERS } from '../limits.js';
@@ -98,7 +99,8 @@ export function isOrdinary(value: string): boolean {
 }
 
 function isEcho(text: string, { from, until, isComplete }: Occurrence, credential: string): boolean {
-  // A long credential counts as found only if the whole of it occurs in the text, because two tokens of one issuer begin alike.
+  // A long credential is masked only if the whole of it occurs in the text. A matching prefix is not enough, because different
+  // tokens from one issuer begin alike.
   if (credential.length >= MIN_UNIQUE_CHARACTERS) return isComplete;
   const before = text.slice(Math.max(0, from - LONGEST_ESCAPE), from).replace(ENDING_ESCAPE, ' ');
   if (WORD_CHARACTER.test(before.slice(-1) + (text[until] ?? ''))) return false;

@@ -27,7 +27,10 @@ export function stepsTo(
   ];
 }
 
-/** Plans a forced removal, which drops lost replicas without replacing them. Partitions that were announced are still created. */
+/**
+ * Plans a forced removal of brokers, which drops their replicas without replacing them. Any partitions that are yet to be added
+ * are still created.
+ */
 export function forcedStepsTo(configuration: ClusterConfiguration, target: Target): readonly ChangeStep[] {
   const reconfigurations = configuration.partitions.flatMap(({ id, state, replicas }): ChangeStep[] => {
     const brokers = replicas

@@ -2,7 +2,7 @@
 import { BackupRefusal, type BackupInfo, type Backups } from '@grevy/management';
 import type { ServerState } from '@grevy/rest';
 
-/** The status with which a broker tells a standalone gateway that it has no store. */
+/** The HTTP status with which a broker tells a standalone gateway that it has no backup store. */
 const NO_STORE = 400;
 
 export async function listBackups(backups: Backups | undefined): ReturnType<ServerState['backups']> {

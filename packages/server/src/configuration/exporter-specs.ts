@@ -26,7 +26,7 @@ const BUILT_IN: Readonly<Record<string, BuiltInExporter>> = {
   'io.grevy.exporter.WebhookExporter': 'webhook',
 };
 
-/** Exporters that are installed beside the server. */
+/** The exporters that are installed as separate npm packages, by the Java class name that configures them. */
 const PACKAGES: Readonly<Record<string, string>> = {
   'io.zeebe.exporters.kafka.KafkaExporter': '@grevy/exporter-kafka',
   'io.zeebe.redis.exporter.RedisExporter': '@grevy/exporter-redis',

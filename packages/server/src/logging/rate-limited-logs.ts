@@ -34,7 +34,8 @@ export async function withRateLimitedLogs<Handle extends { stop(): Promise<void>
 
 export function rateLimited(logger: Logger, lines: SimilarLines): FullLogger {
   const limit = (level: 'warn' | 'error') => (fields: object, message: string) => {
-    // Lines with a refused record are never suppressed, because without a data directory the log is their only copy.
+    // A line that contains a record which an exporter's target has refused is never suppressed. Without a data directory, the
+    // server's log has the only copy of that record.
     if (message.includes(REFUSED_RECORD_PREFIX)) return logger[level](fields, message);
     const telling = TELLING_FIELDS.map((name) => textOf(Reflect.get(fields, name)));
     lines.offer([level, message, ...telling].join(' '), (note) => logger[level](fields, message + note));

@@ -1,6 +1,6 @@
 /**
- * The metric that marks a restored copy. A copy is healthy and has no backup metrics, so nothing else shows that it takes no
- * backups.
+ * The metric that marks a server as a restored copy, which takes no backups. Without it, monitoring could not tell, because such
+ * a server is healthy and simply has no backup metrics.
  */
 import type { Registry } from 'prom-client';
 import { registerScrapedMetrics } from './scraped-metrics.js';

@@ -1,4 +1,7 @@
-/** The problems of the history on one broker, for leaders and followers alike. They need no query, because queries may be rejected. */
+/**
+ * Detects problems with one broker's read model (the history), on leaders and followers alike. It runs no query, because a
+ * failing read model may reject queries.
+ */
 import { exporterName, HISTORY_EXPORTER } from '@grevy/api/problem-words';
 import type { Broker } from '@grevy/broker';
 import { exporterProblem, type ExporterStatus, type PartitionStatus } from '@grevy/management';
@@ -55,8 +58,8 @@ export class HistoryProblems {
   }
 
   /**
-   * Returns the history's outage, if it has one. Only the first one found is reported, because it also causes the outages that
-   * are checked later.
+   * Returns the problem that makes the read model unusable or outdated, if any. Only the first one found is reported, because it
+   * would also cause those checked after it: a read model that cannot be written also lags.
    */
   #outage(subject: string): ServerProblem | undefined {
     const { partitions } = this.broker;

@@ -50,7 +50,7 @@ export async function startSingleBrokerReadModel(context: ReadModelContext): Pro
   const readModel = files.get(undefined)?.readModel ?? merged(files, listeners);
   const missingOf = (partitionId: number) =>
     missingHistoryOf([fileOf(files, partitionId).progressOf(partitionId)]);
-  // A no-op, because partitions never leave a single broker.
+  // The hooks for closing a partition do nothing, because partitions never leave a single broker.
   const nothing = () => Promise.resolve();
   return {
     readModel,

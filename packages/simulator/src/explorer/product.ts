@@ -103,8 +103,9 @@ export interface Product {
   /** The state of the partition's leader, for reading only. */
   stateOf(partitionId: number): EngineState;
   /**
-   * Returns the read-only state that results from replaying the log. Step generators use it because reading the leader's state
-   * fills its cache and causes checkpoints, so that a repeated scenario would run differently from the generated one.
+   * Returns a separate, read-only state that is built by replaying the log. The generators of scenario steps read it instead of
+   * the leader's state, because reads there fill a cache and cause checkpoints. A rerun of the scenario, which generates nothing,
+   * would then behave differently.
    */
   replayedStateOf(partitionId: number): EngineState;
   environmentOf(partitionId: number): EngineEnvironment;

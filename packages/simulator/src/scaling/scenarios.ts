@@ -76,7 +76,10 @@ export function scenarioOf(seed: number): Scenario {
   return pick(SCENARIOS, seed);
 }
 
-/** Returns the crash for a seed. 1,000 consecutive seeds cover every phase of every step in plans with up to 11 steps. */
+/**
+ * Returns which broker crashes at which point of a cluster change, for a seed. 1,000 consecutive seeds cover every crash point of
+ * every step, in plans with up to 11 steps.
+ */
 export function crashOf(seed: number, steps: readonly ChangeStep[]): Crash {
   const round = Math.floor(seed / SCENARIOS.length);
   const point = Math.floor(round / VICTIMS.length);

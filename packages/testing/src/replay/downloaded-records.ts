@@ -38,7 +38,8 @@ function loggedEvents(record: AnyRecord): readonly AnyRecord[] {
     case 'INCIDENT RESOLVED':
       return [as('CREATED'), record];
     case 'TIMER TRIGGERED': {
-      // A downloaded timer shares its key with its event's element instance, so the negated key serves as a unique timer key.
+      // In a download, a timer has the same key as the element instance of its timer event. The replay needs distinct keys, so
+      // the timer gets the negated key.
       const key = (0 - record.key) as Key;
       return [as('CREATED', key), as('TRIGGERED', key)];
     }

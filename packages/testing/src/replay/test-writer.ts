@@ -1,6 +1,7 @@
 /**
- * The replay engine that generates a test (ADR 219). It performs each input as a test would, and records the line of code. Unlike
- * the shadow run's engine, it has real deployments, messages and timers, and is idle after each line.
+ * The replay engine that generates the source code of a test (ADR 219). It performs each recorded input as a test would, and
+ * notes the corresponding line of code. Unlike `ShadowEngine`, it really deploys models, publishes messages and fires timers, and
+ * it runs until idle after each line.
  */
 import type { EngineState } from '@grevy/engine';
 import {
@@ -64,8 +65,8 @@ export class TestWriter implements ReplayEngine {
    */
   readonly #instanceKeys = new Set<Key>();
   /**
-   * For each message or signal, how many times the test's instance has received it beyond the receipts that were replayed from
-   * the recording so far.
+   * For each message or signal, how many times the test's instance has already received it ahead of the recording. The test need
+   * not send those again when the recording reaches them.
    */
   readonly #received = new Map<string, number>();
   readonly #listenerIds = new Set<string>();

@@ -9,8 +9,9 @@ export function calledProcesses(process: ExecutableProcess): readonly string[] {
 }
 
 /**
- * Returns the process ids that a simulation may choose for a call activity whose target is an expression. It excludes processes
- * that lead to such a call or cannot be called, because they would cause an artificial loop or incident.
+ * Returns the process ids that a simulation may choose for a call activity whose target is an expression. Processes that
+ * themselves lead to such a call activity are excluded, because they could recurse forever. So are those without a none start
+ * event, which cannot be called.
  */
 export function dynamicCallTargets(processes: readonly ExecutableProcess[]): readonly string[] {
   const callers = new Set(

@@ -120,7 +120,7 @@ export class Comparisons {
       this.#follow(other, [own ?? SOME_NUMBER], isOrdered, isOrdered ? 'value' : ofOthers);
   }
 
-  /** Finds the variables from which a compared value is computed. */
+  /** Finds the variables from which the operand `node` is computed, and records that each is compared with `constants`. */
   #follow(
     node: Node,
     constants: readonly FeelValue[],

@@ -68,9 +68,8 @@ export function* changedValues({ release, before, after }: Comparison): Generato
  */
 export function* droppedFields({ release, before, after }: Comparison): Generator<Hazard> {
   if (after === before) return;
-  // Skip a read of a field that no form writes if the same read also occurs in the old or the new version on its own. In the old
-  // version, the release is not the cause. In the new version, the read is deliberate, and is meant to get the field's earlier
-  // value.
+  // Skip a read of an undeclared field if the same read also occurs in the old or the new version on its own. In the old version,
+  // the release is not the cause. In the new version, the read is deliberate, and is meant to get the field's earlier value.
   const expected = new Set([before.flow, release.flow].flatMap((flow) => [...unlistedFieldsOf(flow).keys()]));
   for (const [key, placed] of unlistedFieldsOf(after.flow)) {
     const { by, place, read } = placed;
@@ -90,7 +89,10 @@ export function* droppedFields({ release, before, after }: Comparison): Generato
   }
 }
 
-/** The reads of fields that no model or contract lists, by a key that is the same in every version. */
+/**
+ * Returns the reads of object fields that neither a model nor the contract declares. They are keyed by process, element, object
+ * and field name, so that they can be compared across versions.
+ */
 function unlistedFieldsOf({ reads }: ContractFlow): ReadonlyMap<string, PlacedRead> {
   return new Map(
     reads.flatMap((placed) => {
@@ -103,8 +105,8 @@ function unlistedFieldsOf({ reads }: ContractFlow): ReadonlyMap<string, PlacedRe
 }
 
 /**
- * Finds values that running instances have already got from the old version of a writing element, and that the reading element no
- * longer accepts because the release changes both.
+ * Finds values that running instances have already stored, but that their reader will no longer accept. This happens if a release
+ * changes both the element that writes a variable and the element that reads it, while an instance is between the two.
  */
 export function* outdatedValues(comparison: Comparison): Generator<Hazard> {
   const { release, before, after } = comparison;
@@ -113,8 +115,8 @@ export function* outdatedValues(comparison: Comparison): Generator<Hazard> {
     const [old] = before.needsByKey.get(need.key) ?? [];
     if (old === undefined || !(input || release.files.has(need.place.file))) continue;
     const matters = ({ name: path, option, isUnproven }: Misfit): boolean => {
-      // For a worker's input, only a mismatch in the allowed options is reported here. Its fields and types are checked
-      // elsewhere, against the values that the instances have stored.
+      // For a job worker's input, this check reports only string options that are no longer allowed. Missing fields and wrong
+      // types are found by another check, which uses the values that the instances have stored.
       if (option === undefined) return !input && !isUnproven && feel.includes(path);
       if (input) return misfits(name, need.shape, input.shape, true).next().done === true;
       const isTestedIn = ({ flow }: RunningFlow): boolean =>
@@ -137,8 +139,8 @@ export function* outdatedValues(comparison: Comparison): Generator<Hazard> {
 }
 
 /**
- * Returns a flow's wrong values, by a key that is the same in every version. Absent variables are left out, because they depend
- * on the instance.
+ * Returns the data-flow violations in which an element gets a wrong value, keyed so that they can be compared across versions.
+ * Violations about a missing variable are left out, because whether a variable is missing depends on the instance.
  */
 function wrongValuesOf(flow: ContractFlow): ReadonlyMap<string, WrongValue> {
   const known = WRONG_VALUES.get(flow);
@@ -171,8 +173,8 @@ function sourcesOf(
 ): readonly Write[] {
   const operand =
     read && ('owner' in read ? read.owner.name : 'operand' in read ? read.operand.name : undefined);
-  // To find the variables that the wrong value comes from, each test narrows down those that the element reads. A test that would
-  // leave none is skipped.
+  // The wrong value comes from one of the variables that the element reads. Each of these filters narrows the candidates down,
+  // and a filter that would leave none is skipped.
   const tests: readonly ((need: Need) => boolean)[] = [
     (need) => need.place.xml === place.xml,
     ({ name, shape }) => name === operand || hasField(shape, operand),

@@ -42,14 +42,20 @@ export class RunningFlow {
     return [...closureOf(direct(process), (call) => direct(call.process))];
   }
 
-  /** Whether a called process starts with the variables of the instance. */
+  /**
+   * Whether a called process receives the variables of the analysed process, because the call activities that lead to it
+   * propagate them.
+   */
   inherits(process: ExecutableProcess): boolean {
     const passing = (called: ExecutableProcess): readonly ExecutableProcess[] =>
       this.flow.callersOf(called).flatMap((call) => (call.hidden ? [] : call.process));
     return closureOf([process], passing).has(this.process);
   }
 
-  /** The first or the last point of the process that an element calls, if it calls one. */
+  /**
+   * Returns the entry or exit point in the control flow of the process that an element calls. The list is empty if the element
+   * calls no other process.
+   */
   calledPoint(element: ProcessElement, stage: 'entry' | 'exit'): readonly Point[] {
     const called = this.flow.exchanges.calledBy(element);
     return called && called !== this.process ? [this.flow.controlFlowOf(called).at(called, stage)] : [];
@@ -71,9 +77,9 @@ export class RunningFlow {
 }
 
 /**
- * Returns the contract without the declarations that do not apply to running instances: those of user tasks with a form, and
- * those of processes that no client starts. An older form or calling process sends its own variables, whatever the contract
- * declares.
+ * Returns the contract without the declarations that running instances need not follow. A user task with a form sends that form's
+ * variables, whatever the contract declares. Likewise, a process that no client starts gets its variables from its calling
+ * process.
  * @param isStarted whether clients start the process with this ID
  */
 export function contractOfRunning(

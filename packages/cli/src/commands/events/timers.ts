@@ -77,7 +77,7 @@ async function addressOf(
   if (timer === undefined || !isInt64(timer)) {
     return { path: `/grevy/process-instances/${keyArgument(key)}/timers`, body: { elementId: timer } };
   }
-  // A mistyped key must not change the timer of another instance.
+  // Check that the timer belongs to the given instance, so that a mistyped timer key cannot change a timer of another instance.
   if ((await timersOf(key, rest)).some(({ timerKey }) => timerKey === timer))
     return { path: `/grevy/timers/${timer}`, body: {} };
   throw new CommandFailure(`The process instance ${key} has no timer with the key ${timer}.`);

@@ -42,7 +42,10 @@ import { formatText } from '../../terminal/format-text.js';
 
 export const NOUN = 'process instance';
 
-/** The variables that further instances would lack once a remedy evaluates their inputs again. */
+/**
+ * The variables that instances would lack if the migration were run with a remedy option that evaluates their input mappings
+ * again.
+ */
 export interface MissingAfterRemedy {
   readonly remedy: RemedyOption;
   readonly elementIds: readonly string[];

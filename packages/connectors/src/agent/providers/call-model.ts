@@ -131,7 +131,9 @@ function unusable({ baseUrl }: LanguageModel, error: unknown): ConnectorError {
   );
 }
 
-/** Formats a warning of the library, such as that it has left out a setting which the chosen model rejects. */
+/**
+ * Formats a warning of the AI SDK, for example that it has left out a setting which the chosen language model does not support.
+ */
 function formatWarning(warning: SharedV3Warning): string {
   const text = warning.type === 'other' ? warning.message : (warning.details ?? warning.feature);
   return `The request to the language model was adapted: ${text}`;

@@ -27,7 +27,7 @@ export const readProvider = oneOf({
   'google-vertex-ai': readVertex,
 });
 
-/** Reads the input `provider` for the job types of version 2. */
+/** Reads the input `provider` for version 2 of the AI agent's job types. */
 export const readProviderWithBackend = oneOf({
   openai: readOpenAiBackend,
   anthropic: readAnthropicBackend,

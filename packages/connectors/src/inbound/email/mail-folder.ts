@@ -101,7 +101,7 @@ export class MailFolder {
   }
 
   /**
-   * Marks, moves or deletes an e-mail that the engine has accepted.
+   * Marks an e-mail as read, moves it or deletes it, after the engine has accepted it.
    * @throws ConnectorError if the mail server rejects the command
    */
   async settle(uid: number, handling: Handling): Promise<void> {

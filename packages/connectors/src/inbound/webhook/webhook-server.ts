@@ -172,7 +172,8 @@ export class WebhookServer {
       return await use(Buffer.concat(chunks.splice(0)));
     } finally {
       this.#bufferedBytes -= size;
-      // The rest of a body that is rejected is read and dropped, because many clients read no response while they send.
+      // The rest of a rejected request's body is read and discarded, because many clients do not read the response until they
+      // have finished sending.
       request.resume();
     }
   }

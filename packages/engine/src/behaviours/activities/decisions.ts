@@ -120,7 +120,10 @@ function failed(
   };
 }
 
-/** Lists the evaluated decisions of an audit. Invoked business knowledge models are included, without a key or a version. */
+/**
+ * Converts the DMN engine's trace of an evaluation (`audit`) into the record's list of evaluated decisions. Invoked business
+ * knowledge models are included, without a key or a version.
+ */
 function evaluatedDecisionsOf(
   processing: Processing,
   decision: DecisionValue,

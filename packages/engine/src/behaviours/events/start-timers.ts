@@ -22,9 +22,9 @@ interface PlannedTimer {
 }
 
 /**
- * Plans the start timers of a version that becomes the latest. If its file is identical to its predecessor's, only the
- * predecessor's pending timers are continued, so a finished timer does not run again. Call this before the predecessor's timers
- * are canceled.
+ * Plans the start timers of a process version that becomes the latest. If its file is identical to the previous version's, it
+ * only takes over that version's pending timers, so that a finished timer does not fire again. Call this before the previous
+ * version's timers are canceled.
  */
 export function planStartTimers(
   state: EngineState,
@@ -89,8 +89,8 @@ function occurrenceOf(
   { definition, kept }: PlannedTimer,
   scopeKey: Key,
 ): TimerOccurrence {
-  // A timer that is parked on an incident is not carried over, but scheduled anew. Resolving the incident would look for the
-  // timer only in the previous version, and so would never release it.
+  // A timer that is blocked by an incident is not carried over from the previous version, but scheduled anew. A carried-over
+  // timer would stay blocked forever, because resolving the incident looks for it only in the previous version.
   if (kept !== undefined && !isParked(kept))
     return { dueDateMs: kept.dueDate, repetitions: kept.repetitions };
   const first = evaluateFirstOccurrence(processing, definition, scopeKey);

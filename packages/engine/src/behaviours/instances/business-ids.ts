@@ -9,8 +9,9 @@ import type { ElementInstance } from '../../state/element-instance.js';
 import type { EngineState } from '../../state/engine-state.js';
 
 /**
- * Returns the instance that holds the business id, if ids must be unique. Gateways send all creations with one business id to the
- * same partition. A banned instance never ends, so it does not count as a holder.
+ * Returns the instance that holds the business id, if ids must be unique. Checking this partition is enough, because gateways
+ * send all creations with one business id to the same partition. A banned instance does not count, because it never ends and
+ * would block the id forever.
  */
 export function holderOfBusinessId(
   { state, environment }: Processing,
@@ -59,8 +60,8 @@ export function assignmentRejection(
 }
 
 /**
- * Writes ASSIGNED. If the instance already has the business id, the event reuses the key of the earlier assignment. It has no key
- * if the id was given at the instance's creation.
+ * Writes the event ASSIGNED. If the instance already has this business id, the event reuses the key of the earlier assignment, or
+ * has no key if the id was given at the instance's creation.
  */
 export function assignBusinessId(
   processing: Processing,

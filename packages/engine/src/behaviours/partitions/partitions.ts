@@ -14,7 +14,8 @@ export function currentPartitionCount({ state, environment }: Partition): number
 }
 
 /**
- * Returns the number of partitions that have the global state. Only partition 1 and the newest partitions know the latest count.
+ * Returns the number of partitions that are ready, which means that they have received the definitions and other cluster-wide
+ * state. Only partition 1 and the newest partitions know the latest count.
  */
 export function readyPartitionCount({ state, environment }: Partition): number {
   return Math.max(environment.partitionCount, state.scaling.status.readyPartitionCount);
@@ -24,7 +25,10 @@ export function isAddedPartition({ environment }: Partition): boolean {
   return environment.partitionId > environment.partitionCount;
 }
 
-/** Whether this partition has the global state, and receives the signals of all other partitions. */
+/**
+ * Whether this partition is ready: it has the definitions and other cluster-wide state, and it receives the signals of all other
+ * partitions.
+ */
 export function isReadyPartition(partition: Partition): boolean {
   return partition.environment.partitionId <= readyPartitionCount(partition);
 }

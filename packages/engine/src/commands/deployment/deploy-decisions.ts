@@ -68,7 +68,10 @@ function createRequirements(
   return { ...requirements, duplicate: false };
 }
 
-/** Returns the latest deployed version if it came from the same file, and none of its decisions has a newer version. */
+/**
+ * Returns the latest deployed version of a DMN file's decisions if deploying the file again would change nothing: it is the same
+ * file, and none of its decisions has a newer version from another file.
+ */
 export function findDuplicateDecisions(
   processing: Processing,
   file: DmnResource,

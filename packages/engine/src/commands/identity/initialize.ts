@@ -36,7 +36,8 @@ export const initializeIdentities: CommandHandler<'IDENTITY_SETUP'> = {
     const tokenIds = restoreToken === '' ? [] : [idOfRestoreToken(restoreToken)];
     const isRestoring = tokenIds.some((id) => !state.initialEntries.has(id));
     const deletionOf = (entity: IdentityEntity): string | undefined => {
-      // A user without a password hash still existed when the gateway built this command, so it has just been deleted.
+      // The gateway omits the password hash of a user who already exists. So a missing user without a hash has been deleted since
+      // the gateway built this command.
       if (entity.type === 'USER' && entity.value.passwordHash === '') return DELETED;
       if (isRestoring) return undefined;
       if (isUncertain) return PERHAPS_DELETED;
@@ -47,7 +48,8 @@ export const initializeIdentities: CommandHandler<'IDENTITY_SETUP'> = {
     const seenIds: string[] = [];
     const problems: string[] = [];
     for (const entity of entries.flatMap((entry) => entry.entity ?? [])) {
-      // Members and owners need not be stored, because the settings may name some that only the identity provider knows.
+      // A group member or an authorization's owner need not exist in the stored identity data, because the settings may name one
+      // that only the identity provider knows.
       const violation = violationOf(state.identities, 'CREATE', entity, true);
       const assignment = assignmentOfEntity(entity);
       // An entry that already exists is skipped, with one exception. While deleted initial entries are being restored, an

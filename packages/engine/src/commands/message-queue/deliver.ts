@@ -1,6 +1,6 @@
 /**
- * MESSAGE_QUEUE DELIVER and FLUSH: the first message of a queue is delivered once the earlier ones have been acknowledged (ADR
- * 106).
+ * MESSAGE_QUEUE DELIVER and FLUSH: delivers queued messages in order. The message at the head of a queue is delivered once the
+ * receivers of the earlier messages have acknowledged them (ADR 106).
  */
 import { keyToText, type MessageQueueValue } from '@grevy/protocol';
 import {

@@ -25,15 +25,16 @@ export function mapCatchEvents(migration: Migration, mapped: MappedInstance): Ca
       successor === undefined
         ? detached(mapped, event, targetId)
         : (changedEventType(event, successor) ?? merged(mapped, sourceIds.get(successor), event, successor));
-    // An invalid instruction is rejected only once the upgrade is finished, because earlier releases accept it. Until then, an
-    // instruction whose target is not an event of the element is ignored.
+    // Earlier releases accept an invalid mapping instruction, so it is rejected only once all brokers have been upgraded. Until
+    // then, an instruction whose target is not an event of the element is ignored.
     if (violation !== undefined && migration.isUpgraded) return violation;
     if (successor === undefined) continue;
     mapping.set(event.id, successor);
     sourceIds.set(successor, event.id);
   }
 
-  // Equal ids are mapped only if the event stays on the same element and keeps its type. Otherwise it counts as a new event.
+  // With `mapsEqualIds`, a catch event is mapped to the target's event with the same id only if that event is attached to the
+  // same element and has the same type. Otherwise the target's event counts as new.
   for (const event of migration.mapsEqualIds ? events : []) {
     const successor = candidates.get(event.id);
     if (migration.targetIds.has(event.id) || successor?.eventType !== event.eventType) continue;

@@ -66,7 +66,8 @@ export function planInputs(
   const inputs = mapping && new PartialInputs(context, comparison, renamed).evaluate(mapping, variables);
   if (isFailure(inputs)) return failed(inputs);
 
-  // From here on, `variables` shows the element instance with its new inputs.
+  // The lookup `variables` reads from `values` and `hidden`. After this loop has updated them, it shows the element instance with
+  // its new inputs.
   for (const { name } of comparison.wanted) {
     const text = inputs?.values.get(name);
     if (text === undefined) values.delete(name);
@@ -99,8 +100,9 @@ export function migrateInputs(context: ElementContext, { values, secretPlaces, d
 }
 
 /**
- * Returns the loop variables to set again, because they were renamed or an input mapping had overwritten them. It adds the input
- * element's old name to `hidden`.
+ * Returns the multi-instance variables (`loopCounter` and the input element) that a migration must set again, because the target
+ * renames them or an old input mapping had overwritten them. If the input element is renamed, its old name is added to `hidden`,
+ * the set of obsolete local variables.
  */
 function loopVariablesOf(
   { target, instance }: MappedInstance,

@@ -16,7 +16,8 @@ export interface Subscription {
   /** The id of the catch event in the source process. */
   readonly eventId: string;
   /**
-   * The message or signal name that the subscription stores. A timer stores only its due date, so it has none of these fields.
+   * The message or signal name that the subscription stores. A timer stores only its due date, so it has no `name`,
+   * `correlationKey` or `condition`.
    */
   readonly name?: string;
   readonly correlationKey?: string;

@@ -25,7 +25,8 @@ import { type Modification, type ResolvedInstructions, resolveInstructions } fro
 const resolvedRequests = new WeakMap<Modification['value'], ResolvedInstructions>();
 
 /**
- * Applies the next part of a modification. Returns the repair with the remaining instructions, or undefined after the last part.
+ * Applies the next part of a large modification. Returns its progress record (`Repair`) with the remaining instructions, or
+ * undefined after the last part.
  */
 export function modifyPart(
   processing: Processing,
@@ -59,9 +60,9 @@ export function modifyPart(
 }
 
 /**
- * Keeps a scope alive while the activation of one of its elements is deferred to a later part of the modification. It does so by
- * counting a token on an incoming sequence flow. If the element has no incoming flow, it returns the scope's key, and the caller
- * must keep that scope alive.
+ * Keeps a scope from completing while one of its elements waits to be activated in a later part of the modification. To do so, it
+ * counts a token on a sequence flow into that element. If the element has no incoming flow, it returns the scope's key instead,
+ * and the caller must keep that scope alive.
  */
 function countToken(
   { processing, process, key }: ElementContext,
@@ -84,8 +85,9 @@ function pendingInstructions(modification: Modification, repairKey: Key): Resolv
   const isPending = (key: Key) => key < repairKey && modification.state.elementInstances.has(key);
   const resolved = resolvedRequests.get(modification.value) ?? resolveInstructions(modification);
   resolvedRequests.set(modification.value, resolved);
-  // Several moves may be merged into one activation of their target. The move that activates it comes last, or else a later part
-  // would activate the target again. Apart from that, higher keys come first, so that inner elements move before their scopes.
+  // Several moves may share one activation of their target. The move that performs the activation is sorted last, because a later
+  // part of the modification would otherwise activate the target again. Apart from that, higher keys come first, so that inner
+  // elements move before their scopes.
   const moves = resolved.moves
     .filter(({ source }) => isPending(source.key))
     .sort((a, b) => Number(b.isMerged) - Number(a.isMerged) || b.source.key - a.source.key);

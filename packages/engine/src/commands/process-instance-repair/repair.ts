@@ -23,7 +23,10 @@ export function canRepairInParts({ state }: Processing, instance: ElementInstanc
   return state.featureLevel.has('GREVY_1_1') && !isTerminating(instance);
 }
 
-/** Suspends the instance and starts a repair. After a failed repair, the new request continues where that repair stopped. */
+/**
+ * Suspends the instance and starts a repair, which applies a large migration or modification in parts. If an earlier repair has
+ * failed, the new request continues where that one stopped.
+ */
 export function startRepair(
   processing: Processing,
   instance: ElementInstance,
@@ -60,7 +63,8 @@ export function endRepair(
   { processInstanceKey, wasSuspended }: Repair,
 ): void {
   const instance = processing.state.elementInstances.get(processInstanceKey);
-  // A modification may have terminated the instance, which removes its repair.
+  // The modification may have terminated the whole instance. Its repair state has then been removed with it, so nothing is left
+  // to end.
   if (instance === undefined) return;
   processing.event('PROCESS_INSTANCE_REPAIR', 'ENDED', key, referenceTo(processInstanceKey));
   if (!wasSuspended) RESUMING.write(processing, instance, BY_THE_ENGINE);

@@ -7,7 +7,8 @@ import type { CommandHandler } from '../handler.js';
 
 export const continueTerminatingElement: CommandHandler<'PROCESS_INSTANCE'> = {
   process(processing, { key }) {
-    // A modification may have ended the element in the meantime, or a migration changed its value.
+    // The element instance is read from the state and not from the command. Since the command was written, a modification may
+    // have ended the element, or a migration may have changed it.
     const instance = processing.state.elementInstances.get(key);
     if (instance !== undefined)
       terminateOrActivateBoundaryEvent(contextOf(processing, ELEMENTS, key, instance.value));

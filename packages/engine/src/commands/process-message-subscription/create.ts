@@ -13,8 +13,8 @@ export const acknowledgeOpening: CommandHandler<'PROCESS_MESSAGE_SUBSCRIPTION'> 
     switch (subscription?.state) {
       case undefined:
         processing.reject('NOT_FOUND', `${prefix}no such subscription was found`);
-        // The subscription no longer exists here, but a reordered or duplicated command has opened it on the message partition.
-        // It is closed there now, because nothing else would close it.
+        // The subscription no longer exists here, but a reordered or duplicated command has opened its counterpart on the message
+        // partition. Close that counterpart, because nothing else would.
         send(processing, closeCommand(value));
         break;
       case 'OPENED':

@@ -66,13 +66,14 @@ export const deleteResource: CommandHandler<'RESOURCE_DELETION'> = {
 
 /**
  * Applies a deletion that another partition has distributed. The command is rejected if the resource has not arrived here yet, or
- * if it has instances and may not drain. A rejected command is not acknowledged, so it is resent until it succeeds.
+ * if it has running instances and the deletion may not wait for them. A rejected command is not acknowledged, so it is resent
+ * until it succeeds.
  */
 function deleteDistributed(processing: Processing, command: RecordOf<'RESOURCE_DELETION'>): void {
   const { resourceKey } = command.value;
   if (!processing.state.deletedResources.has(resourceKey)) {
-    // A new partition that is still waiting for its definitions skips these checks. Waiting for the resource would be futile: if
-    // it has not been copied here by now, it never will be.
+    // A new partition that is still receiving its definitions skips these checks. They would reject the deletion until the
+    // resource arrives, but a deleted resource that has not been copied here yet never will be.
     if (!awaitsDefinitions(processing)) {
       const resource = findResource(processing.state, resourceKey);
       if (resource === undefined) return processing.rejectWith(noSuchResource(resourceKey));

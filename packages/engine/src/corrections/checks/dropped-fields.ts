@@ -8,8 +8,8 @@ import { treeOf } from '../parsed-variables.js';
 import { ChangePlan } from '../plan/change-plan.js';
 
 /**
- * Finds a step input that becomes null only because an edit drops a field. It plans the request again with the dropped fields
- * restored, and compares the inputs in both plans.
+ * Finds an input of the failed element that becomes null only because an edit replaces an object and omits one of its fields. To
+ * do so, it plans the correction again with the omitted fields restored, and compares the inputs in both plans.
  */
 export function findDroppedField(plan: ChangePlan): CorrectionReason | undefined {
   const { request } = plan;

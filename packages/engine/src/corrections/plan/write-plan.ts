@@ -9,7 +9,10 @@ import type { ChangePlan, Write } from './change-plan.js';
 
 type Update = ValueOf<'VARIABLE_DOCUMENT'>;
 
-/** Thrown to roll back a command whose expression budget ran out before its loops had stored their items. */
+/**
+ * Thrown to roll back a correction whose expression budget ran out before the new input collections of its multi-instance bodies
+ * were stored.
+ */
 export class BudgetSpentError extends Error {
   override readonly name = 'BudgetSpentError';
 }
@@ -61,8 +64,8 @@ export function finishWrites(
 }
 
 /**
- * Stores a loop's new items. Otherwise a loop that reads its collection once would give the old items to retries and later
- * instances.
+ * Stores the corrected input collection of a multi-instance body. A body that evaluates its collection only once would otherwise
+ * give the old items to retried and later iterations.
  */
 function storeItems(body: Body, inputCollection: readonly JsonText[]): void {
   const { processing, key, value } = body;

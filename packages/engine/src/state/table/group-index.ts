@@ -6,10 +6,9 @@ import type { TableIndex } from './table-index.js';
 import type { Entity } from './table-codec.js';
 
 /**
- * Primary keys by group, ascending within each group.
- *
- * `group` must be a pure function of the entity; entities without a group (`undefined`) are left out. Several
- * properties make one string group when they are joined by a character that none of them can contain.
+ * An index from each group to the primary keys of its entities, in ascending order. The function `group` must be pure, and
+ * entities for which it returns undefined are left out. To group by several properties, join them with a character that none of
+ * them can contain.
  */
 export class GroupIndex<V extends Entity, G extends string | number> implements TableIndex<V> {
   readonly #group: (value: V, key: number) => G | undefined;

@@ -238,9 +238,9 @@ export class SortedTuples implements IndexPart {
   }
 
   /**
-   * Splits a full chunk and returns the size of its left part. Keys mostly ascend, so an insertion at the end leaves the left
-   * part as full as possible. Unless the chunk is the last one, a few tuples still move to the right part: the next removal could
-   * empty a tiny chunk, and deleting one from the middle of the list is expensive.
+   * Splits a full chunk and returns the size of its left part. Usually it splits in half. If the new tuple goes at the end, more
+   * ascending keys will probably follow, so the left part stays almost full. A few tuples still move right unless this is the
+   * last chunk: a tiny chunk could soon become empty, and deleting a chunk from the middle of the list is expensive.
    */
   #split(chunkIndex: number, insertAt: number): number {
     const chunk = this.#chunkAt(chunkIndex);

@@ -45,7 +45,8 @@ export const CASE_EVENTS: Report = {
     process_version: 'integer',
     case_state: 'text',
   },
-  // The query uses OFFSET 0, because PostgreSQL may otherwise join the instances to all events of the history.
+  // `OFFSET 0` keeps PostgreSQL from merging the subquery into the outer query. It may otherwise join the instances to all events
+  // of the history, instead of looking up each instance's events.
   query: (isInPeriod) => `
     SELECT i.process_instance_key, e.activity, e.completed_at, e.resource, e.started_at, e.element_id, e.element_type,
       e.element_instance_key, i.process_id, i.tenant_id, i.business_id, i.process_version,

@@ -172,7 +172,10 @@ const FOLDS: { readonly [V in Exclude<ValueType, Unfolded>]: Fold<V> } = {
   COMMAND_DISTRIBUTION: foldDistribution,
 };
 
-/** Folds one record. A record at or before its partition's last position is skipped, because an earlier read has folded it. */
+/**
+ * Applies one record to the reconstructed state. A record at or before its partition's last position is skipped, because an
+ * earlier read has applied it.
+ */
 export function foldRecord(state: FoldedState, record: AnyRecord): void {
   const { global } = state;
   const { partitionId, position, key, valueType } = record;

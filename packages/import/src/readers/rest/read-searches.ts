@@ -29,7 +29,10 @@ export interface SearchOptions {
 const NOT_IN_SEARCHES =
   'Searches do not show buffered messages, the locks of message start events, runtime instructions, RPA scripts, or forms that no open task or start event has. Only --models can add the scripts and forms.';
 
-/** The value types that searches do not show. The reader derives all other types, or reports each case in which it cannot. */
+/**
+ * The value types whose state the REST searches do not show. For all other types, the import derives the state from the searches,
+ * or reports each case in which it cannot.
+ */
 const UNSEARCHABLE: readonly ValueType[] = [
   'MESSAGE',
   'MESSAGE_START_EVENT_SUBSCRIPTION',
@@ -92,8 +95,8 @@ export async function* readSearches(connection: ServerConnection, options: Searc
   const partitions = Array.from({ length: partitionsCount }, (_, index) => ({
     partitionId: index + 1,
     lastPosition: undefined,
-    // The source's highest key is unknown, because jobs and variables may have higher keys than any element instance. A generated
-    // key far above all visible keys is reported instead.
+    // The source's highest key is unknown, because jobs and variables that the searches do not show may have higher keys than any
+    // element instance. So a generated key far above all visible keys is reported instead.
     highestKey: keys.next(index + 1),
   }));
   for (const reason of mismatches) findings.push(finding('changing-source', reason));
@@ -108,7 +111,8 @@ export async function* readSearches(connection: ServerConnection, options: Searc
     partitions,
     routingPartitionCount: partitionsCount,
     findings,
-    // After a mismatch no partition counts as complete, because the missing items could belong to any instance.
+    // If the source has changed while it was searched, no partition counts as completely read, because the missing items could
+    // belong to any instance.
     evidence: mismatches.size === 0 ? evidence : { ...evidence, completeFrom: [] },
   };
 }
@@ -139,8 +143,8 @@ async function* hierarchiesOf(
         dueDates,
         history: new InstanceHistory(api, processInstanceKey, processDefinitionKey),
         newKey: (owner) => keys.next(partitionOfKey(owner)),
-        // These kinds are reported for every occurrence, because each timer needs its own due date and each correlation key must
-        // be checked.
+        // These kinds of findings are reported for every occurrence, not just once. The user has to supply a due date for each
+        // timer, and to check each correlation key.
         report: (kind, reason) =>
           kind === 'unknown-due-date' || kind === 'derived-timer' || kind === 'derived-subscription'
             ? void instances.ensureInstance(key).findings.push(finding(kind, reason))

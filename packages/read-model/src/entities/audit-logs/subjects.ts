@@ -29,8 +29,8 @@ export type Subject = Partial<AuditRow>;
 const DECISION = AUDITED_ENTITIES.indexOf('DECISION');
 
 /**
- * Returns the fields of a command's audit entry that say what the command concerns. Call it before the command's effects are
- * projected, while the tables still have the entity. The result names nothing of another tenant.
+ * Returns the columns of a command's audit entry that identify the entity concerned. Call it before the command's effects are
+ * projected, while the tables still have that entity. The result reveals nothing about entities outside the sender's tenants.
  */
 export function subjectOfCommand(tables: Tables, command: AnyRecord): Subject {
   const { valueType, value, key, authorizedTenants } = command;
@@ -218,8 +218,8 @@ export function subjectOfOutcome({ valueType, intent, key, value }: AnyRecord): 
 }
 
 /**
- * Returns the subject of an entry for one new resource of a deployment, or for one variable that an update has changed. Returns
- * undefined for other events.
+ * A deployment gets one audit entry per new resource, and a variable update gets one per changed variable. Returns the columns
+ * that identify that resource or variable, or undefined for any other event.
  */
 export function subjectOfPart({ valueType, intent, key, value }: AnyRecord): Subject | undefined {
   const resource = (description: string): Subject => ({ entityKey: key, resource: key, description });
@@ -245,7 +245,8 @@ export function subjectOfPart({ valueType, intent, key, value }: AnyRecord): Sub
           intent === 'CREATED' ? 'CREATE' : intent === 'DELETED' ? 'DELETE' : 'UPDATE',
         ),
         entityKey: key,
-        // One correction can change several instances of a call hierarchy.
+        // The instance is taken from the variable's event, because one command can change variables in several instances of a
+        // call hierarchy.
         instance: value.processInstanceKey,
         definition: value.processDefinitionKey,
         elementInstance: value.scopeKey,
@@ -264,7 +265,10 @@ function kindOfResource({ statements }: Tables, key: Key): Subject {
   return isIn('forms') ? { form: key } : {};
 }
 
-/** The entry of a group assignment names the group, unless a listener has given the task to a user instead. */
+/**
+ * Returns the audit columns for the assignment of a task to a group. They name the group, unless a task listener has assigned the
+ * task to a user instead.
+ */
 function subjectOfGroupAssignment({
   action,
   assignee,

@@ -64,7 +64,10 @@ function awaitsOutsideEvent(element: XmlElement): boolean {
   return hasDefinition(element, ['message', 'signal', 'conditional']);
 }
 
-/** Whether the element throws an error, an escalation or a signal, which an interrupting event around the join may catch. */
+/**
+ * Whether the element throws an error, an escalation or a signal. An interrupting event of an enclosing scope may catch that, and
+ * so end a deadlock at a join.
+ */
 function throwsOutwards(element: XmlElement): boolean {
   if (SUB_PROCESSES.has(element.localName)) return element.children.some(throwsOutwards);
   return THROW_EVENTS.has(element.localName) && hasDefinition(element, ['error', 'escalation', 'signal']);

@@ -24,7 +24,10 @@ export const DOCUMENT_REFERENCE_RESTORING: Restoring<DocumentReferenceTables> = 
 export const UNSCANNED_PARTITIONS = `SELECT id, p.position FROM partitions p LEFT JOIN documentScans s ON s.partition = id
   WHERE p.position <> coalesce(s.position, 0)`;
 
-/** Each table with values, with its columns for the key of the variable and for the value. */
+/**
+ * The tables that hold variable values. Each entry has the table's name, its column with the variable's key, and its column with
+ * the value.
+ */
 const VALUE_COLUMNS = [
   ['variables', 'key', 'value'],
   ['largeValues', 'key', 'value'],

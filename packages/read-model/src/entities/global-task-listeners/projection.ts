@@ -25,7 +25,7 @@ export function applyGlobalListener(
   else put(tables, value);
 }
 
-/** Replaces the listeners of these sources. */
+/** Replaces the stored global listeners that come from the given sources (the API or the configuration) with `listeners`. */
 export function replaceGlobalListeners(
   tables: Tables,
   partitionId: number,

@@ -1,6 +1,7 @@
 /**
- * Makes the rows of an imported hierarchy, with their original times. The source has counted these instances and reported their
- * incidents, so usage metrics, the hourly counts of incidents and the server's log leave them out.
+ * Writes the rows of an imported call hierarchy, with their original times. The source installation has already counted these
+ * instances and reported their incidents. So they are left out of the usage metrics, the hourly incident counts and the server's
+ * log.
  */
 import {
   elementsFromRoot,

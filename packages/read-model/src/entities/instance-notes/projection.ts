@@ -28,14 +28,14 @@ export function projectInstanceNotes(tables: Tables): Projector<never> {
 class Signals {
   readonly #senders = new CommandSenders();
   /**
-   * The signal commands by position. They are kept because a signal from another partition, or one that continues in a later
-   * batch, triggers elements before any event names the signal.
+   * The signal commands, by log position. They supply the signal's name when its triggers come before any event that names it.
+   * That happens for a signal from another partition, and for one that continues in a later batch.
    */
   readonly #commands = new Map<number, RecordOf<'SIGNAL'>>();
   #current: RecordOf<'SIGNAL'> | undefined;
   /**
-   * The triggers at the start of a batch whose command the projection has not seen, because it restarted in between. They are
-   * kept until the next event shows whether a distributed signal caused them.
+   * The event triggers at the start of a batch whose command is unknown, because the projection restarted after reading that
+   * command. They are kept until the next event shows whether a signal from another partition caused them.
    */
   #firstTriggers: RecordOf<'PROCESS_EVENT'>[] | undefined;
   #source = 0;

@@ -19,8 +19,8 @@ const lastChildren = (instance: string, scope: string) => `
 
 /**
  * Returns SQL for the key of the end event that is an instance's outcome: the last one reached at the top level of the process.
- * An end event inside an event sub-process counts as reached when that sub-process started. It is thus the outcome if the
- * sub-process interrupted the main flow, but not if the main flow ended later.
+ * An end event inside an event sub-process is ordered by the start of that sub-process. So it is the outcome if the sub-process
+ * interrupted the main flow, but not if the main flow ended later.
  */
 export const outcomeElement = (instance: string): string => `(
   SELECT outcome FROM (

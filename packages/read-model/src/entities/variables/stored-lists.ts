@@ -1,8 +1,7 @@
 /**
- * Caches the output collections that are being filled (ADR 244). A long collection has a row of `listItems` for each item, so that
- * an update writes one row.
- *
- * Invariant: a list leaves the memory only when the database has all of its updates.
+ * Caches the output collections of multi-instance activities while they are being filled (ADR 244). A long collection is stored
+ * as one row per item in the table `listItems`, so that an update writes only one row.
+ * Invariant: a list leaves the cache only when the database has all of its updates.
  */
 import { JsonList, type JsonText, type Key } from '@grevy/protocol';
 import { MAX_CACHED_LISTS_LENGTH } from '../../limits.js';

@@ -45,7 +45,10 @@ interface VariableRow {
 /** The variables of one process instance that may name a case. */
 interface NamingVariables {
   readonly own: CaseVariable[];
-  /** The keys of the instance's own variables, including those whose current value is too long for a name. */
+  /**
+   * The keys of the variables in the instance's root scope, including those whose current value is too long to serve as a case's
+   * name.
+   */
   readonly ownKeys: number[];
   /** The local variables by their scope, the oldest first. */
   readonly local: Map<number, CaseVariable>;

@@ -79,7 +79,10 @@ export function describeEvents(
   }));
 }
 
-/** Returns the name of a signal in history from before 1.6, where only the variables that the signal has set record its name. */
+/**
+ * Finds the name of a signal in history that was written before release 1.6. There, the name is recorded only as the writer of
+ * the variables that the signal has set.
+ */
 function olderSignalName(writes: readonly Write[]): string | null {
   return (
     writes.find((write) => write.writer === null && actorOf(write)?.kind === 'SIGNAL')?.actorName ?? null

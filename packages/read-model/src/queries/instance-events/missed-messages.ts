@@ -30,7 +30,10 @@ export interface MissedMessagesQuery {
 }
 
 export interface MissedMessage {
-  /** The id of the message, which is positive even for a rejected message. */
+  /**
+   * A unique positive number for the message. It is derived from the key of the message's row, which is negative for a rejected
+   * message.
+   */
   readonly id: number;
   readonly instance: number;
   readonly elementInstance: number;
@@ -125,8 +128,9 @@ function missOf(
   const misses = nearMisses([message], subscriptions).filter(({ reasons }) =>
     reasons.every((reason) => WRONG_MOMENTS.has(reason)),
   );
-  // Attribute the message to the first subscription that opened after it. If it came after all subscriptions, attribute it to the
-  // last one, unless another instance has received it and so was its real addressee.
+  // Choose the subscription that the message has missed. That is the first one that opened after the message was sent. If the
+  // message came after all subscriptions had closed, it is the last one, unless another instance received the message and so was
+  // its real addressee.
   const isLate = misses[0]?.reasons[0] === 'SENT_AFTER';
   const miss = isLate ? misses.at(-1) : misses[0];
   if (miss === undefined || (isLate && message.receivers.length > 0)) return undefined;

@@ -83,8 +83,8 @@ const STARTS_OF_WAITING = `
   WHERE state = 0 AND element = ? AND ${IS_IN_SHARE} AND type <> ${BODY} AND startedMs > 0`;
 
 /**
- * Reads the times of all instances. Finished durations come from the counters, but waiting times keep growing and are read from
- * the rows.
+ * Reads the time that all instances have spent at each element. For finished element instances it comes from precomputed
+ * histograms. For waiting ones it keeps growing, so it is computed from their start times.
  */
 function ofAllInstances(database: Database, versions: readonly Version[], nowMs: number): ElementTimes {
   const selectCounters = database.prepare<CountersOfElement>(COUNTERS_OF_ELEMENTS);
@@ -127,8 +127,8 @@ function ofPeriod(
   nowMs: number,
 ): ElementTimes {
   const selectStarted = database.prepare<{ keys: string | null }>(STARTED_IN_HOUR);
-  // Sample the instances from the middle of each hour. Scheduled instances start on the hour, and would otherwise dominate the
-  // sample.
+  // From each hour, sample the instances that are in the middle of its start order. The first ones are often scheduled instances,
+  // which start on the hour and would dominate the sample.
   const { total, instances } = sampleOf(
     hourlyCountsOf(database, versions, period, `measure = ${Measure.STARTED}`),
     ({ definition, hour, n }, size) =>

@@ -96,7 +96,10 @@ function checkSameOrigin(older: Database): void {
   }
 }
 
-/** Returns the parts of the gaps that the older file cannot fill: its own gaps, and everything after its last record. */
+/**
+ * Returns the parts of the current file's history gaps that the older file cannot fill. These lie within the older file's own
+ * gaps, or after its last record.
+ */
 function remainingGaps(gaps: readonly HistoryGap[], older: Progress): readonly HistoryGap[] {
   const afterEnd = {
     fromPosition: older.position,

@@ -18,8 +18,8 @@ const UPDATE_JOB = operationAt('PATCH', '/jobs/{jobKey}');
 const ONE_RETRY = '{"retries":1}' as JsonText;
 
 /**
- * Extracts the job's key from the engine's rejection. The read model is not used, because it may lag, and retries that were just
- * set would then be overwritten.
+ * Extracts the job's key from the engine's rejection of a resolution for lack of retries. The read model is not asked instead,
+ * because it may lag. It could then show no retries for a job that has just been given some, and those would be overwritten.
  */
 const JOB_WITHOUT_RETRIES = /job with key '(\d+)' has no retries left/;
 

@@ -30,7 +30,8 @@ export const RUNNING_VERSION_OPERATIONS = [
     path: '/grevy/running-versions',
     summary: 'All process definitions of a tenant that have running instances',
     writes: false,
-    // The permission is needed on all processes, because a partial list would let a release pass unchecked.
+    // The caller needs the permission on all processes. With a partial list, the check before a deployment would overlook running
+    // instances that the deployment breaks.
     permission: 'PROCESS_DEFINITION.READ_PROCESS_INSTANCE',
     query: { tenantId: text },
     response: ok(object({ items: listOf(runningVersion) })),

@@ -41,21 +41,21 @@ export const INSTANCE_TABLES: Readonly<Record<string, (state: EngineState) => Ro
 };
 
 /**
- * Matches the tables that are specific to an installation, and are emptied on both sides. Identity data is compared by the
- * import's own verification.
+ * Matches the tables that an export and import do not carry over. They are emptied in both the original and the imported state
+ * before the comparison. Identity data is among them, because the import verifies it by itself.
  */
 const UNMOVED_TABLES =
   /^(identity-.*|initial-entries|group-names.*|sign-outs|webhook-claims|idempotency-keys|batch-operation.*|history-deletion.*|deleted-resources|banned-instances|import-.*|inbox|outbox-.*|pending-distributions|lowest-key|compaction-point|cluster-variables-last-change)$/;
 
 /**
- * Matches the tables that are not compared. They hold the keys of the commands that filled them, or version numbers that only the
- * first partition needs.
+ * Matches the tables that are not compared, because they legitimately differ after an import. They contain the keys of the
+ * commands that wrote their rows, or version numbers that only partition 1 needs.
  */
 const UNCOMPARED_TABLES = /^(cluster-variables|scaling|feature-level|(process|form|resource)-versions)$/;
 
 /**
- * The fields that may differ after an import. The differences are left in place, and both installations then continue to run,
- * which proves that no behaviour depends on these fields.
+ * The fields that may differ between the original state and its imported copy. The test leaves these differences in place and
+ * keeps running both installations, which shows that no behaviour depends on the fields.
  */
 const INERT_FIELDS: Readonly<Record<string, readonly string[]>> = {
   // The order of waiting tokens may differ, because the import takes it from the bundle. A variable's `basePosition` may differ,
@@ -64,7 +64,8 @@ const INERT_FIELDS: Readonly<Record<string, readonly string[]>> = {
   variables: ['basePosition'],
   // An import does not keep this field.
   suspensions: ['includesCalledInstances'],
-  // These fields only remember the last message of a non-interrupting subscription.
+  // These fields only remember the last message that a non-interrupting subscription received, so they may differ without any
+  // effect.
   'message-subscriptions': ['value.messageKey', 'value.variables', 'value.offeredTo'],
   'process-message-subscriptions': ['value.messageKey', 'value.variables'],
 };
@@ -163,8 +164,8 @@ function differenceOf(table: string, own: object, other: object): string | undef
 }
 
 /**
- * Flattens a row into a map by paths such as `value.retries`. A variable's fields are read explicitly, because the value of a
- * long list is a getter.
+ * Flattens a row into a map whose keys are paths such as `value.retries`. A variable's fields are read by name, because the value
+ * of a long list is a getter, which `Object.entries` would miss.
  */
 function flattened(
   row: object,

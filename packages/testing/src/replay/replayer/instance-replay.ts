@@ -140,8 +140,8 @@ export class InstanceReplay implements InputContext {
       const mayRace = this.#assumesRaces && events[0].timestamp - this.#current.event.timestamp < RACE_MS;
       if (index > 0 && beginsAtRest && !mayRace && this.#pathOnly === undefined) this.#comeToRest();
       checkMigration(batch);
-      // A batch whose only inputs are CANCELED events is treated as having no known cause. It may come from a modification, which
-      // also begins by canceling jobs and timers.
+      // A batch counts as having no known cause unless it has an input other than CANCELED events. Such events alone prove no
+      // cancellation, because a modification also begins by canceling jobs and timers.
       this.#uncaused =
         index > 0 && [...inputs].every(({ intent }) => intent === 'CANCELED') ? events[0] : undefined;
       this.engine.beginBatch(index);
@@ -196,13 +196,14 @@ export class InstanceReplay implements InputContext {
     }
     if (isRewrite(event, this.#recordedValues)) return;
     const id = `${this.ownKey(signature.ownerKey)} ${signature.text}`;
-    // The source reopens a subscription that declined a message during a suspension. The replay need not write that event.
+    // The source installation reopens a message subscription if its instance was suspended when a message arrived. The replay
+    // need not write a matching event for that.
     const isReopened = event.valueType === 'PROCESS_MESSAGE_SUBSCRIPTION' && this.#ownKeys.has(event.key);
     if ((isReopened || !this.#isRequired(event)) && !this.#bySignature.has(id)) return;
     const volatile = this.definitions.volatileAt(place);
     const isVolatile = event.valueType === 'VARIABLE' && volatile?.variables.has(event.value.name) === true;
-    // The replay may by chance have computed the value that the variable already had. It has then written no event, so its
-    // current value is compared instead.
+    // A nondeterministic expression may by chance have given the replay the value that the variable already had. The replay then
+    // writes no variable event, so its current value is compared with the recorded event instead.
     const unchanged = isVolatile && !this.#bySignature.has(id) ? this.#ownVariable(event) : undefined;
     if (unchanged !== undefined) return this.#compare(recorded, unchanged);
     const isCause = this.#assumesRaces
@@ -291,8 +292,8 @@ export class InstanceReplay implements InputContext {
     ) {
       throw new NotRepeatable('The records end in the middle of one of its steps.');
     }
-    // Before the extra event is reported, check that the source exports events of its type. Otherwise the recorded instance may
-    // have had the same event, such as an incident, without a record of it.
+    // The replay has written an event that the recording lacks. Before reporting that, check that the source exports events of
+    // this type. If it does not, the recorded instance may have had the same event, such as an incident.
     requireRecords(this.facts, surplus.event, surplus.event.valueType);
     this.#reportSurplus(surplus);
   }
@@ -314,8 +315,8 @@ export class InstanceReplay implements InputContext {
 
   #reportMissing({ event, place }: Placed): never {
     const instead = this.#firstSurplus();
-    // If the recorded instance terminates here, a runtime instruction may have caused that. Only the creation record shows such
-    // an instruction, so that record is required.
+    // The recorded instance terminates here, but the replay does not. The cause may be an instruction, given at the start, to
+    // terminate after a certain element. Only the creation record shows that, so check that the source exports such records.
     const { start } = this.#recording;
     if (event.key === start.key && event.intent === 'ELEMENT_TERMINATING')
       requireRecords(this.facts, start, 'PROCESS_INSTANCE_CREATION');
@@ -388,8 +389,8 @@ function leadsTo(command: AnyRecord, event: AnyRecord, ownerKey: Key): boolean {
 }
 
 /**
- * Whether the event sets a variable to the value that it already has. Only one of the two compared engines may write such an
- * event, because they may order the properties of an object differently.
+ * Whether the event sets a variable to the value that it already has. Such events are not compared. If only the order of an
+ * object's properties differs, one engine may write the event while the other does not.
  */
 function isRewrite(event: AnyRecord, values: Map<string, JsonText>): boolean {
   if (event.valueType !== 'VARIABLE') return false;

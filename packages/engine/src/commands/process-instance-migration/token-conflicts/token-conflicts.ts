@@ -1,7 +1,7 @@
 /**
- * Finds where the tokens of an instance do not fit the target of its migration (spec 30 §8.9).
- *
- * Invariant: without a conflict, the instance can still end, and no step runs more often than in an instance of the target.
+ * Finds the conflicts between an instance's tokens and the target model of its migration (spec 30 §8.9).
+ * Invariant: if no conflict is found, the migrated instance can still end, and it runs no element more often than a new instance
+ * of the target would.
  */
 import { type TokenConflictValue, tokenConflict } from '@grevy/protocol';
 import {
@@ -21,7 +21,7 @@ import { unjoinedTokens } from './unjoined-tokens.js';
 interface Conflict {
   readonly scope: ScopeTokens;
   readonly value: Pick<TokenConflictValue, 'kind' | 'elementId'> & Partial<TokenConflictValue>;
-  /** The token that would have to be added or ended. */
+  /** The token that would have to be added (`missing`) or terminated (`surplus`) to resolve the conflict. */
   readonly missing?: TokenNode | undefined;
   readonly surplus?: TokenNode | undefined;
 }
@@ -61,8 +61,8 @@ function* conflictsIn(migration: Migration, scopes: readonly ScopeTokens[]): Gen
     before: new Map([...stepProgress(scope.source)].map(([id, each]) => [mapped(id) ?? '', each])),
     after: stepProgress(scope.target),
   }));
-  // The elements that tokens have passed are collected over all scopes, because the target model may have an element in a
-  // different scope.
+  // The elements that tokens have already passed are collected across all scopes, because the target model may have moved an
+  // element into a different scope.
   const mayHaveRun = passedIn(progress.map(({ before }) => before));
   const countsAsRun = passedIn(progress.map(({ after }) => after));
   for (const { scope, before, after } of progress) {
@@ -88,7 +88,8 @@ function* conflictsIn(migration: Migration, scopes: readonly ScopeTokens[]): Gen
       if (isNewlyAhead && mayHaveRun.has(elementId))
         yield { scope, value: { kind: 'REPEATED_STEP', elementId } };
     }
-    // The steps before a stuck join are not reported separately, because the join's conflict already covers them.
+    // If a join can never fire, the steps before it are not also reported as skipped, because the join's conflict already covers
+    // them.
     const covered = new Set([...closure(starved, 'earlier')].flatMap(({ stepIds }) => stepIds));
     for (const [elementId, was] of before) {
       const isLeftBehind =
@@ -106,8 +107,8 @@ function passedIn(scopes: readonly ReadonlyMap<string, Progress>[]): ReadonlySet
 }
 
 /**
- * Returns the element at which to add a missing token to the parallel branch that leads to `flow`. It is the first element that
- * comes after all steps of the branch that may already have run.
+ * Returns the element at which to add the missing token of the parallel branch that leads to `flow`. To avoid repeating work, it
+ * is the first element after all those in the branch that may already have run.
  */
 function startOfBranch(
   flow: TokenNode,
@@ -136,7 +137,8 @@ function canBeActivated({ element, gateway, previous }: TokenNode): boolean {
 }
 
 /**
- * Whether the scope and all scopes around it have a single instance. Otherwise a modification by element id would be ambiguous.
+ * Whether the scope and each enclosing scope have only one active instance. Otherwise, a modification that names an element by
+ * its id would be ambiguous.
  */
 function runsOnce({ target }: ScopeTokens, elements: readonly ElementPlan[]): boolean {
   for (let { scope } = target; scope.elementType !== 'PROCESS'; scope = scope.flowScope)

@@ -48,8 +48,8 @@ const assigns: Rule<'USER_TASK'> = ({ key, value }, { rights, entities }) => {
 const migrates: Rule<'PROCESS_INSTANCE_MIGRATION'> = ({ key, value }, context) =>
   onProcessOf(key, UPDATE, context) && onProcessOf(value.targetProcessDefinitionKey, UPDATE, context);
 /**
- * A cancellation needs the permission on the root instance. The root is looked up, because the first event of a repeated
- * cancellation may belong to a called instance.
+ * A cancellation needs the permission on the root instance. The root has to be looked up, because when a cancellation is
+ * repeated, its first event may belong to a called instance.
  */
 const cancels: Rule<'PROCESS_INSTANCE'> = ({ value }, context) =>
   onProcessOf(context.entities.rootOf(value.processInstanceKey), 'CANCEL_PROCESS_INSTANCE', context);
@@ -267,8 +267,8 @@ function deletesHistory(key: Key, decisionNumber: number, context: EffectContext
 }
 
 /**
- * Whether the caller may create the batch operation with all its items. Items are checked at selection, because revoking a
- * permission later does not stop the operation.
+ * Whether the caller may create the batch operation with all its items. Permissions are checked as of the creation, when the
+ * items are selected, because revoking one later does not stop the operation.
  */
 function createsBatch({ value }: RecordOf<'BATCH_OPERATION_CREATION'>, context: EffectContext): boolean {
   const { targetProcessDefinitionKey: target } = value;

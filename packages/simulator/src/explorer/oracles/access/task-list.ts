@@ -50,7 +50,7 @@ const ALLOWED: Readonly<Record<string, Allowed>> = {
 
 export function isOfTaskList({ api, operation }: Request, context: Context): Verdict {
   const allowed = ALLOWED[operation];
-  // The operation reference is unsigned in gRPC, so the encoder sends 0 for a negative value.
+  // In gRPC, `operationReference` is unsigned, so a negative value arrives as 0 and must be checked as 0.
   const isZeroed = api === 'grpc' && Number(context.fields['operationReference']) < 0;
   const fields = { ...context.fields, ...(isZeroed && { operationReference: 0 }) };
   return allowed !== undefined && hasOnly(allowed[0], fields) && allowed[1](context);

@@ -1,6 +1,7 @@
 /**
- * Checks that after a correction by path, the failed step and all later steps get the same variables as in a twin instance that
- * started with the right values, unless the preview said otherwise (spec 13 §9.7). The cases run in a separate installation.
+ * Checks that correcting a variable has the same effect as starting with the right value (spec 13 §9.7). The failed job and all
+ * later jobs must get the same variables as in a twin instance that started with the right values, unless the correction's
+ * preview said otherwise. These test cases run in a separate installation.
  */
 import { isDeepStrictEqual } from 'node:util';
 import { deploymentRequest } from '../../deployment-request.js';
@@ -170,7 +171,8 @@ class CorrectedCase {
     const kept = itemsIn(this.#preview['kept']);
     const around = this.#drawn.ancestors.get(textIn(job['elementId'])) ?? [];
     const mayKeepCopies = kept.some(({ kind, elementId }) => {
-      // A called process that keeps old values may return them to its caller, where later steps see them.
+      // The correction may leave old values in a called process. That process may return them to its caller, so later jobs of the
+      // caller may have old values too.
       const mayReturn =
         kind === 'CALLED_PROCESS' &&
         (this.#drawn.ancestors.get(callOf(textIn(elementId)))?.length ?? 0) === 2;

@@ -166,8 +166,8 @@ function mayBeNeeded(
 }
 
 /**
- * Returns the instances that have received a message and still exist, and whether the message was removed from the history. A
- * message is removed with its last receiver, unless that receiver is erased while the message is still buffered.
+ * Returns the instances that have received a message and still exist, and whether the message was removed from the history.
+ * Deleting its last receiver removes a message too, except if that deletion is an erasure and the message is still buffered.
  */
 function receiptsOf(
   history: History,
@@ -232,7 +232,10 @@ export function uploadsOf({ request, response }: Exchange): readonly Item[] {
   return request.operation === 'POST /documents' ? [body] : itemsIn(body['createdDocuments']);
 }
 
-/** Counts the documents that the parts refer to, or that were uploaded for their instances. */
+/**
+ * Counts the documents that an erasure should delete, and those that it should keep. It considers the documents that the erased
+ * instances and messages refer to, or that were uploaded for those instances.
+ */
 function documentsOf(
   { history, product }: Inspection,
   parts: Parts,
@@ -253,8 +256,8 @@ function documentsOf(
     if (isUploadedForCase) byUpload += 1;
     else if (fitsReference && !existing.includes(owner)) byReference += 1;
   }
-  // With multi-tenancy, a reference owns a document only if the uploader was in its tenant. The records do not show that, so the
-  // oracle also accepts that the referenced documents are kept.
+  // With multi-tenancy, erasing a reference deletes its document only if the uploader belonged to the reference's tenant. The
+  // records do not show the uploader's tenants, so this check accepts both outcomes.
   const isForeign = product.installation.hasTenants && shownAsErased === byUpload;
   const erased = isForeign ? byUpload : byUpload + byReference;
   return { erased, kept: found - erased };

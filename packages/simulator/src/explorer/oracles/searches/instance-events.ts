@@ -82,7 +82,8 @@ function isSupported(event: Item, history: History): boolean {
   const hasThrown = (eventType: string) => (scope: Scope) =>
     scope.value.bpmnEventType === eventType &&
     scope.events.some(({ intent }) => intent === 'ELEMENT_ACTIVATED');
-  // A throw event that has reached its end listeners is no longer throwing, so its termination is a real cancellation.
+  // An error or escalation throw event is normally terminated by its own throw. Once it is completing (running its end
+  // listeners), the throw is over, so a termination then is a real cancellation.
   const isThrowing = (scope: Scope) =>
     !scope.events.some(({ intent }) => intent === 'ELEMENT_COMPLETING') &&
     /END_EVENT|THROW_EVENT/.test(scope.value.bpmnElementType) &&
@@ -313,7 +314,10 @@ function checkMessages(query: Query, allEvents: readonly Item[], instance: strin
     throw violation(query, 'lacks a missed message', allEvents);
 }
 
-/** The name of the end event that the manual calls the outcome (docs/guides/customer-calls.md). */
+/**
+ * Returns the expected outcome of a completed instance, which is the name of its last end event (docs/guides/customer-calls.md).
+ * Returns null if there is none.
+ */
 export function outcomeOf(history: History, instanceKey: string): string | null {
   const scopes = scopesOf(history).filter(({ value }) => keyToText(value.processInstanceKey) === instanceKey);
   const instance = scopes.find(({ key }) => keyToText(key) === instanceKey);

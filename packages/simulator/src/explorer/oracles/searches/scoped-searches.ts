@@ -29,8 +29,8 @@ export function incidentsWithin(scopes: Entity): Check {
 }
 
 /**
- * Returns the check of a task's variable search. `select` chooses the expected ones among the variables of one name, which come
- * innermost first.
+ * Builds the check for a search of a user task's variables. `select` gets the visible variables that share one name, innermost
+ * scope first, and returns those that the search should find.
  */
 function variablesOfTask(select: (variables: readonly Item[]) => readonly Item[]): Check {
   return async (operation, inspection) => {
@@ -67,7 +67,7 @@ export const callHierarchy: Check = async (operation, inspection) => {
   const instance = pick(instances, inspection);
   if (instance === undefined) return;
   const expected: Item[] = [];
-  // The hierarchy stops below a caller whose history was deleted.
+  // Walk up through the calling instances. The walk ends early at a caller whose history was deleted, as the API's result does.
   for (let caller: Item | undefined = instance; caller !== undefined;) {
     const { processInstanceKey = null, processDefinitionKey = null, parentProcessInstanceKey }: Item = caller;
     const processDefinitionName = caller['processDefinitionName'] ?? caller['processDefinitionId'] ?? null;

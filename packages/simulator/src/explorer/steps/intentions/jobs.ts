@@ -159,7 +159,8 @@ function setPolicy({ dice }: Situation, { type, tenantId, bpmnProcessId, element
     jobType: type,
     processDefinitionId: depth > 0 ? bpmnProcessId : undefined,
     elementId: depth > 1 ? elementId : undefined,
-    // The backoff is constant, because a growing one has jitter that depends on keys, which differ in a twin run.
+    // The backoff is constant. A growing backoff has jitter that depends on keys, so it would differ between two runs that are
+    // compared with each other.
     backoff: dice.chance(0.5) ? { initialDelayMs: 5000, factor: 2, maxDelayMs: 5000 } : undefined,
     maxTimeouts: dice.chance(0.5) ? 1 : undefined,
     paused: dice.chance(0.1),

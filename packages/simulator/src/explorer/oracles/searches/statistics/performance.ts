@@ -175,7 +175,10 @@ export const heatMap: Check = async (operation, inspection) => {
   );
 };
 
-/** Draws a definition, alone or with the other versions of its process, and reads its statistics. */
+/**
+ * Picks a random process definition and reads its statistics, at random for that version alone or for all versions of the
+ * process.
+ */
 async function select(operation: string, entity: Entity, period: Period | undefined, inspection: Inspection) {
   const definition = pick(itemsOf(PROCESS_DEFINITIONS, inspection.history), inspection);
   if (definition === undefined) return undefined;
