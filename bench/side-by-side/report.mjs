@@ -4,6 +4,7 @@ const COLUMNS_OF_PHASES = {
     instancesPerSecond: 'Instances/s',
     cpuMs: 'CPU each, ms',
     logKb: 'Log each, kB',
+    historyKb: 'History each, kB',
     writtenKb: 'Written each, kB',
     contextSwitches: 'Context switches each',
     rssMb: 'Memory, MB',

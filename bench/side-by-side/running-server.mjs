@@ -1,11 +1,12 @@
 // The processes of one product with their data directory, and what they have used.
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { mkdtempSync, rmSync } from 'node:fs';
+import { mkdtempSync, readdirSync, rmSync } from 'node:fs';
 import { connect } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
+import { connect as openDatabase } from '../../packages/read-model/dist/storage/sqlite.js';
 import { childrenOf, contextSwitchesOf, cpuMsOf, rssMbOf, writtenKbOf } from '../harness/process-usage.mjs';
 import { withoutScrubs } from '../harness/without-scrubs.mjs';
 
@@ -83,6 +84,21 @@ export class RunningServer {
   async logKb() {
     if (this.managementPorts.length === 0) return undefined;
     return (await this.#sumOfMetric('zeebe_sequencer_batch_length_bytes_sum')) * 1.024;
+  }
+
+  /** The size of one broker's history. The pages are counted, because the newest ones are still in the write-ahead log. */
+  historyKb() {
+    if (this.managementPorts.length === 0) return undefined;
+    const data = join(this.directory, 'data-0');
+    const files = readdirSync(data, { recursive: true }).filter((name) => name.endsWith('read-model.db'));
+    return files.reduce((sum, file) => {
+      const database = openDatabase(join(data, file), true);
+      const { bytes } = database
+        .prepare('SELECT page_count * page_size AS bytes FROM pragma_page_count, pragma_page_size')
+        .get();
+      database.close();
+      return sum + bytes / 1_000;
+    }, 0);
   }
 
   /** The appends of all leaders since their start. */

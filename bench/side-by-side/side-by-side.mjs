@@ -196,7 +196,7 @@ async function saturated({ server, load, scenario }) {
   // V8 shrinks the heap of a server that was idle during the other products' rounds, and discards compiled code.
   await load.saturate(Math.ceil(count * LEAD_IN_SHARE), IN_FLIGHT);
   await server.whenSettled();
-  const before = { logKb: await server.logKb(), retries: load.retries };
+  const before = { logKb: await server.logKb(), historyKb: server.historyKb(), retries: load.retries };
   const figures = {};
   const usage = await usageDuring(server, count, async () => {
     const startedAt = performance.now();
@@ -206,7 +206,8 @@ async function saturated({ server, load, scenario }) {
     await server.whenSettled();
   });
   const logKb = ((await server.logKb()) - before.logKb) / count;
-  return { ...figures, ...usage, logKb, retries: load.retries - before.retries };
+  const historyKb = (server.historyKb() - before.historyKb) / count;
+  return { ...figures, ...usage, logKb, historyKb, retries: load.retries - before.retries };
 }
 
 /** The lead-in is as long as history is put off, so the measured time has as much earlier work as it leaves for later. */
