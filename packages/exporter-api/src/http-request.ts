@@ -20,7 +20,10 @@ export class HttpStatusError extends Error {
     message: string,
     /** The server's own error text, without the address and advice that `message` adds. */
     readonly reason = '',
-    /** The retry delay that the server has requested. The broker waits that long before it calls the exporter again. */
+    /**
+     * The retry delay that the server has requested. Before the broker retries an export, it waits that long (up to 10 minutes)
+     * or for its own retry delay if that is longer.
+     */
     readonly retryAfterMs?: number | undefined,
   ) {
     super(message);

@@ -9,7 +9,10 @@ export const changedTimer = object({
   timerKey: key,
   /** The ID of the timer event. */
   elementId: text,
-  /** The instance that was started by firing a timer start event. It is null in all other cases. */
+  /**
+   * The instance that the timer belongs to, or that was started by firing a timer start event. It is null if a timer start event
+   * was rescheduled.
+   */
   processInstanceKey: nullable(key),
   dueDate: date,
 });

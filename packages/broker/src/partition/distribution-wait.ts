@@ -84,8 +84,8 @@ export class DistributionWait {
     if (this.#delayed.size === 0) return;
     for (const { valueType, key, value } of commands) {
       if (valueType === 'COMMAND_DISTRIBUTION') this.#releaseAcknowledged([key]);
-      // A purge deletes all pending distributions and the changes that they carry, so the responses that wait for them are sent
-      // now.
+      // A purge deletes the pending distributions, except those of PURGE and CLOCK commands. The responses that wait for the
+      // deleted ones are sent now.
       if (valueType === 'PURGE' || (valueType === 'COMMAND_DISTRIBUTION' && value.valueType === 'PURGE'))
         this.#releaseAcknowledged(this.#delayed.keys());
     }

@@ -37,7 +37,10 @@ export interface FileRegistry {
 export interface FieldHost {
   readonly entries: FormEntries;
   readonly files: FileRegistry;
-  /** The fields that the user has left or has tried to submit. Any other field shows its errors only if it has a value. */
+  /**
+   * The fields that the user has edited or left, or that were invalid when the user tried to submit. Any other field shows its
+   * errors only if it has a value, or if its validation needs a masked value.
+   */
   readonly visited: Set<FilledField>;
   redraw(): void;
   onEdit(): void;

@@ -1,4 +1,7 @@
-/** What the queries of problems have in common. They run periodically, so they return counts and names, and no messages. */
+/**
+ * What the queries of problems have in common. They run periodically, so they return counts and names, and at most the beginning
+ * of an error message.
+ */
 import type { Access } from '@grevy/protocol';
 import { processCondition, READ_INSTANCES } from '../../search/permissions.js';
 import { ofProcess } from '../../entities/shared-fields.js';

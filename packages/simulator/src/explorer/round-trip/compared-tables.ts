@@ -13,7 +13,7 @@ export interface Rows<Row> {
 
 /**
  * The tables whose rows belong to instances and are compared field by field. Every other table, including any new one, is
- * compared byte by byte.
+ * compared byte by byte, unless `UNMOVED_TABLES` or `UNCOMPARED_TABLES` matches it.
  */
 export const INSTANCE_TABLES: Readonly<Record<string, (state: EngineState) => Rows<object>>> = {
   'element-instances': (state) => state.elementInstances,
@@ -49,7 +49,7 @@ const UNMOVED_TABLES =
 
 /**
  * Matches the tables that are not compared, because they legitimately differ after an import. They contain the keys of the
- * commands that wrote their rows, or version numbers that only partition 1 needs.
+ * records that wrote their rows, the installation's own feature level, or version numbers that only partition 1 needs.
  */
 const UNCOMPARED_TABLES = /^(cluster-variables|scaling|feature-level|(process|form|resource)-versions)$/;
 
