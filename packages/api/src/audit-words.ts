@@ -27,8 +27,8 @@ const ACTIONS: Readonly<Partial<Record<AuditedKind, string>>> = {
 
 export function auditWordsOf(entry: AuditLog): AuditWords {
   const { entityType, operationType, entityKey, entityDescription } = entry;
-  // A description may begin with a word that gives the entry's kind. For a successful change in a process instance, that word is
-  // not looked for, because the description may be a variable's name that happens to look like a kind.
+  // An audit entry's description may begin with a keyword that gives the entry's kind. A successful change in a process instance
+  // is not parsed for that keyword, because its description may be a variable name that only looks like one.
   const hasKind = entry.result === 'FAIL' || entry.processInstanceKey === null;
   const description = entityDescription ?? '';
   const { kind, detail } = hasKind

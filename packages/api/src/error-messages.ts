@@ -66,7 +66,7 @@ const VARYING_PARTS: readonly (readonly [RegExp, string])[] = [
     /"(?:[^"\\\n]|\\.)*"|(?<![a-z])'[^'\n]*'|`[^`\n]*`|[“„][^”“\n]*[”“]|‘[^’\n]*’|«[^»\n]*»|「[^」\n]*」/gi,
     '…',
   ],
-  // URLs, mail addresses and paths.
+  // Matches URLs, e-mail addresses and file paths.
   [
     /\b[a-z][a-z\d+.-]{1,20}:\/\/\S+|(?<![\w.+-])[\w.+-]+@[\w-]+\.[\w.-]*\w|(?<![\w/])\/[\w.~%-]+\/\S*|\b[a-z]:\\\S+/gi,
     '…',

@@ -1,4 +1,7 @@
-/** Which of the entries of `grevy.readModel.retentionOfProcess` apply to a process. Periods are milliseconds, or null for ever. */
+/**
+ * Finds the entries of `grevy.readModel.retentionOfProcess` that apply to a process. Retention periods are in milliseconds, and
+ * null means for ever.
+ */
 
 /**
  * Reduces a process ID to its lower-case letters and digits, because the name of an environment variable preserves no more than

@@ -2,8 +2,8 @@
 import { xmlText } from '@grevy/xml';
 
 /**
- * Matches the FEEL functions and literals that produce a time, also with XML-escaped blanks and quotes. Variables never contain
- * times, so there is no other source.
+ * Matches the FEEL functions and literals that produce a time value, even if their blanks and quotes are XML-escaped. An
+ * expression cannot get a time value in any other way, because variables hold only JSON.
  */
 const TIME_SOURCE = /\b(?:time|now)(?:[\s`]|&#\w{1,8};){0,99}\(|@\s{0,99}(?:"|&quot;|&#\w{1,8};)[-T]?\d/;
 

@@ -11,8 +11,8 @@ import type { ActivatedJob, ServerStreamingCalls, UnaryCalls } from '@grevy/prot
 export type { SuspensionCallName, UserTaskCallName };
 
 /**
- * The names of the calls in 1.0. The union does not grow, because programs use it as the key of exhaustive tables.
- *
+ * The names of the client calls that existed in version 1.0. Later calls are not added, because that would break programs that
+ * handle every name exhaustively.
  * At run time, hooks may also get `UploadDocument`, `DownloadDocument`, `CreateDocumentLink`, `DeleteDocument`,
  * `CorrelateMessage`, `CorrectIncident`, `EditVariables`, and `WaitForNextStep` for each request of `client.waitForNextStep`.
  */

@@ -1,7 +1,7 @@
 /** Why a broker cannot take part in a cluster. The message says what to do. */
 
 export type ClusterErrorCode =
-  /** The settings cannot work. */
+  /** The cluster settings are invalid. */
   | 'SETTINGS'
   /** The `nats-server` program is missing or too old. */
   | 'NO_SERVER'

@@ -9,8 +9,8 @@ export interface GivenValue {
   readonly raw: RawValue;
   readonly origin: Origin;
   /**
-   * Present if the value was given under the setting's name in Camunda's newer unified configuration. `name` describes that name
-   * and where it was used. `older` is the value that was also given under the setting's older name, if any.
+   * Set if the setting was given under its newer name from Camunda's unified configuration. `name` is that name and its source,
+   * formatted for messages. `older` is the value under the setting's older name, if both names were used.
    */
   readonly unified?: { readonly name: string; readonly older: GivenValue | undefined } | undefined;
 }
@@ -47,15 +47,15 @@ export class Configuration {
   }
 
   /**
-   * Returns the values below a nested setting, under their names as the user wrote them. Values that a later source overrides are
-   * left out. Unlike `givenLeaves`, this keeps two names of one file apart even if they differ only in spelling, such as `a-b`
-   * and `aB`, or if one is a prefix of the other, such as `a` and `a.b`.
+   * Returns the values below a nested setting, with the names exactly as the user wrote them. Values that a later source
+   * overrides are left out. Unlike `givenLeaves`, this does not merge similar names from one file, such as `a-b` and `aB`, or `a`
+   * and `a.b`.
    */
   writtenLeaves(setting: TreeSetting): readonly GivenLeaf[] {
     return this.trees.get(setting)?.written ?? [];
   }
 
-  /** The leaves below a prefix with their origins. */
+  /** Returns the individual values that are configured below a tree setting's prefix, each with its source. */
   givenLeaves(setting: TreeSetting): readonly GivenLeaf[] {
     const tree = this.trees.get(setting);
     if (tree === undefined) return [];

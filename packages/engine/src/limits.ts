@@ -84,8 +84,8 @@ export const MAX_KEPT_CHARACTERS = 256;
 export const BATCH_RESERVE_BYTES = 8 * 1024;
 
 /**
- * An attachment is bookkeeping data that is written with a record. It may exceed the batch size limit by this many bytes, because
- * the log reserves a margin for it. Any further bytes count towards the limit.
+ * The bytes of attachments (bookkeeping data stored with records) that do not count towards the batch size limit. The log
+ * reserves this much extra space for them.
  */
 export const ATTACHMENT_RESERVE_BYTES = 256 * 1024;
 
@@ -123,9 +123,8 @@ export const MAX_TERMINATED_CALL_DEPTH = 1_000;
 export const DEFAULT_MAX_CALL_DEPTH = 1_000;
 
 /**
- * The maximum number of keys in the `elementInstancePath` of a record. A more deeply nested element gets empty paths. The batch
- * size limit does not count these paths, so without this limit their total size would grow quadratically in a recursive process
- * (ADR 45).
+ * The maximum number of keys in a record's `elementInstancePath`. An element that is nested more deeply gets empty paths. In a
+ * recursive process, the total size of all paths would otherwise grow quadratically with the depth (ADR 45).
  */
 export const MAX_ELEMENT_PATH_LENGTH = 64;
 
@@ -138,15 +137,15 @@ export const DEFAULT_MAX_LOOP_BYTES = 2 * 1024 ** 3;
 export const DEFAULT_LARGE_CHAIN_STEPS = 2_000;
 
 /**
- * The thresholds for recognizing a loop that multiplies its tokens. A record batch is suspect if it leaves at least
- * `leftCommands` unprocessed commands, and more than `repeatedShare` of its activations repeat an element. Other commands may
- * then overtake the loop's commands at once.
+ * The thresholds at which a record batch is suspected of belonging to a loop that multiplies its tokens. The batch must leave at
+ * least `leftCommands` commands unprocessed, and more than `repeatedShare` of its element activations must be repetitions. Other
+ * commands may then be processed ahead of the loop's commands.
  */
 export const MULTIPLYING_BATCH = { leftCommands: 4, repeatedShare: 1 / 2 };
 
 /**
- * The work that one command sets off (its chain) is measured in steps, and each follow-up command is one step. These rates
- * convert bytes, expression time and deliveries into steps. Texts are estimated at three bytes per character.
+ * Loop detection measures the work that one external command causes in steps. Each follow-up command is one step. These rates
+ * convert written bytes, expression time and deliveries into further steps. Texts are estimated at three bytes per character.
  */
 export const STEP_COSTS = { bytesPerStep: 4096, stepsPerExpressionMs: 25, stepsPerDelivery: 50 };
 
@@ -175,15 +174,12 @@ export const MAX_REMEMBERED_ROOTS = 2_000;
  */
 export const MAX_START_EDGES = 200;
 
-/**
- * The threshold for recognizing a loop that multiplies its tokens. The number of the loop's waiting commands must exceed the
- * number of its non-repeating steps by more than this.
- */
+/** A loop is considered to multiply its tokens if its queued commands outnumber its non-repeating steps by more than this. */
 export const MULTIPLYING_LOOP_COMMANDS = 200;
 
 /**
- * A loop may repeat only a limited number of steps without waiting. Each step of new work, which repeats nothing, raises that
- * limit by this many steps.
+ * Loop detection limits how many steps a loop may repeat without waiting. Every step that is not a repetition raises that limit
+ * by this many steps.
  */
 export const REPEATED_STEPS_PER_FINITE_STEP = 20;
 
@@ -197,9 +193,9 @@ export const MAX_BATCH_EXPRESSION_MS = 50;
 export const MAX_OBSERVED_SCOPES = 2_000;
 
 /**
- * A chain is all the work that one external command causes without waiting. Each chain has a budget of steps, by which endless
- * loops are detected. These are the numbers of chains that a leader remembers by id, by due timer and by incident. A forgotten
- * chain starts again with a full budget.
+ * A chain is all the work that one external command causes without waiting. Each chain has a step budget, which stops endless
+ * loops. These constants limit how many chains a leader remembers by chain id, by due timer and by incident. A forgotten chain
+ * starts again with a full budget.
  */
 export const MAX_REMEMBERED_CHAINS = 2_000;
 export const MAX_REMEMBERED_DUE_TIMERS = 200_000;
@@ -221,9 +217,10 @@ export const MAX_TRIGGERS_PER_COMMAND = 100;
 export const SIGNAL_TRIGGERS_PER_COMMAND = 100;
 
 /**
- * A compact batch stores repeated values only once (ADR 271). It may exceed the batch size limit by
- * `COMPACT_BATCH_RESERVE_BYTES`, so that a value of the maximum size fits together with its records. With the repetitions
- * expanded, it may be `MAX_COMPACT_BATCH_EXPANSION` times as large. A command that needs more is split or raises an incident.
+ * The size limits of a compact batch, which stores repeated values only once (ADR 271). As stored, it may exceed the batch size
+ * limit by `COMPACT_BATCH_RESERVE_BYTES`, which leaves room for the records around a value of the maximum size. With all
+ * repetitions expanded, it may be `MAX_COMPACT_BATCH_EXPANSION` times as large. A command that needs more is split or raises an
+ * incident.
  */
 export const COMPACT_BATCH_RESERVE_BYTES = 64 * 1024;
 export const MAX_COMPACT_BATCH_EXPANSION = 16;
@@ -231,13 +228,16 @@ export const MAX_COMPACT_BATCH_EXPANSION = 16;
 /** A generous estimate of the bytes that a record without long values takes in a compact batch. */
 export const COMPACT_RECORD_BYTES = 64;
 
-/** The number of elements or instructions in one part of a large migration or modification. It is halved until a part fits. */
+/**
+ * The initial number of elements or instructions in one part of a large migration or modification. The number is halved until the
+ * part's records fit into one batch.
+ */
 export const REPAIR_PART_SIZE = 1_000;
 
 /**
- * The share of a batch that a message from `zeebe:publishMessage` may fill; a larger one raises an incident. The share is small
- * because the receiving partition repeats the variables in several records. The sender must check the size, because it has
- * already continued when the receiver could reject the message.
+ * The share of a record batch that a message from `zeebe:publishMessage` may fill. A larger message raises an incident. The share
+ * is small because the receiving partition repeats the variables in several records. The sender checks the size, because the
+ * sending element does not wait for a rejection.
  */
 export const MAX_PUBLISHED_MESSAGE_SHARE = 0.2;
 
@@ -277,7 +277,7 @@ export const MAX_REMEMBERED_LISTS = 32;
 export const MAX_REMEMBERED_ITEMS = 1_000_000;
 
 /**
- * For each group of buffered messages, the engine caches up to where they have expired, so that a search can skip the expired
+ * The engine caches where the unexpired messages begin in each group of buffered messages, so that a search can skip the expired
  * ones. This is the maximum number of groups in that cache (state/messages-by-address.ts).
  */
 export const MAX_PASSED_PLACES = 1_000;
@@ -289,9 +289,9 @@ export const MAX_PASSED_PLACES = 1_000;
 export const MAX_REMEMBERED_SUBSCRIPTIONS = 10_000;
 
 /**
- * A race may open a message subscription whose element has already ended. The engine checks such a suspect subscription by
- * acknowledging its opening again, and the instance's partition then closes it if it is obsolete. The check is made this many
- * times, because an acknowledgement may be lost.
+ * How often the engine checks a message subscription whose element may already have ended, which a race can cause. For each
+ * check, it acknowledges the subscription again to the instance's partition, which closes it if it is obsolete. Several checks
+ * are needed because an acknowledgement may be lost.
  */
 export const MAX_CHECKS_OF_DOUBTED = 12;
 
@@ -302,8 +302,8 @@ export const MAX_CHECKS_OF_DOUBTED = 12;
 export const MAX_REMEMBERED_HISTORY_DELETIONS = 100_000;
 
 /**
- * When a resource is deleted, the engine checks at most this many remembered earlier deletions to see if it can forget them. The
- * number must not change, because replaying old logs has to give the same state.
+ * The engine remembers deleted resources. On each further deletion, it checks at most this many of them and forgets those that it
+ * no longer needs. The number must not change, because replaying old logs has to give the same state.
  */
 export const MAX_CHECKED_DELETED_RESOURCES = 100;
 
@@ -333,15 +333,18 @@ export const IDENTITY_PAGE_BYTES = 256 * 1024;
 /** The maximum number of people whose sign-in at an identity provider is remembered. Every gateway holds them in memory. */
 export const MAX_REMEMBERED_PEOPLE = 250_000;
 
-/** The maximum number of expired people that one command deletes. The gateway sends another command for the rest. */
+/**
+ * The maximum number of expired entries that one command deletes from the directory of people. The gateway sends another command
+ * for the rest.
+ */
 export const MAX_EXPIRED_PEOPLE_PER_COMMAND = 1_000;
 
 /** The maximum number of expired sign-outs that a new sign-out removes. Later sign-outs remove the rest. */
 export const MAX_EXPIRED_SIGN_OUTS_PER_COMMAND = 100;
 
 /**
- * A page of the copy to new partitions covers at most this many keys, and fills at most this share of a batch unless one resource
- * is larger. One page is in flight at a time (ADR 165).
+ * Deployed resources are copied to new partitions in pages, one at a time (ADR 165). A page covers at most this many keys. It
+ * fills at most the given share of a record batch, unless a single resource is larger.
  */
 export const COPY_PAGE_KEYS = 500;
 export const COPY_PAGE_BATCH_SHARE = 1 / 4;
@@ -355,7 +358,8 @@ export const GROUP_NAMES_PAGE_KEYS = 1_000;
 export const GROUP_NAMES_PAGE_BATCH_SHARE = 1 / 4;
 
 /**
- * The maximum number of leased jobs that a poll without leases counts as skipped. Counting all of them could make the poll slow.
+ * A poll that does not request leases skips the jobs that require one, and reports how many it has skipped. Counting stops at
+ * this number, to keep the poll fast.
  */
 export const MAX_COUNTED_SKIPPED_JOBS = 100;
 
@@ -410,8 +414,9 @@ export const JOB_RECOVERY_STEP = { examinedJobs: 2_000, changedJobs: 500 } as co
 export const MAX_UNUSED_PERMITS = 256;
 
 /**
- * A rate limit remembers the partitions' reports of job activations. Once it has this many, it saves space by dividing its period
- * into this many intervals, and merging the reports within each. A merged report expires when its newest part would have.
+ * A job rate limit stores each partition's reports of how many jobs it has activated. Once there are this many reports, they are
+ * merged to save space. The limit's period is divided into this many intervals, and the reports of each interval become one,
+ * which expires with the newest of them.
  */
 export const RATE_BUCKETS = 32;
 
@@ -446,8 +451,8 @@ export const MAX_VISITED_CORRECTION_SCOPES = 20_000;
 export const MAX_SEARCHED_DECISION_BYTES = 4_000_000;
 
 /**
- * A correction of variables also refreshes the inputs of other failed steps, which the request has not named. The records for
- * those steps may fill at most this share of a batch, so that they never make the correction too large.
+ * A variable correction also recomputes the inputs of failed elements that the request did not select. The records for those
+ * elements may fill at most this share of a record batch, so that they never make the correction too large.
  */
 export const MAX_UNSELECTED_CORRECTION_SHARE = 0.25;
 
@@ -457,13 +462,16 @@ export const MAX_UNSELECTED_CORRECTION_SHARE = 0.25;
  */
 export const KEPT_PROPERTY_REPORT = { properties: 500, characters: 160 } as const;
 
-/** The maximum number of token conflicts in a migration's report, and of repeated steps that it lists for unjoined tokens. */
+/**
+ * The size limits of a migration's report. `conflicts` limits the token conflicts. `repeatedSteps` limits, for each conflict, the
+ * listed elements that would run twice because two tokens are never joined.
+ */
 export const TOKEN_CONFLICT_REPORT = { conflicts: 100, repeatedSteps: 5 } as const;
 
 /**
- * Before a migration, each process is analysed to check that the instance's tokens fit the target. The check is skipped if that
- * analysis needs more than this many entries, such as pairs of concurrent nodes. The limit allows about 230 parallel branches of
- * one task each.
+ * Before a migration, each process model is analysed to check that the instance's tokens fit the target. This limits the size of
+ * that analysis, in entries such as pairs of concurrent nodes. For a larger model, the check is skipped. The limit allows about
+ * 230 parallel branches of one task each.
  */
 export const MAX_TOKEN_GRAPH_ENTRIES = 500_000;
 

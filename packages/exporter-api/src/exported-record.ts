@@ -85,7 +85,7 @@ export class ExportedRecord {
     this.#batch = undefined;
   }
 
-  /** The record without its value, which costs less than `record`. */
+  /** The record without its value, which is cheaper to decode than the whole `record`. */
   get envelope(): RecordEnvelope {
     if (this.#record !== undefined || this.#batch === undefined) return this.record;
     return envelopeInFormat(this.recordFormat, this.#batch.envelope(this.#index));

@@ -1,4 +1,4 @@
-/** HTTP for exporters: one request, and failures that say what was wrong, where, and what to do about it. */
+/** Sends HTTP requests for exporters. Its errors say what went wrong, at which address, and how to fix it. */
 import { messageOf } from '@grevy/protocol/message-of';
 import { HttpFailure, sendRequest } from '@grevy/runtime/outgoing';
 import { MAX_RESPONSE_BYTES } from './limits.js';

@@ -12,7 +12,7 @@ export type { ParseFailure } from './parser/grammar.js';
 export { cachedLookup, type Lookup } from './scope.js';
 export type { Warning, WarningType } from './warnings.js';
 
-// Variables in and out
+// The variables that expressions read and produce
 export {
   CAMUNDA_VARIABLE,
   camundaContext,

@@ -1,4 +1,4 @@
-/** The calls in an expression that will find no function. They compile, and give null when they are evaluated. */
+/** Finds the calls of undefined functions in an expression. Such calls compile, but evaluate to null. */
 import type { Arguments } from './ast.js';
 import { findBuiltin } from './builtins/registry.js';
 import { acceptsArguments } from './compiler/invocation.js';

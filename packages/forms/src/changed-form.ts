@@ -29,9 +29,9 @@ export class ChangedForm implements FormState {
   }
 
   /**
-   * Runs `compute` for a computed field. If the field's expression reads the field itself, it gets the value from when the form
-   * was opened. Otherwise `count + 1` would grow with each evaluation, and a forged value in a submission would be checked
-   * against itself.
+   * Runs `compute`, which evaluates a computed form field. If the field's expression reads the field itself, it sees the value
+   * from when the form was opened. Otherwise `count + 1` would grow with each evaluation, and the expected value would depend on
+   * the submitted value, which may be forged.
    */
   computing<Result>(old: FieldInstance, instance: FieldInstance, compute: () => Result): Result {
     this.#computing = { old, instance };

@@ -72,7 +72,10 @@ function obstacleTo(entry: Entry): string | undefined {
   return resizes && !field.canResize ? 'cannot have rows added or removed' : undefined;
 }
 
-/** Returns the reason why the form would not send the entry, if there is one. A later entry can also be the cause. */
+/**
+ * Returns the reason why the form would not submit an entered value, or undefined if it would. For example, a value that was
+ * entered later may have hidden the field.
+ */
 function whyLost({ field, value }: Entry): string | undefined {
   if (field === undefined) return 'is not a field of the form';
   return field.isHidden ? 'is hidden' : field.instance.binding.type?.problemOf(value, field.instance);
@@ -82,7 +85,10 @@ function isDiscarded({ field }: Entry): boolean {
   return field?.isList === false && field.entry === undefined;
 }
 
-/** Makes one entry. For a list, it creates the rows and returns the entries that remain to be made in them. */
+/**
+ * Enters a value into a form field. For a list field, it only creates the rows, and returns the values that must still be entered
+ * into them.
+ */
 function enter({ field, value, path }: Entry): readonly Entry[] {
   if (field?.isList !== true) {
     field?.enter(value);

@@ -78,7 +78,10 @@ export function readValue(json: string, budget: FormBudget, options: ReadOptions
   return read(0, options.pointer ?? '');
 }
 
-/** Reads a variable. Values with a masked name become `Masked`, and so do placeholders if the server has masks. */
+/**
+ * Parses the JSON of a variable. A value whose name is masked becomes a `Masked` object. If `hasMasks` is true, so does each
+ * placeholder that the server has put in place of a masked value.
+ */
 export function readVariable(
   name: string,
   json: string | undefined,

@@ -32,12 +32,15 @@ export const MAX_CHECKED_FORM_CHARACTERS = 200_000;
 export const FORM_UPDATE_STEPS = 20 * FORM_CHECK_STEPS.total;
 
 /**
- * When a user edits a list with masked values, each submitted item is matched with a stored item by its unchanged fields, to
- * restore those values. The match is given up if each of these fields occurs in more than this many items.
+ * When a user submits a list with masked values, those values are restored from the stored list. Each submitted item is matched
+ * with a stored item by its unchanged fields. A field value that occurs in more than this many items is not used for matching.
  */
 export const MAX_COMPARED_ROWS = 1_000;
 
-/** The minimum length at which the read model hides a masked value inside a longer string. */
+/**
+ * The read model also hides a masked value where it occurs inside a longer string, but only if the value has at least this many
+ * characters.
+ */
 export const MIN_HIDDEN_PART_LENGTH = 3;
 
 /**

@@ -63,8 +63,8 @@ export class SubmittedForm extends ChangedForm {
   }
 
   /**
-   * Returns whether the person left the field untouched. The page then sends the original variable, or the value that it
-   * displayed.
+   * Whether the user has left a form field unchanged. That is so if the submitted value equals either the original variable or
+   * the value that the field displayed at first.
    */
   #isUntouched(old: FieldInstance, { variable }: FieldInstance): boolean {
     return this.#areEqual(old.variable, variable) || this.#areEqual(old.shown, variable);

@@ -21,9 +21,9 @@ export function partitionOfGivenKey(key: GivenKey): number {
 }
 
 /**
- * Returns the definition key for a request that selects a definition by id or by key. A key outside the valid range counts as not
- * given (`NO_KEY`) if it is negative or the request also has an id. Otherwise it cannot match any definition, and the result is
- * undefined.
+ * Normalizes the definition key of a request that selects a definition by id or by key. A valid key is returned unchanged. An
+ * out-of-range key becomes `NO_KEY` if it is negative or the request also has an id. Any other out-of-range key matches no
+ * definition, and gives undefined.
  */
 export function definitionKeyOf(key: GivenKey, id: string): Key | undefined {
   if (typeof key !== 'bigint') return key;

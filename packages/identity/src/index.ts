@@ -1,4 +1,4 @@
-/** `@grevy/identity`: the identity data and the built-in roles, as the engine, the gateway and the pages all know them. */
+/** `@grevy/identity`: the identity data and the built-in roles, which the engine, the gateway and the web pages share. */
 export * from './default-identities.js';
 export type * from './identity-data.js';
 export * from './ready-roles.js';

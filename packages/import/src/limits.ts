@@ -94,8 +94,8 @@ export const MAX_RATE_LIMIT_PAUSE_MS = 30_000;
 export const KEYS_PER_SEARCH = 500;
 
 /**
- * A source partition may have issued keys that its searches do not show. They are assumed to be at most this far above the newest
- * key that is shown.
+ * The searches of the source system may not show the newest keys that a partition has generated. The import assumes that no key
+ * exceeds the highest visible key by more than this.
  */
 export const UNSEEN_KEY_COUNT = 2 ** 36;
 /** The maximum number of history entries in one request, and their maximum total length. A larger entry is sent alone. */

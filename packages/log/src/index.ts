@@ -1,4 +1,4 @@
-/** The log of a partition: the port, and its implementations in files, in memory and on a replicated stream. */
+/** The log of a partition: its interface, and the implementations in files, in memory and on a replicated stream. */
 export type {
   AppendOutcome,
   AppendRequest,

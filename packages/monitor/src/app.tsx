@@ -36,7 +36,7 @@ export function App() {
   const { dialog, notice, pending, number } = useShown();
   const health = useHealth();
   const isSignedOut = useSignedOut();
-  // A dialog belongs to the page that opened it.
+  // Close the open dialog when the user navigates to another page.
   useEffect(() => onLeave(closeDialog), []);
   const [screen = '', key] = path;
   const user = health.response?.user ?? null;

@@ -4,8 +4,8 @@ import type { AnyRecord, RecordOf, Sender } from './record.js';
 
 export interface RoutingOptions {
   /**
-   * Converts each event before it is delivered to the call hierarchy (root instance and called instances) that it belongs to.
-   * Returns undefined to drop the event. The returned event has no binary content.
+   * Converts a log event before it is assigned to its call hierarchy (a root instance and its called instances). It returns
+   * undefined to drop the event. The returned event has no binary content.
    */
   keep(event: AnyRecord): AnyRecord | undefined;
   /** Whether the hierarchy of a starting root instance is to be included. */

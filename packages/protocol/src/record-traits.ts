@@ -15,7 +15,7 @@ type OwnedValueType = {
   [V in ValueType]: Descriptions[V]['owner'] extends 'instance' ? V : never;
 }[ValueType];
 
-/** The value types whose description lists the consumer `C`. */
+/** The value types whose records the consumer `C` handles, according to `VALUE_TYPES`. */
 export type ValueTypeFor<C extends Consumer> = {
   [V in ValueType]: C extends Descriptions[V]['consumers'][number] ? V : never;
 }[ValueType];
@@ -34,7 +34,10 @@ export function consumerFilter<C extends Consumer>(
   return (record): record is RecordFor<C> => valueTypes.has(record.valueType);
 }
 
-/** The process instance that a record belongs to, if its value type has an owner. */
+/**
+ * Returns the key of the process instance that a record belongs to, or undefined if records of this value type do not belong to
+ * process instances.
+ */
 export function owningInstanceOf(record: AnyRecord): Key | undefined {
   return isOwned(record) ? record.value.processInstanceKey : undefined;
 }

@@ -1,7 +1,7 @@
 /** The types that describe how far the read model has progressed, and what has just changed. */
 import type { Change } from '@grevy/api';
 
-/** How far the read model has come in a partition. */
+/** The read model's progress through the log of one partition. */
 export interface Progress {
   readonly partitionId: number;
   /** The position of the last record that the read model shows. */
@@ -14,7 +14,7 @@ export interface Progress {
   readonly gaps?: readonly HistoryGap[];
 }
 
-/** The records after `fromPosition` and up to `untilPosition`, of which history has none or only some. */
+/** A gap in the read model: it lacks some or all of the log records after `fromPosition`, up to `untilPosition`. */
 export interface HistoryGap {
   readonly fromPosition: number;
   /** The start of the gap in epoch milliseconds, or 0 if the gap reaches back to the beginning. */

@@ -36,8 +36,8 @@ export function resultCounter(mayHold: (bytes: number) => boolean = () => true):
 }
 
 /**
- * Assembles a result that takes several queries. Parts that wait for the remaining queries count against the caller's share of
- * memory.
+ * Assembles a result from several queries. The partial results count against the caller's memory quota until all queries have
+ * finished.
  */
 export async function assembleResult<Result>(
   access: Access,

@@ -1,7 +1,7 @@
 /**
- * Notifies subscribed clients of changes. The first change is sent at once and later ones are batched, never faster than a client
- * reads them. Events are numbered. A request that includes the client's last event number may be served from a response that was
- * cached after that event (`ResponseCache`). That is safe, because any later change causes another event.
+ * Sends numbered change events to subscribed clients. The first change is sent at once, and later changes are batched. A client
+ * may put its last event number in a request, and then accepts any response that was cached after that event (`ResponseCache`).
+ * If that response is outdated, the client receives another event and can reload.
  */
 import type { Change } from '@grevy/api';
 import type { ReadModel } from '@grevy/read-model';

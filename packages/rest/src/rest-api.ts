@@ -1,4 +1,4 @@
-/** The API of a server: its HTTP port, and what its operations work with. */
+/** The REST API of a server: its HTTP listener, and the services that its operations use. */
 import { type GatewayServices, type Logger, reportedVersion, VERSION_8_10 } from '@grevy/gateway';
 import type { Runtime } from '@grevy/protocol';
 import type { ReadModel } from '@grevy/read-model';

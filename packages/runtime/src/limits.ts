@@ -83,7 +83,10 @@ export const CLOSED_SOCKET_GRACE_MS = 1_000;
 export const HOUSEKEEPING_BUDGETS = {
   /** A backup gets the largest share so that it finishes soon, because the log cannot be compacted while it runs. */
   backup: { share: 0.5, burstMs: 100 },
-  /** For snapshots, this share amounts to 25 MB/s, which leaves most of the replicas' network and disk capacity to the log. */
+  /**
+   * The budget for transferring snapshots. It amounts to 25 MB/s, so most network and disk capacity remains for replicating the
+   * log.
+   */
   snapshot: { share: 0.1, burstMs: 4 },
   scrub: { share: 0.05, burstMs: 10 },
   erasure: { share: 0.02, burstMs: 1_000 },
@@ -99,19 +102,22 @@ export const HOUSEKEEPING_BUDGETS = {
  * because a measurement would include the time spent waiting.
  */
 export const HOUSEKEEPING_COSTS_MS = {
-  /** The cost per byte that native code copies and checks. */
+  /** The estimated CPU time, in ms, for copying and checking one byte in native code. */
   copiedBytes: 4 / 2 ** 20,
-  /** The cost per byte that JavaScript hashes. */
+  /** The estimated CPU time, in ms, for hashing one byte in JavaScript. */
   hashedBytes: 16 / 2 ** 20,
-  /** The cost per SQLite row, including its lookup in each index. */
+  /** The estimated CPU time, in ms, for one SQLite row, including its lookup in each index. */
   rows: 0.02,
-  /** The cost per row of a table scan. The next two entries are the cost per scanned byte, and per entry of an index scan. */
+  /**
+   * The estimated CPU time, in ms, per row of a table scan. The next two entries give the time per scanned byte and per scanned
+   * index entry.
+   */
   scannedRows: 0.003,
   scannedBytes: 4 / 2 ** 20,
   indexEntries: 0.001,
-  /** The cost per SQLite page that JavaScript parses. */
+  /** The estimated CPU time, in ms, for parsing one SQLite page in JavaScript. */
   pages: 0.15,
-  /** The cost per call to the file system or to NATS. */
+  /** The estimated CPU time, in ms, for one call to the file system or to NATS. */
   requests: 0.2,
   cpuMs: 1,
 } as const;

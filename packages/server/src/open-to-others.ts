@@ -11,7 +11,7 @@ export function isProtected({ gateway }: OpenedServer): boolean {
   return asksForCredentials || asksForCertificates;
 }
 
-/** Returns the warning, or undefined if callers must sign in or the server is reachable only from this machine. */
+/** Returns a warning if other machines can use the server without signing in, and undefined otherwise. */
 export function openToOthers(server: OpenedServer): string | undefined {
   if (isProtected(server) || isLoopback(server.host)) return undefined;
   return (

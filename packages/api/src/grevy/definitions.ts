@@ -1,4 +1,4 @@
-/** The numbers that a diagram shows for a process definition. */
+/** The schemas of the statistics that are shown on a process definition's diagram. */
 import { listOf, object } from '../schema/composites.js';
 import type { Result } from '../schema/result.js';
 import { int64, text } from '../schema/scalars.js';

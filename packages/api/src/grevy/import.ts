@@ -50,7 +50,9 @@ export const IMPORT_PATHS = {
    * pending, or 503 if that takes too long.
    */
   hold: '/grevy/import/hold',
-  /** POST without a body ends the hold of an export and returns `importStatus`. */
+  /**
+   * A POST without a body lets the server resume processing after it was put on hold for an export. It returns `importStatus`.
+   */
   lift: '/grevy/import/hold/lift',
   /** POST takes `stateRequest` and returns `statePage`, or 409 if the server is not on hold. */
   state: '/grevy/import/state',
@@ -111,8 +113,8 @@ export const importBeginning = object(
     /** Any text that uniquely identifies the bundle, such as the checksum of its manifest. */
     bundleId: text,
     /**
-     * The highest key of each source partition. A key consists of a partition ID and a counter, and no imported key may have a
-     * higher counter than the highest among these.
+     * The highest key of each source partition. A key consists of a partition ID and a counter. The largest counter in this list
+     * is the upper limit for the counters of all imported keys.
      */
     highestKeys: listOf(key, MAX_IMPORT_ITEMS),
   },
@@ -175,7 +177,7 @@ export const importedMessages = object(
 
 const finding = object({ kind: text, verdict: choice(...FINDING_VERDICTS), reason: text, remedy: text });
 
-/** One item for each item of the request, in the same order. */
+/** The response to an import request. It has one result for each item of the request, in the same order. */
 export const importResults = object({
   items: listOf(
     object({

@@ -1,4 +1,7 @@
-/** Starting an ended process instance again, its preview, and the links between both instances. */
+/**
+ * The schemas for restarting an ended process instance, for previewing a restart, and for the links between the old and the new
+ * instance.
+ */
 import { listOf, object } from '../schema/composites.js';
 import type { Result } from '../schema/result.js';
 import { choice, flag, key, text } from '../schema/scalars.js';

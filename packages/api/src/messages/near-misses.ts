@@ -1,6 +1,6 @@
 /**
- * Why a message did not reach a subscription that it was probably meant for. The server and the test engine both apply this
- * rule, and the monitor, the command line and failed tests all show its sentences. Dates are ISO 8601 in UTC.
+ * Explains why a message did not reach a subscription that it was probably meant for. The server and the test engine both use
+ * this code. The monitor, the command line and test failures show its explanations. Dates are ISO 8601 in UTC.
  */
 import { formatUnknownKind } from '../unknown-kind.js';
 

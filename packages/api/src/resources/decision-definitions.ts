@@ -1,4 +1,4 @@
-/** Deployed versions of decisions. */
+/** The API resource for decision definitions, which are the deployed versions of decisions. */
 import { flag, integer, key, text } from '../schema/scalars.js';
 import type { Read } from '../schema/schema.js';
 import { resource } from './resource.js';

@@ -1,4 +1,4 @@
-/** Jobs. */
+/** The API resource for jobs. */
 import {
   dateComparisons,
   integerComparisons,

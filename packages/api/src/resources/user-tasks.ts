@@ -1,4 +1,4 @@
-/** User tasks. */
+/** The API resource for user tasks. */
 import {
   dateComparisons,
   integerComparisons,

@@ -3,8 +3,8 @@ import { MAX_COMPARED_PROCESS_IDS } from '../limits.js';
 import type { Filter } from './terms.js';
 
 /**
- * Returns the body of `POST /v2/process-definitions/search` that finds the candidate IDs among the processes that the caller may
- * see. Returns undefined if the text cannot be an ID.
+ * Returns the body of `POST /v2/process-definitions/search` that finds process IDs which may differ from the typed text only in
+ * letter case. Returns undefined if the text cannot be a process ID.
  */
 export function spellingsRequestOf(
   typed: string,

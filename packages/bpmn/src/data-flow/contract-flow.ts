@@ -1,6 +1,6 @@
 /**
- * The data-flow analysis with a contract. The contract's entries count as writes, and a read sees only the writes that can reach
- * it (ADR 304).
+ * The data-flow analysis for models with a contract, which is a file that declares the variables they exchange. Declared
+ * variables count as variable writes. A variable read sees only the writes that can happen before it (ADR 304).
  */
 import type { ExecutableProcess, ProcessElement } from '../model/elements.js';
 import type { Contract } from './contract.js';
@@ -20,9 +20,9 @@ export class ContractFlow extends DataFlow {
 
   /**
    * Analyses the models with a contract.
-   * @param trustsForms whether to assume that a variable has the type of its optional form field, even if a client or worker may
-   * have set it before the form. The check for breaking changes assumes this, so that it detects a changed field. `grevy check`
-   * does not, because the earlier value may have another type.
+   * @param trustsForms whether an optional form field determines its variable's type. If the field is left empty, an earlier
+   * value of another type may remain, so `grevy check` passes false. The check for breaking changes passes true, in order to
+   * notice when the field's type changes.
    */
   constructor(models: ModelData, contract: Contract, { trustsForms = false } = {}) {
     super(models, models.budget, trustsForms);
@@ -48,7 +48,8 @@ export class ContractFlow extends DataFlow {
   }
 
   protected receivesInto(scope: 'local' | 'result', element: ProcessElement): boolean {
-    // The variables of an error pass a boundary event only through an output mapping (spec 10 §5.3).
+    // The variables of a caught error are visible only to the boundary event's output mappings, and do not propagate by
+    // themselves (spec 10 §5.3).
     if (scope === 'result') return element.elementType === 'BOUNDARY_EVENT' && element.eventType === 'ERROR';
     return 'incoming' in element && element.listeners.start.length > 0;
   }

@@ -1,4 +1,4 @@
-/** The literals of expressions, as variables would hold them. */
+/** Converts the literals in expressions to JSON values, as a variable would store them. */
 import { isNumber, isTemporal, toDouble, toJson, type FeelValue } from '@grevy/feel';
 import type { Node } from '@grevy/feel/syntax';
 import type { Kind } from './shape.js';

@@ -12,7 +12,7 @@ export function isNullable({ scalars }: Shape): boolean {
   return NULL_TYPES.some((type) => scalars.has(type));
 }
 
-/** The result of an operation that gives null if one of its operands is null. */
+/** Returns the type of an operation's result, with null added if any operand may be null. */
 export function withNullsOf(operands: readonly Shape[], result: Shape): Shape {
   return NULL_TYPES.filter((type) => operands.some(({ scalars }) => scalars.has(type))).reduce(
     orElse,

@@ -37,8 +37,8 @@ export interface Shape {
 export interface ObjectShape {
   readonly fields: Fields;
   /**
-   * How complete `fields` is. A `partial` object has other fields too. A worker may add fields to a `whole` object, but not to
-   * the result of a `decision`.
+   * How complete `fields` is. With `partial`, the object has further fields. With `whole`, the list is complete unless a worker
+   * adds fields. With `decision`, the object is a decision's result and the list is final.
    */
   readonly extent: 'partial' | 'whole' | 'decision';
   /** The shape of all other fields, if a contract allows them. */

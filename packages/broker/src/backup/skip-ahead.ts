@@ -5,7 +5,9 @@ import { MAX_POSITIONS_OF_BATCH, SKIP_EPOCH_MS, SKIP_MARGIN, SKIPPED_PER_MS } fr
 import type { PartitionEnd } from './partition-end.js';
 
 export interface Skip extends PartitionEnd {
-  /** After a restore, a partition skips ahead, so that all its new key counters and log positions are higher than this value. */
+  /**
+   * The lower bound for a restored partition's new key counters and log positions. The partition skips ahead to values above it.
+   */
   readonly floor: number;
   readonly timestamp: number;
   readonly brokerVersion: string;

@@ -98,8 +98,8 @@ export class CommandExchange {
   }
 
   /**
-   * Must be called when a command is written to the log. Returns the command's attachment, if it needs one, after applying that
-   * attachment to the state.
+   * Must be called when a command is written to the log. Returns the bookkeeping data to store with the command, if any, and also
+   * applies that data to the engine's state.
    * @param sequence set only if the command comes from another partition
    */
   logged(command: AnyRecord, sequence: CommandSequence | undefined): Uint8Array | undefined {
@@ -166,7 +166,10 @@ export class CommandExchange {
     return restMs;
   }
 
-  /** Returns a barrier that covers all commands sent so far. */
+  /**
+   * Returns a function that tells whether another partition has processed all commands that were sent to it before this call, and
+   * this partition has processed the responses.
+   */
   barrier(): DeliveryBarrier {
     const endIndexes = new Map(this.#peers.map(({ partitionId, sender }) => [partitionId, sender.endIndex]));
     return (partitionId) =>

@@ -1,7 +1,7 @@
 /**
- * Paces the deletion of expired idempotency keys. Millions of them can be due after a long outage, and each deletion takes memory
- * until the next checkpoint. A delay is harmless, because expired keys are ignored anyway. The limit applies to how fast the
- * table shrinks and not to the number of deletions, so they keep up however fast new keys are added.
+ * Paces the deletion of expired idempotency keys. Millions can be due after a long outage, and each deletion takes memory until
+ * the next checkpoint. A delay is harmless, because expired keys are ignored anyway. The limit is on how fast the table shrinks,
+ * so deletions can always keep up with new keys.
  */
 import { KEY_RELEASE_PAUSE_MS, KEYS_RELEASED_BETWEEN_PAUSES } from '../limits.js';
 import type { Moment } from './moment.js';
@@ -23,7 +23,7 @@ export class ReleasePace {
     this.#sizeAtPause = this.table.size - KEYS_RELEASED_BETWEEN_PAUSES;
   }
 
-  /** Returns whether the release of expired keys has to pause now, and if so begins the pause. */
+  /** Returns whether enough expired keys have been deleted that a pause is due, and if so begins that pause. */
   pauses(at: Moment): boolean {
     if (this.table.size > this.#sizeAtPause) return false;
     this.beginPass();
@@ -31,7 +31,10 @@ export class ReleasePace {
     return true;
   }
 
-  /** Ends the pause in deleting expired keys if its time is up, and returns whether it did so. */
+  /**
+   * Expired keys are deleted with pauses in between. This ends the current pause if its time is up, and returns whether it did
+   * so.
+   */
   resumes(at: Moment): boolean {
     if (this.restMs(at) !== 0) return false;
     this.#pause = undefined;

@@ -59,7 +59,7 @@ export interface TurnResult {
 
 /** The queues of work that a turn takes from. */
 export interface TurnQueues {
-  /** Process instances that an operator bans. */
+  /** The keys of the process instances that an operator has asked to ban. */
   readonly bans: Fifo<Key>;
   readonly incoming: Fifo<IncomingCommand>;
   readonly logged: CommandScheduler;
@@ -113,8 +113,8 @@ export class Turn {
     const processes = work !== 'none';
     const { monotonicMs } = this.start.at;
     this.#ban(bans);
-    // A command with large variables is normally written to the log only once the queue is empty. It does not wait while
-    // follow-up commands are queued, because those might keep the queue filled forever.
+    // A command with large variables normally waits for an empty processing queue before it is written to the log. That rule is
+    // suspended while the queue holds follow-up commands, because the queue might then never become empty.
     const hasFollowUps = (logged.queued.last?.record.sourceRecordPosition ?? -1) >= 0;
     this.#log(incoming, logged, processes && !hasFollowUps);
     let passedMs = processes && logged.queued.length > 0 ? elapsedMs() : 0;
@@ -221,7 +221,7 @@ export class Turn {
     return loggedMs === undefined ? Math.max(nowMs - record.timestamp, 0) : monotonicMs - loggedMs;
   }
 
-  /** A skipped command gets no response, but no longer counts as in flight. */
+  /** Skips a command. Its client gets no response, but the command no longer counts as in flight. */
   #skip({ record, requestId }: LoggedCommand): void {
     this.start.batchWritten(record, []);
     this.#skippedCommands.push(record);

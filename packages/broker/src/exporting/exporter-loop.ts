@@ -33,7 +33,7 @@ import type { WakeUp } from './wake-up.js';
 import { takesJobVariables, WholeJobs } from './whole-jobs.js';
 import { WholeLists } from './whole-lists.js';
 
-/** What the exporters of a partition share. */
+/** The dependencies and settings that all exporters of a partition share. */
 export interface ExportingContext {
   readonly partitionId: number;
   readonly feed: RecordFeed;
@@ -89,8 +89,8 @@ export class ExporterLoop {
    */
   readonly #lists: WholeLists | undefined;
   /**
-   * Rebuilds the full variables in job records. It is undefined if the loop feeds the read model, or an exporter that accepts
-   * neither job activations nor job commands.
+   * Restores the variable values that job records store only as references to earlier records. It is undefined for the read
+   * model, and for an exporter that accepts neither job activations nor job commands.
    */
   readonly #jobs: WholeJobs | undefined;
   #opening: Promise<ExportedPosition | undefined> | undefined;
@@ -319,8 +319,8 @@ export class ExporterLoop {
     try {
       const target = await (this.#opening ?? this.#openUntilItWorks());
       if (this.#options.stop.signal.aborted) return;
-      // The reader is opened before the position that the exporter has found in its target system is stored. If the log no longer
-      // has the record after that position, opening fails, and the stored position stays unchanged.
+      // The exporter may have read a position from its target system. Open the log at that position before storing it. If the log
+      // has been compacted beyond it, opening fails and the stored position stays unchanged.
       this.#reader ??= await this.#openReader(target);
       if (target !== undefined) {
         this.#lists?.moved(this.progress.effective.position, target.position);
@@ -329,8 +329,8 @@ export class ExporterLoop {
       }
       await this.#exportUntilStopped();
     } catch (error) {
-      // A closed log is not a failure of the exporter: a replica that stops without a quorum closes its log before its exporters.
-      // Exporting resumes at the next start.
+      // The exporter has not failed if the log was closed. This happens when a replica shuts down without a quorum: it closes its
+      // log first and its exporters afterwards. Exporting resumes at the next start.
       if (error instanceof LogError && error.code === 'CLOSED') this.#end();
       else this.fail(error);
     }

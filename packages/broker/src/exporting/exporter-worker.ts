@@ -1,6 +1,6 @@
 /**
- * Starts the workers of exporting threads. One can be started ahead, so that it loads its code while the server loads its own
- * (ADR 117). This module therefore loads nothing else of the broker.
+ * Starts the worker threads that run exporters. A thread can be started early, so that it loads its code in parallel with the
+ * server's startup (ADR 117). To allow that early start, this module imports no other part of the broker.
  */
 import { Worker, type ResourceLimits, type WorkerOptions } from 'node:worker_threads';
 import type { ToExporterThread } from './exporter-thread-messages.js';

@@ -88,7 +88,7 @@ export function judgeLag(
   return { stopsCommands, givenUp, shares };
 }
 
-/** The message of a command that is rejected under `stop-commands`. */
+/** Returns the rejection message for commands while an exporter lags too far behind and its lag policy is `stop-commands`. */
 export function commandsWait(partitionId: number): string {
   return (
     `Cannot accept requests for partition ${partitionId}. An exporter is so far behind that the log keeps as many ` +

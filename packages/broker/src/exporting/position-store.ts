@@ -74,7 +74,7 @@ export interface PositionStore {
 export class FilePositionStore implements PositionStore {
   readonly #path: string;
 
-  /** @param path the path of the JSON file with the positions */
+  /** Creates a store that keeps the exporters' positions in the JSON file at `path`. */
   constructor(path: string) {
     this.#path = path;
   }

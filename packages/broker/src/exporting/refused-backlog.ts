@@ -1,10 +1,10 @@
 /**
- * The refused records of one exporter and partition on this broker, as an operator deals with them. The exporter appends to
- * its file on another thread, so a retry claims the file by renaming it, and records that are refused again go into a new one.
- *
+ * Lets an operator retry or discard the records that an exporter's target has refused, for one exporter and partition. The
+ * exporter appends such records to a file on another thread. A retry claims that file by renaming it, so records that are refused
+ * again go into a new file.
  * Invariants:
- *  1. A line leaves the claimed file only after the retry has reported it as exported or refused again.
- *  2. Only the latest claim counts, so two retries at once cannot remove each other's lines.
+ * 1. A line leaves the claimed file only after the retry has reported it as exported or refused again.
+ * 2. Only the latest claim counts, so two retries at once cannot remove each other's lines.
  */
 import { createReadStream, createWriteStream } from 'node:fs';
 import { rm, stat } from 'node:fs/promises';
@@ -75,8 +75,8 @@ export class RefusedBacklog {
   }
 
   /**
-   * Ends a retry's claim on the file of refused records, and removes the lines before the byte `offset`, which the retry has
-   * handled.
+   * Ends a retry of the records that an exporter has refused, and unlocks their file. The retry has handled the lines before the
+   * byte `offset`, so these lines are removed.
    */
   release(claimId: number, offset: number): Promise<void> {
     return this.#inTurn(async () => {
@@ -97,8 +97,8 @@ export class RefusedBacklog {
   }
 
   /**
-   * Takes over refused records from another broker. They are appended to the file of records that are claimed for a retry,
-   * because the exporter may be writing to the main file at the same time.
+   * Stores refused records that another broker has handed over. They go into the file that retries use, and not into the main
+   * file, because the exporter may be writing to the main file at the same time.
    */
   adopt(lines: readonly string[]): Promise<void> {
     return this.#inTurn(() => storeRefusedLines(this.#claimedPath, lines));
@@ -137,7 +137,10 @@ export class RefusedBacklog {
   }
 }
 
-/** Yields the lines with their line feeds. An unfinished last line is skipped, because its record is exported again. */
+/**
+ * Yields the lines of a file of refused records, each with its line feed. An incomplete last line is skipped. Nothing is lost,
+ * because a record that was not fully written here is exported again.
+ */
 async function* wholeLines(path: string, start: number): AsyncGenerator<Buffer, void> {
   let unfinished: Buffer[] = [];
   try {

@@ -16,7 +16,7 @@ export function confined<Result>(stop: Stop, work: () => Result): Result {
   return stopOfRunningCode.run(stop, work);
 }
 
-/** Runs code of the broker that an exporter has called: its errors are not the exporter's. */
+/** Runs broker code that an exporter has called, so that uncaught errors of that code are not blamed on the exporter. */
 export function unconfined(work: () => void): void {
   stopOfRunningCode.run(undefined, work);
 }

@@ -11,7 +11,10 @@ import type { AnyRecord, CommandIntentOf, ValueType } from '@grevy/protocol';
  */
 export type CommandClass = 'finishing' | 'repair' | 'new';
 
-/** An exempt command is never rejected by the limit, and takes no capacity from its class. */
+/**
+ * How back-pressure treats a command. An `exempt` command is never rejected, and does not use up the capacity of any command
+ * class.
+ */
 export type Admission = CommandClass | 'exempt';
 
 type Row<V extends ValueType> = readonly [commandClass: CommandClass, ...exempt: CommandIntentOf<V>[]];

@@ -29,14 +29,14 @@ export class HistoryBacklog {
    */
   #growth: { readonly lowest: number; peak: number; durationMs: number; starts: number } | undefined;
   /**
-   * When the processes that cause the most load last had to wait for the read model. It is undefined while there is no
-   * congestion.
+   * The last time at which the busiest processes were delayed because the read model was behind. It is undefined while there is
+   * no congestion.
    */
   #lastFullMs: number | undefined;
   #lastProgress: { readonly position: number; readonly backlog: number; readonly atMs: number } | undefined;
   /**
-   * The read model's write rate, as a moving average. It does not drop while one long transaction shows no progress, so that new
-   * instances are still admitted meanwhile.
+   * The read model's write rate, as a moving average. The rate is not lowered while the read model is busy with one long
+   * transaction, so that back-pressure does not block new process instances meanwhile.
    */
   #recordsPerMs = 0;
   readonly #allRecords = new LeakyBucket();
@@ -56,9 +56,9 @@ export class HistoryBacklog {
   }
 
   /**
-   * Counts records that were written to the log. Starts and loops are counted separately, because back-pressure can delay them.
-   * @param cause `start` or `loop` if one of the busiest processes wrote the records by starting an instance or looping; else
-   * `other`
+   * Counts records that were written to the log, which the read model has yet to process.
+   * @param cause `start` if the records start an instance of one of the busiest processes, `loop` if they come from a loop in
+   * such a process, and `other` otherwise. Back-pressure can delay only the first two kinds.
    */
   written(records: number, cause: 'start' | 'loop' | 'other'): void {
     if (cause === 'start' && this.#growth !== undefined) this.#growth.starts += 1;
@@ -116,9 +116,8 @@ export class HistoryBacklog {
       this.#growth = backlog > target ? restarted : undefined;
       return false;
     }
-    // While the read model writes nothing, the backlog grows even under light load, which is no sign of overload. So each stall
-    // adds at most `targetMs` to the time for which the backlog has grown. A slow disk still counts as overload, because it
-    // stalls repeatedly.
+    // A single pause of the read model makes the backlog grow even under light load, and must not count as overload. So each
+    // pause adds at most `targetMs` to the measured duration of the growth. A slow disk pauses repeatedly, and is still detected.
     const countedMs = Math.min(elapsedMs, HISTORY_LAG.targetMs);
     growth.durationMs += countedMs;
     growth.starts *= countedMs / elapsedMs;

@@ -41,8 +41,8 @@ export function ownerOfBatch(
   for (const { recordType, valueType, value } of records) {
     if (valueType !== 'PROCESS_INSTANCE' || recordType !== 'EVENT') continue;
     if (value.parentProcessInstanceKey <= 0) return value;
-    // A root instance that has ended in this batch is no longer in the state. In that case this `for` loop goes on, and reaches
-    // the root instance's own records later in the batch.
+    // If the root instance has ended in this batch, it is no longer in the state. The search then continues, and finds the root
+    // instance's own records later in the batch.
     const root = state.elementInstances.get(state.rootOf(value.parentProcessInstanceKey));
     if (root !== undefined) return root.value;
   }

@@ -1,4 +1,4 @@
-/** The requests of clients at a leader, from their admission to their response. */
+/** Tracks the client requests at a partition's leader, from their admission until their response. */
 import type { DueCommand, EngineResponse, RequestId } from '@grevy/engine';
 import {
   type AnyRecord,
@@ -71,8 +71,7 @@ export class ClientRequests {
         () => this.#requests.answer(result, this.leader.confirmedPosition()),
         () => undefined,
       );
-      // Wake the partition, because a query for jobs shows that a worker is polling, and a job queue may have to report that
-      // demand.
+      // A query for jobs shows that a worker is polling. Wake the partition, because a job queue may have to report that demand.
       this.leader.wake();
       return result.requestId;
     }
@@ -141,9 +140,8 @@ export class ClientRequests {
   }
 
   /**
-   * Offers a request to the partition's core. The core may find a damaged checkpoint or a broken invariant while it checks
-   * back-pressure. The partition is then marked as failed, and the request is offered again, so that it is rejected like any
-   * request to a failed partition.
+   * Offers a request to the partition's core. If that reveals damaged state or a broken invariant, the partition is marked as
+   * failed. The request is then offered a second time, to get the standard rejection of a failed partition.
    */
   #offerToCore<V extends ValueType>(request: CommandRequest<V>): Offer {
     const monotonicMs = this.runtime.monotonicMs();

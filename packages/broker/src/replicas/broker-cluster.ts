@@ -51,7 +51,7 @@ export interface BrokerCluster {
   joined(broker: ClusteredBroker): void;
   /** Opens a replicated partition. Undefined if this broker alone hosts all partitions and only gateways run elsewhere. */
   readonly openPartition?: OpenPartition;
-  /** Takes the place of `openPartition` for partitions on other threads. */
+  /** Opens partitions on worker threads. For those partitions, it is used instead of `openPartition`. */
   readonly openOnThreads?: (
     partitionIds: readonly number[],
     assignToThreads: (startWorker: StartWorker) => Promise<readonly PartitionPort[]>,

@@ -65,7 +65,7 @@ export class PastOrders {
   async *#stepsOf(number: number): Steps {
     const order = orderOf(number);
     const isAttended = number <= LAST_ATTENDED_ORDER;
-    // Most waits are short, and a few are long.
+    // Returns a simulated waiting time between the two bounds. Most results are short, and a few are long.
     const waitMs = (aspect: string, leastMs: number, mostMs: number): number =>
       leastMs * (mostMs / leastMs) ** chance(number, aspect);
 
@@ -81,7 +81,7 @@ export class PastOrders {
     await this.#client.completeJob({ jobKey: invoiceJob });
 
     if (chance(number, 'unpaid') < 0.06) {
-      // The clock has to stop at the due date for the timer to fire on time.
+      // Advance the simulated clock exactly to the payment's due date, so that the timer fires on time.
       yield PAYMENT_TERM_MS;
       return;
     }

@@ -24,7 +24,10 @@ export function restAddressAmong(locations: readonly string[]): string | undefin
 export class SourceConnections {
   readonly #closers: (() => unknown)[] = [];
 
-  /** @param hasApiUser false if `--source-user` names a user of the search server, and not of the REST API */
+  /**
+   * Creates the connections to the system from which data is imported.
+   * @param hasApiUser false if `--source-user` names a user of the search server, and not of the REST API
+   */
   constructor(
     private readonly options: SourceApiFlags & Pick<ReadOptions, 'tasklistAudience'>,
     private readonly hasApiUser: boolean,

@@ -1,4 +1,4 @@
-/** What the page needs to show one file: its text, sample variables, and its forms or decisions. */
+/** The data that the preview page needs to show a model file: the file's text, sample variables, and its forms or decisions. */
 import type { ElementForm, PreviewContent } from '@grevy/api/preview';
 import { sampleOfDecisions, sampleOfForm } from '@grevy/testing/simulation';
 import { descendantsOf, type XmlElement } from '@grevy/xml';

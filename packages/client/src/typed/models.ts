@@ -40,7 +40,7 @@ export interface ProcessModel {
    * it.
    */
   readonly variables: object;
-  /** The union of the IDs of its elements and sequence flows. */
+  /** The union type of the IDs of the process's elements and sequence flows. */
   readonly elementId: string;
 }
 
@@ -52,7 +52,10 @@ export interface JobTypeModel {
   readonly headers: object;
   /** The union of the codes that are caught: `never` for none, and `string` if an event catches all errors. */
   readonly errorCode: string;
-  /** The variables of each error code, if the contract has the job type. */
+  /**
+   * The types of the variables that may be sent with each BPMN error code. It is present only if the contract declares the job
+   * type.
+   */
   readonly errors?: object;
   /** The union of the IDs of the elements that create such jobs. */
   readonly elementId: string;

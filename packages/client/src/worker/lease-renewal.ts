@@ -42,8 +42,8 @@ export async function renewLease(
 }
 
 /**
- * Renews the full lease of a job that has waited for its handler.
- * @returns false if the job is or may be lost
+ * Resets a job's lease to its full duration, after the job has waited for a free handler.
+ * @returns false if the worker may no longer have the lease
  */
 export async function restartLease(
   job: ActivatedJob,

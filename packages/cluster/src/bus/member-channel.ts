@@ -21,8 +21,9 @@ export class MemberChannel implements Channel {
   #isClosed = false;
 
   /**
+   * Creates one end of a channel.
    * @param publish sends a frame, which may get lost; `sent` is the number of content frames before this one
-   * @param unreadable called with the error if content cannot be read
+   * @param unreadable called with the error if received content cannot be read
    */
   constructor(
     private readonly publish: (frame: Uint8Array, sent: number) => void,

@@ -16,7 +16,7 @@ export interface WantedPlacement {
 
 export interface WantedPlace {
   readonly tag: string;
-  /** The tag of the previous placement, which the target servers carry too. */
+  /** The NATS server tag that selected the stream's previous servers. The target servers have this tag too. */
   readonly previousTag: string | undefined;
   readonly servers: readonly string[];
   /** The target servers that are down or run without streams. */

@@ -79,9 +79,10 @@ export class ReplicaExporting {
   }
 
   /**
-   * Opens the exporters that run on every replica, or reopens them after the log was compacted beyond their position.
-   * @param fillGap restores the data that the exporters have missed, and resolves to the log position that is passed on to them.
-   * If it resolves to undefined, restoring is not possible yet, and the exporters stay closed.
+   * Opens the exporters that run on every replica. It also reopens them if compaction has removed records that they had not yet
+   * exported.
+   * @param fillGap restores the missed data, and resolves to a log position for the exporters. It resolves to undefined if
+   * restoring is not possible yet, and the exporters then stay closed.
    * @throws when an exporter cannot be opened
    */
   open(fillGap: () => Promise<number | undefined>): Promise<void> {
@@ -154,7 +155,10 @@ export class ReplicaExporting {
     return this.#led?.lowestPosition() ?? -1;
   }
 
-  /** The position up to which the exporters that run on every replica allow compaction; -1 while they are closed. */
+  /**
+   * The log position up to which the log may be compacted without affecting this replica's own exporters, such as the read model.
+   * It is -1 while those exporters are closed.
+   */
   get ownPosition(): number {
     return this.#own?.lowestPosition() ?? -1;
   }
@@ -192,8 +196,8 @@ export class ReplicaExporting {
   operate(kind: ExportingOperation['kind']): Promise<void> {
     return this.#inTurn(async () => {
       const { directory } = this.#options;
-      // The pause is saved to its file here, instead of by the exporters, because they may all be closed while a follower's read
-      // model is being replaced. They read the file when they open again.
+      // The exporting phase (paused or not) is saved to a file here rather than by the exporters. They may all be closed at this
+      // moment, because the read model is being replaced, and they read the file when they reopen.
       if (directory !== undefined) await writePauseFile(directory, PHASE_AFTER[kind]);
       this.#phase = PHASE_AFTER[kind];
       for (const director of [this.#own, this.#led]) await director?.operate(kind);
@@ -273,8 +277,8 @@ export class ReplicaExporting {
     invariant((isForEachReplica ? this.#own : this.#led) === undefined, 'Exporters must not be open twice');
     const { log, settings, directory, logger, runtime } = this.#options;
     const { partitionId } = log;
-    // A new exporter's lag is measured from the oldest record in the log. That position is read only once. It changes only when
-    // the log is compacted, and by then the exporter has a position of its own.
+    // The position of the oldest log record, from which a new exporter's lag is measured. Reading it once is enough: it changes
+    // only through compaction, and by then the exporter has stored a position of its own.
     const extent = { firstPosition: (await log.find('start')).position + 1, fill: 0 };
     const director = await ExporterDirector.open({
       partitionId,

@@ -98,8 +98,8 @@ export class StreamReplica implements Replica {
       await exporting.validate();
       await state.catchUp(stopped);
       await state.refuseLostLog(directories && (await readHighWaterMark(directories.root)));
-      // A joining replica does not open its read model's exporter yet. The read model is first replaced by another replica's
-      // copy, and the exporter resumes after that.
+      // A replica that is joining the cluster does not start writing its read model yet. It first receives a copy of another
+      // replica's read model, and continues from there.
       const awaitsCopy = options.fillReadModel !== undefined && options.replicas.ownState === 'JOINING';
       await state.despiteCompaction(stopped, () =>
         exporting.open(() => (awaitsCopy ? Promise.resolve(undefined) : fillGap(options, state))),
@@ -214,9 +214,9 @@ export class StreamReplica implements Replica {
   }
 
   /**
-   * Prepares to erase the old data in the streams of the log and of the snapshots, by filling up their current storage blocks.
-   * Deleted values are removed from the checkpoint before the filler records are written to the log. A snapshot that covers those
-   * records therefore contains no deleted values.
+   * Prepares to erase old data from the log's stream and the snapshots' stream, by filling their current storage blocks with
+   * filler data. The checkpoint is cleaned of deleted values first. So any snapshot that is taken after the filler contains no
+   * deleted values.
    */
   async sealLog({ mark, eraseCheckpoint }: SealingSteps): Promise<SealedLog> {
     const { erasure } = this.#options.compaction.snapshots;
@@ -225,16 +225,16 @@ export class StreamReplica implements Replica {
     await eraseCheckpoint();
     const seal = (await erasure?.seal()) ?? 0;
     const paddedPosition = await mark(STREAM_BLOCK_BYTES);
-    // A compaction always keeps the batch of the last processed command and the batch before it. So two more compaction points
-    // are written after the filler records, which lets the compaction remove the batch with the filler.
+    // Compaction must remove the filler records that were just written, but it always keeps the last processed batch and the
+    // batch before it. So two more batches are written after the filler.
     await mark();
     return {
       position: await mark(),
       compact: async () => {
         const isCompacted = await this.#compaction?.upTo(paddedPosition);
-        // `moveBehind` moves the stream messages that must survive the erasure to after the seal (the marker that ends the old
-        // data). This is postponed while another broker downloads a snapshot. That snapshot then still lies before the seal, and
-        // the search for the messages to move would have to read all of it.
+        // Move the stream messages that must survive the erasure behind the seal, which marks the end of the old data. This is
+        // postponed while a peer's snapshot download blocks compaction. The old snapshot is then still in the stream, and
+        // scanning it for such messages would be slow.
         if (isCompacted === true || !this.#peers.areDownloading) await erasure?.moveBehind(seal);
         return isCompacted === true;
       },

@@ -32,8 +32,8 @@ export interface MembershipOptions extends BrokerIdentity {
   /** See `ProcessFailureDetectorOptions.hasAlerts`. */
   readonly hasAlerts?: boolean;
   /**
-   * The election timeout of this broker's replicas. The heartbeat rate is reduced during idle periods only if this timeout is set
-   * and long enough, and the option `hasAlerts` is true.
+   * The election timeout of this broker's replicas. An idle broker sends fewer heartbeats only if this timeout is long enough for
+   * the longer intervals and `hasAlerts` is true.
    */
   readonly electionTimeoutMs?: number;
   /**
@@ -73,8 +73,8 @@ export class Membership {
   readonly #featureLevel: ClusterFeatureLevel;
   readonly #stopFollowing: (() => void) | undefined;
   /**
-   * Whether the broker was started as part of a restored copy of an installation. The value is read only once, so ending that
-   * mode takes effect at the next start.
+   * Whether the broker was started in copy mode, in which a restored installation has no external effects. The value is read only
+   * at the start, so leaving that mode requires a restart.
    */
   readonly #isCopy: boolean;
   #cluster: AnnouncedCluster;
@@ -201,8 +201,8 @@ export class Membership {
   }
 
   /**
-   * Must be called before work that may block the thread. An idle broker, which sends fewer heartbeats, then sends one at once.
-   * The work can thus take a whole election timeout before the other brokers miss this one.
+   * Must be called before work that may block the thread. If the broker is idle and sends heartbeats at a reduced rate, this
+   * sends one now. The thread can then be blocked for a whole election timeout before other brokers consider this one down.
    */
   markBusy(): void {
     this.#rate?.markBusy();

@@ -1,4 +1,7 @@
-/** Partition metadata: small values that the replicas of a partition store for their successors, beside its snapshots. */
+/**
+ * Partition metadata: small values that a partition stores next to its snapshots, so that later leaders and new replicas can read
+ * them.
+ */
 import type { NatsConnection } from '@nats-io/transport-node';
 import { channelPrefix } from '../cluster-channel.js';
 import { isNoMessage, isObject, readAnswer, requestJetStream } from '../jetstream/jetstream-api.js';

@@ -93,14 +93,14 @@ const SECTIONS: NamesByTopic = [
 /** The words that mark a name as a security setting, even if the name is misplaced or the word is misspelled. */
 const SECURITY_WORDS = ['security', 'authentication', 'authorizations', 'multitenancy', 'interceptors'];
 /**
- * Short words that mark a name as a security setting. They do so only under `SERVER_PREFIXES`, because the names of client
- * settings contain them too.
+ * Short words that identify a security setting. They count only in names that begin with one of `SERVER_PREFIXES`, because the
+ * names of client settings contain these words too.
  */
 const SHORT_SECURITY_WORDS = ['ssl', 'tls', 'auth', 'oidc', 'oauth'];
 const SERVER_PREFIXES = [BROKER, 'grevy', 'server', 'management.server', 'camunda.api'];
 /**
- * The first segments of the setting names that are searched for `SECURITY_WORDS`. These words count as first segments too,
- * because a missing indentation in YAML moves a section such as `security` to the top level.
+ * A setting name is searched for `SECURITY_WORDS` only if it begins with one of these segments. The security words themselves are
+ * included, because wrong indentation in YAML can move a section such as `security` to the top level.
  */
 const ROOTS = ['zeebe', 'camunda', 'grevy', 'server', 'management', 'broker', 'gateway', ...SECURITY_WORDS];
 
@@ -130,7 +130,7 @@ export function topicOfUnknown(path: readonly string[]): Topic | undefined {
   return hasSecurityWord(path) ? 'security' : topicIn(SECTIONS, flat);
 }
 
-/** The supported setting from which a flat name differs by a typo at most. */
+/** Returns the supported setting whose name equals the given name, or differs from it only by a typo. */
 export function misspelledSetting(flat: string): string | undefined {
   const candidates = KNOWN_NAMES.map(({ path, known, isPrefix }) => ({
     path,

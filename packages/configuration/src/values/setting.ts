@@ -12,7 +12,7 @@ export type Effect =
 
 export type NoEffect = Extract<Effect, { readonly kind: 'none' }>;
 
-/** Where the reference page lists a setting: under its topic, or among those without effect. */
+/** Where the configuration reference lists a setting: under a topic, or in the list of settings that have no effect. */
 export type Listing =
   | { readonly topic: Topic; readonly effect?: Exclude<Effect, NoEffect> }
   | { readonly topic?: never; readonly effect: NoEffect };
@@ -29,7 +29,7 @@ export interface Setting<T, Field extends string = string> {
   readonly type: string;
   /** The value that applies if no source gives one. */
   readonly defaultValue: T;
-  /** The default in the notation of the type, '' for none. */
+  /** The default value as a user would write it, or an empty string if there is no default. */
   readonly defaultText: string;
   readonly documentation: string;
   /** The section of the reference page that lists the setting. It is undefined for a setting without effect. */

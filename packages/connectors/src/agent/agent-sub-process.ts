@@ -67,8 +67,9 @@ export const AGENT_SUB_PROCESS_WITH_BACKEND = defineConnector({
 });
 
 /**
- * Loads the agent's memory. If another element instance has saved the conversation, the agent continues it only if an input
- * mapping sets `agentContext`, and otherwise starts afresh. The open tool calls of a continued conversation count as cancelled.
+ * Loads the AI agent's conversation. A conversation that another element instance has saved is continued only if an input mapping
+ * sets `agentContext`. Its unanswered tool calls then count as cancelled. Without that mapping, the agent starts a new
+ * conversation.
  */
 async function memoryOf(value: JsonValue, { element, job, documents }: ConnectorContext): Promise<Memory> {
   const memory = await loadMemory(value, 'agentContext', documents);

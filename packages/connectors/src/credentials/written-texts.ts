@@ -14,8 +14,8 @@ type Path = readonly string[];
 type Scope = (path: Path) => readonly string[];
 
 /**
- * Stands for unknown text from a variable. It is a question mark because that ends a URL's host, so no text after it can become a
- * host.
+ * The placeholder for unknown text from a variable. A question mark is used because it ends the host part of a URL, so the text
+ * after it is never mistaken for a host.
  */
 const UNKNOWN = ['?'];
 

@@ -17,7 +17,7 @@ type Job = Pick<ActivatedJob, 'tenantId' | 'bpmnProcessId' | 'priority'>;
 export type Turn =
   { readonly kind: 'run'; release(): void } | { readonly kind: 'yield'; readonly backoffMs: number };
 
-/** A tenant or a process. */
+/** A tenant or a process, for which the running jobs are counted. */
 interface Owner {
   running: number;
   /** The sequence number of the job that this tenant or process has started most recently. */
@@ -153,8 +153,8 @@ export class JobSlots {
   }
 
   /**
-   * Gives waiting jobs of stalled processes back to the broker, so that the worker polls again and can get jobs of other
-   * processes. It does nothing while no slot would be free for those jobs.
+   * Yields the waiting jobs of stalled processes to the broker, so that the worker polls again and can get jobs of other
+   * processes. It does nothing if all job slots are taken, because new jobs could not run anyway.
    */
   #yieldBacklog(processes: readonly Process[]): void {
     if (this.#running === this.slots && !this.#hasExtraSlots) return;
@@ -172,8 +172,8 @@ export class JobSlots {
   }
 
   /**
-   * Returns the backoff for a job that is given back to the broker. Successive jobs of a process get increasing backoffs, so that
-   * they come back at about the rate at which the process can run them.
+   * Returns the backoff for a job that is yielded to the broker. Successive jobs of one BPMN process get increasing backoffs, so
+   * that they return at about the rate at which that process gets free job slots.
    */
   #backoffMs(process: Process, stalledProcesses: number): number {
     const nowMs = Date.now();

@@ -1,4 +1,6 @@
-/** Documents: files of which variables hold only a reference (spec 34 §2.5). */
+/**
+ * Gives connectors access to documents. A document is a stored file, and variables hold only a reference to it (spec 34 §2.5).
+ */
 import { isUtf8 } from 'node:buffer';
 import type { JsonObject, JsonValue } from '@grevy/client';
 import { ConnectorError, ConnectorInputError } from '../errors.js';

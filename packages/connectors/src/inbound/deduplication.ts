@@ -1,4 +1,4 @@
-/** Which elements share one listener (spec 34 §4.3). */
+/** Decides which BPMN elements of inbound connectors share one listener (spec 34 §4.3). */
 import { settingOf } from '../frame/output.js';
 import { competeForEvents, hasKnownSource } from './event-sources.js';
 import { type InboundElement, processOf } from './inbound-element.js';
@@ -46,8 +46,9 @@ export function groupElements(elements: readonly InboundElement[]): ReadonlyMap<
 }
 
 /**
- * Whether an element may share the listener of the group that begins with `first`. Within one process version, the model's
- * deduplication settings decide. Elements of different versions share a listener if they get their events in the same way.
+ * Whether a BPMN element may share the inbound connector's listener that the element `first` uses. For elements of the same
+ * process version, the model's deduplication settings decide. Elements of different versions share a listener if they receive
+ * events in the same way, for example with equal listener settings.
  */
 function mayJoin(element: InboundElement, first: InboundElement): boolean {
   const isSameIdentity = identityOf(element) === identityOf(first);

@@ -15,8 +15,8 @@ export interface WebhookOptions {
   /** The public base URL in front of `/inbound`, if a proxy changes it. Signatures with the scope `URL` cover this URL. */
   readonly webhookPublicUrl?: string | undefined;
   /**
-   * Assigns webhook IDs to the tenants that own them, as a map from webhook ID to tenant ID. An assignment stays in effect after
-   * its entry is removed.
+   * Maps webhook IDs to the IDs of the tenants that own them. Removing an entry later does not take the webhook ID away from its
+   * tenant.
    */
   readonly webhookTenants?: Readonly<Record<string, string>> | undefined;
 }

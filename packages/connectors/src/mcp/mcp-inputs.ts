@@ -1,4 +1,7 @@
-/** The input `data` of the MCP remote client: a server, an operation, and what may be used there (spec 34 §6.5). */
+/**
+ * Reads the input `data` of the MCP remote client connector. It gives the server, the operation, and the allowed tools, resources
+ * and prompts (spec 34 §6.5).
+ */
 import type { JsonObject } from '@grevy/client';
 import { duration } from '../agent/agent-inputs.js';
 import { ConnectorInputError } from '../errors.js';
@@ -94,8 +97,8 @@ function operationOf(methods: readonly McpOperation['method'][]): Input<McpOpera
 }
 
 /**
- * An element that serves as an agent's tool may use only MCP's operations on tools. It has no filters that could restrict access
- * to resources or prompts.
+ * Reads the MCP operation of an element that serves as an agent's tool. Only operations on MCP tools are accepted, because such
+ * an element has no filters with which to restrict access to resources or prompts.
  */
 const readToolOperation = operationOf(TOOL_METHODS);
 

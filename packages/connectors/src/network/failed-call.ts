@@ -1,6 +1,6 @@
 /**
- * The error for a failed HTTP call. Its incident has more detail than `error.message`, which error expressions compare (spec 34
- * §3.3).
+ * The error for a failed HTTP call. Error expressions see only `error.message`, while the incident gets a more detailed text
+ * (spec 34 §3.3).
  */
 import { STATUS_CODES } from 'node:http';
 import { ConnectorError, type ConnectorErrorOptions } from '../errors.js';

@@ -1,4 +1,4 @@
-/** The documents of a test engine, which its client reaches without a REST address. */
+/** Gives connectors access to the documents of a test engine through the engine's client, which needs no REST address. */
 import type { GrevyClient, JsonObject } from '@grevy/client';
 import { type DocumentScope, StoredDocuments, type StoredReference } from '../gateway/documents.js';
 

@@ -72,7 +72,7 @@ export interface Audited {
   readonly name: string;
 }
 
-/** Collects the audit of one evaluation. */
+/** Records the decisions that one DMN evaluation has evaluated, with their inputs and matched rules. */
 export class AuditTrail {
   readonly #entries: EvaluatedDecision[] = [];
 
@@ -83,8 +83,8 @@ export class AuditTrail {
   /** Adds a completed evaluation to the trail. Returns a failure if the trail is full. */
   record(subject: Audited, logic: LogicKind, result: Outcome, audit: LogicAudit): Failure | undefined {
     if (this.#entries.length >= MAX_EVALUATED_DECISIONS) return failure(LIMIT_FAILURES.evaluatedDecisions);
-    // Only successes are charged. A failure must be recorded even if the budget is spent, so that the audit names the failed
-    // decision.
+    // Only a successful evaluation is charged to the step budget. A failed one must be recorded even if the budget is spent, so
+    // that the audit names the failed decision.
     if (result.ok) spend(valuesIn(audit) * AUDITED_VALUE.steps);
     this.#entries.push({
       inputs: [],

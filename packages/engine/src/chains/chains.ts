@@ -34,7 +34,7 @@ export class Chains {
     return new Chain((position % POSITION_RANGE) * PARTITION_RANGE + partitionId, limits, isOfRemedy);
   }
 
-  /** Returns the chain for a command from another partition. */
+  /** Returns the chain (a sequence of commands with a shared step budget) that a command from another partition continues. */
   arrived(trace: ChainTrace): Chain {
     const chain = this.#byId.get(trace.id) ?? new Chain(trace.id, this.environment.limits);
     this.#byId.set(trace.id, chain);
@@ -51,9 +51,9 @@ export class Chains {
   }
 
   /**
-   * Returns the chain of commands in which a loop continues after it was stopped as endless. Stopping a loop can raise several
-   * incidents, all with the same message. They share one new budget of commands, because otherwise resolving them all would let
-   * the loop run several times as long.
+   * Returns the chain (a sequence of commands with a shared step budget) for a loop that resumes after it was stopped as endless.
+   * One stop can raise several incidents with the same message. These share one new chain, so that resolving all of them does not
+   * multiply the loop's budget.
    */
   resumed(errorMessage: string, position: number): Chain {
     const chain = this.#byStop.get(errorMessage) ?? this.begin(position);

@@ -1,4 +1,4 @@
-/** SIGN_OUT: remembers that a browser's session has ended, and tells gateways whether one has (ADR 73). */
+/** SIGN_OUT: records that a browser session has ended, and lets gateways query whether a session has ended (ADR 73). */
 import type { SignOutValue } from '@grevy/protocol';
 import { MAX_EXPIRED_SIGN_OUTS_PER_COMMAND } from '../limits.js';
 import type { EngineState } from '../state/engine-state.js';

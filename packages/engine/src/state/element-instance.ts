@@ -60,17 +60,20 @@ export const elementInstance = object((field) => ({
    * (token-positions.ts).
    */
   approachedElementIds: field.identifiers(),
-  /** How many execution listeners of its present activation, completion or termination have been given a job. */
+  /**
+   * The number of execution listeners that already have a job in the element's current phase (activation, completion or
+   * termination).
+   */
   startedListeners: field.int(0),
   /** Whether an ad-hoc sub-process completes as soon as it has no child left. */
   completionConditionFulfilled: field.boolean(false),
-  /** The number of times that the conditional events of a process instance have been triggered. */
+  /** How often the conditional events of this process instance have been triggered. */
   conditionalTriggers: field.long(0),
   /** The process ids that a migrated process instance had before. */
   formerProcesses: field.listOf(formerProcess, STORED_ONLY_SINCE_1_5),
   /**
-   * The model properties, such as input mappings, that this instance still has from the definition in which it was activated.
-   * They are stored only if a migration has moved it to an element whose properties differ.
+   * The model properties, such as input mappings, that this element instance has kept from its original process definition. They
+   * are stored only after a migration to an element with different properties.
    */
   keptDeclarations: field.listOf(keptDeclaration, STORED_ONLY_SINCE_1_5),
 }));

@@ -1,4 +1,4 @@
-/** The feature level of the partition: what may be written to its log (ADR 107). */
+/** The partition's feature level, which determines the records and fields that may be written to its log (ADR 107). */
 import { FEATURE_LEVELS, LATEST_FEATURE_LEVEL } from '@grevy/protocol';
 import { object, type Infer } from '@grevy/protocol/schema';
 import { UnknownEventError } from '../kernel/errors.js';

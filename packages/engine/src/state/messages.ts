@@ -47,7 +47,7 @@ export class Messages {
   readonly #byId = new GroupIndex<BufferedMessage, string>(({ value }) =>
     value.messageId === '' ? undefined : messageIdText(value),
   );
-  /** All messages, by the time at which their life ends. */
+  /** An index of all buffered messages by their expiry time. */
   readonly deadlines = new DueIndex<BufferedMessage>(({ value }) => [value.deadline]);
 
   constructor(tables: TableSet) {

@@ -1,4 +1,4 @@
-/** Subscriptions on the partition of their process instance: what an element waits for (spec 12 §12.3). */
+/** Stores the message subscriptions that elements wait on, on the partition of their process instance (spec 12 §12.3). */
 import { isKey, VALUE_TYPES, type Key } from '@grevy/protocol';
 import { object, type Infer } from '@grevy/protocol/schema';
 import { entityCodec } from './entity-codec.js';

@@ -43,8 +43,8 @@ export class Timers {
 }
 
 /**
- * Returns a timer's process instance key, or NO_KEY for a start timer. The stored key cannot be used for a repeating start timer,
- * because it is that of the instance which the timer started last.
+ * Returns a timer's process instance key, or NO_KEY for a timer start event. A repeating start timer does store a key, but it is
+ * that of the last started instance, which does not own the timer.
  */
 export function instanceOfTimer({ elementInstanceKey, processInstanceKey }: Timer['value']): Key {
   return elementInstanceKey === NO_KEY ? NO_KEY : processInstanceKey;

@@ -8,7 +8,7 @@ import protobuf from 'protobufjs';
 
 const PACKAGE = 'exporter_protocol';
 
-/** The numbers of value types in the metadata. */
+/** The protobuf enum numbers of the value types, as used in a record's metadata. */
 const VALUE_TYPE_NUMBERS = {
   JOB: 1,
   PROCESS_INSTANCE: 3,

@@ -1,4 +1,7 @@
-/** `@grevy/feel/forms`: the dialect of FEEL in which form-js evaluates forms, as differences from the FEEL of processes. */
+/**
+ * `@grevy/feel/forms`: the FEEL dialect that form-js uses in forms. It implements only the differences from the FEEL of
+ * processes.
+ */
 export { compileFormExpression, compileFormUnaryTests } from './compile.js';
 export { readFormExpression, readFormUnaryTests } from './grammar.js';
 export { formDialectDifferences } from './remaining-differences.js';

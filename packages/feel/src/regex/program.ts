@@ -39,11 +39,14 @@ export type Instruction =
   | { readonly op: 'loop end'; readonly register: number; readonly test: number; readonly exit: number }
   /** Saves the size of the backtracking stack in `register`, and the text position in `register + 1`. */
   | { readonly op: 'mark'; readonly register: number }
-  /** Discards the choices that were opened since the `mark` instruction. */
+  /** Discards the backtracking points that were added since the `mark` instruction. */
   | { readonly op: 'cut'; readonly register: number }
-  /** Discards choices like `cut`, and also moves back to the text position that `mark` has saved. */
+  /**
+   * Discards the backtracking points that were added since the `mark` instruction, and moves back to the text position that
+   * `mark` has saved.
+   */
   | { readonly op: 'cut and return'; readonly register: number }
-  /** Discards choices like `cut`, and then fails. */
+  /** Discards the backtracking points that were added since the `mark` instruction, and then fails. */
   | { readonly op: 'cut and fail'; readonly register: number }
   /**
    * Starts a lookbehind. The matcher moves back by `min` to `max` code units from the text position that the `mark` instruction

@@ -1,4 +1,7 @@
-/** Joins the texts of items. A list may refer to one large value many times, so the limits are checked item by item. */
+/**
+ * Converts items to texts and joins them. The length and memory limits are checked after each item, because a small list may
+ * refer to one large value many times.
+ */
 import { STEPS } from '../costs.js';
 import { LimitExceeded } from '../failures.js';
 import { MAX_STRING_LENGTH } from '../limits.js';

@@ -39,8 +39,8 @@ export class OidcAuthentication implements TokenSignIn {
    */
   readonly #proven = { user: new WeakMap<object, Proven>(), client: new WeakMap<object, Proven>() };
   /**
-   * Tokens merged with the extra claims of a browser session. They are kept separately, so that the same token in a header does
-   * not get those claims.
+   * Caches each token together with the extra claims of its browser session. This is a separate cache, so that the same token
+   * does not get those claims when it is sent as a bearer token.
    */
   readonly #ofSessions = new WeakMap<
     object,
@@ -126,9 +126,9 @@ export class OidcAuthentication implements TokenSignIn {
   }
 
   /**
-   * Whether the token's username claim can be trusted. An unverified e-mail address is normally not trusted. The setting
-   * `trustsUnverifiedEmail` accepts it, because a company's directory may assign such usernames, unless the claim's own name ends
-   * in `email`.
+   * Whether the token's username can be trusted. A username that is an unverified e-mail address is normally not trusted. The
+   * setting `trustsUnverifiedEmail` allows it, because a company's directory may assign such usernames. That setting does not
+   * apply if the name of the username claim ends in `email`.
    */
   #isNameTrusted(claims: object, nameClaim: string): boolean {
     if (this.identityData.trustsUnverifiedEmail === true && !lastNameOf(nameClaim).endsWith('email'))

@@ -33,8 +33,8 @@ export const broadcastSignal: UnaryCommand<
     warnOfIgnoredKey(caller, services);
     const variables = parseNewVariables(request.variables, caller.access, settings);
     const tenantId = tenants.ofRequest('BroadcastSignal', request.tenantId, caller.access);
-    // The engine checks permissions only against the processes that wait for the signal, and the responding partition may have
-    // none. The gateway therefore rejects a caller who has no suitable permission at all.
+    // The engine checks permissions only for the processes that subscribe to the signal. On a partition without subscribers, it
+    // would accept any caller. So the gateway itself rejects a caller who lacks the permission for every process.
     if (!RECEIVING.some((each) => isPermittedAnywhere(caller.access.permissions, each)))
       authorize(caller.access, RECEIVING);
     const value = VALUE_TYPES.SIGNAL.value.create({ signalName: request.signalName, variables, tenantId });

@@ -26,8 +26,8 @@ export interface TerminateInstruction {
 }
 
 /**
- * Moves tokens. It names its source by either key or id, and uses at most one of the last three fields to select the ancestor
- * scope.
+ * An instruction to move tokens. It selects the source by either key or element id. At most one of the last three fields may be
+ * set, to select the ancestor scope.
  */
 export interface MoveInstruction {
   readonly sourceElementInstanceKey: GivenKey;

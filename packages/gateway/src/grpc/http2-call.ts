@@ -369,7 +369,7 @@ function grpcErrorOf(error: unknown): GrpcError {
 }
 
 function ignore(): void {
-  // This callback is for the events that are of no interest, so it does nothing.
+  // Does nothing. It is the callback for events that are ignored.
 }
 
 function compressionNotAnnounced(): GrpcError {

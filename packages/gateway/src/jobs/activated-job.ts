@@ -3,7 +3,10 @@ import { type Key, NO_KEY, userTaskOfHeaders, type ValueOf } from '@grevy/protoc
 import { int64OfKey } from '../grpc/int64.js';
 import { type ActivatedJob, JobKind, ListenerEventType, type UserTaskProperties } from '../grpc/messages.js';
 
-/** @param businessId must be passed for a polled job, because only a pushed job has the business id in its record value */
+/**
+ * Converts a job to the message that a worker receives.
+ * @param businessId must be passed for a polled job, because only a pushed job has the business id in its record value
+ */
 export function activatedJob(key: Key, job: ValueOf<'JOB'>, businessId = job.businessId): ActivatedJob {
   return {
     key: int64OfKey(key),

@@ -18,7 +18,10 @@ export class PushQueue {
   readonly #waiting = new Set<QueuedPush>();
   #isCheckPlanned = false;
 
-  /** @param clients the stream's live list of clients, which the stream's owner keeps changing */
+  /**
+   * Creates the queue of a job stream.
+   * @param clients the stream's current clients; the caller keeps this list up to date
+   */
   constructor(
     private readonly clients: readonly StreamedClient[],
     private readonly runtime: Runtime,

@@ -1,7 +1,7 @@
 /**
- * Polls for jobs on behalf of job streams that can get the same jobs. Each poll is for the stream with the lowest load (spec 01
- * §4.4). Only one poll runs at a time, and never while the stream's worker has its own poll open. While there are streams, a
- * timer checks whether the jobs that they hold have ended.
+ * Polls for jobs on behalf of a group of job streams that accept the same jobs. Each poll is made for the stream with the lowest
+ * load (spec 01 §4.4). Only one poll runs at a time, and none while the stream's worker is polling by itself. A timer checks
+ * whether the jobs that were pushed to the streams have ended.
  */
 import type { Runtime, Timer } from '@grevy/protocol';
 import { CLIENT_GONE } from '../errors.js';
@@ -25,8 +25,8 @@ export interface FeedDependencies {
   readonly undelivered: UndeliveredJobs;
   readonly runtime: Runtime;
   /**
-   * How often to check whether the jobs that were sent to the streams have ended, in ms. This interval applies while no new job
-   * is waiting for a stream to have capacity.
+   * The interval, in ms, at which the gateway checks whether the jobs that it has pushed to streams have ended. It applies only
+   * while no further job is waiting to be pushed.
    */
   readonly probeMs: number;
   readonly runRound: RunRound;

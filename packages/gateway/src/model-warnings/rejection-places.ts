@@ -53,8 +53,8 @@ function* placeLines(reason: string, files: readonly ModelFile[]): Generator<str
 }
 
 /**
- * Whether the engine's rejection text already says where a problem is. That is so if the text names the problem's file and line,
- * and the problem has no element whose label could be added.
+ * Whether the engine's rejection text already gives the location of a problem, that is, its file and line. It is always false for
+ * a problem in a BPMN element, because the element's label can still be added.
  */
 function isLocatedBy(block: string, resourceName: string, { elementId, line }: ModelProblem): boolean {
   const hasLine = line === undefined || block.includes(`Line=${line}:`) || block.includes(`line ${line},`);

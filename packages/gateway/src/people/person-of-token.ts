@@ -1,4 +1,4 @@
-/** Makes an entry of the directory from the claims of a sign-in (OpenID Connect Core 1.0, §5.1). */
+/** Builds an entry for the directory of people from the claims of a sign-in (OpenID Connect Core 1.0, §5.1). */
 import type { MappingRule } from '@grevy/identity';
 import type { PersonValue } from '@grevy/protocol';
 import { areGroupsClaimed, type AuthenticationSettings } from '../auth/authentication-settings.js';
@@ -33,8 +33,8 @@ interface Context {
 }
 
 /**
- * Whether a sign-in belongs to a person and not to a program. Without the setting `clientIdClaim`, programs count as users too.
- * They are recognized by a token that has no name, username or e-mail address, or that belongs to a service account.
+ * Whether a sign-in belongs to a person and not to a program. Unless `clientIdClaim` is configured, programs sign in as users
+ * too. So a token is taken as a program's if it belongs to a service account, or has no name, username or e-mail address.
  */
 export function isOfPerson({ claims, idClaims }: ProviderSignIn): boolean {
   if (idClaims !== undefined) return true;

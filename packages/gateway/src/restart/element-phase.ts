@@ -44,8 +44,8 @@ export function phaseOf(evidence: ElementEvidence): Phase | 'PARTLY_DONE' | 'IN_
   if (isStarting) return 'START_LISTENERS';
   if (errorType === undefined) return waitsForEvent(element) ? 'WAITING' : 'IN_TRANSITION';
   if (element.elementType === 'PROCESS' || leavesEvidence(element)) return 'BEFORE_INPUTS';
-  // The read model does not show whether an element such as a script task has done its work, and neither does the incident's type
-  // alone. So the phase is also inferred from which mappings and listeners the element has.
+  // For an element such as a script task, the read model does not show whether the script has already run. So the phase is
+  // inferred from the incident's type, together with the mappings and listeners that the element has.
   if (errorType === 'IO_MAPPING_ERROR' && element.outputMappings !== undefined)
     return element.inputMappings === undefined ? 'BEFORE_OUTPUTS' : 'PARTLY_DONE';
   const mayBeAtEndListener = errorType === 'EXTRACT_VALUE_ERROR' && element.listeners.end.length > 0;
@@ -89,9 +89,9 @@ function isActivatedByEvent(element: ExecutableProcess | FlowNode): boolean {
 }
 
 /**
- * Whether the element needs data from the BPMN event that triggered it in order to complete. The read model does not store that
- * data. It may be a caught error, the event that an event-based gateway received, or the variables of an event whose start
- * listeners are still running.
+ * Whether the element can complete only with data from its triggering BPMN event, which the read model does not store. That
+ * applies to an event-based gateway, to an element whose output mappings read a caught error, and to a triggered event with start
+ * listeners.
  */
 function needsItsTrigger(element: ExecutableProcess | FlowNode): boolean {
   if (element.elementType === 'PROCESS') return false;

@@ -88,7 +88,10 @@ export class WaitingCommands {
     );
   }
 
-  /** Wakes a waiting command of the same kind, because the partition has answered one and may have capacity again. */
+  /**
+   * Call this when a partition has responded to a command, and so may have capacity again. It wakes one command that waits in the
+   * queue for this partition and `flow`.
+   */
   answered(partitionId: number, flow: Flow): void {
     this.find(partitionId, flow)?.answered();
     if (flow.valueType === 'PROCESS_INSTANCE_CREATION') this.find(ANY_PARTITION, flow)?.answered();

@@ -1,4 +1,7 @@
-/** A bundle as the commands read it: from a folder, or from memory in a simulation (spec 37 §1). */
+/**
+ * The interface through which commands read an import bundle. The bundle is in a folder or, in a simulation, in memory (spec 37
+ * §1).
+ */
 import type { IdentityEntity, MessageEntry, ResourceEntry, ValueOf } from '@grevy/protocol';
 import type { Hierarchy, SourceSummary } from './bundle-item.js';
 import type { DocumentReference } from './document-references.js';

@@ -24,8 +24,8 @@ const LOCAL_VALUE_TYPES = new Set([
 ]);
 
 /**
- * Identifies a list of records in the temporary sort file. A log that was dumped with the tool zdb gets a negative ID, because
- * its partition is known only after its keys have been read.
+ * Identifies a list of records in the temporary sort file. A log dump from the tool zdb gets a negative ID instead of a partition
+ * ID, because its partition is unknown until its records have been read.
  */
 type List = number;
 

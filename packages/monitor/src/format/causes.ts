@@ -14,8 +14,8 @@ export function titleOf({ errorType, errorMessage }: IncidentGroup): string {
 }
 
 /**
- * Returns the URL that lists the group's instances. A masked cause has no ID, so its URL lists all instances that are blocked at
- * the element.
+ * Returns the URL that lists the process instances of an incident group. If the group's error message is masked, it has no cause
+ * ID to filter by. The URL then lists all instances with an incident at that element.
  */
 export function toCause(group: IncidentGroup): string {
   const { causeId, elementId, processDefinitionId, processDefinitionVersion, tenantId } = group;

@@ -9,7 +9,10 @@ import { parseExactly } from '../server/json-text.js';
 import { get, Rejection } from '../server/request.js';
 import { type Conversation, type ConversationSource, textOf, turnsOf } from './conversations.js';
 
-/** @throws Rejection if the variable or the document cannot be read */
+/**
+ * Loads an AI agent's conversation from its variable, or from the document that the variable refers to.
+ * @throws Rejection if the variable or the document cannot be read
+ */
 export async function loadConversation(
   { id, revision, variable }: ConversationSource,
   signal: AbortSignal,

@@ -26,8 +26,8 @@ export function Dialog({ title, subtitle, children, foot, isWide = false }: Dial
   // The focused element is read before the first render, because the dialog may hide that element.
   const opener = useRef(document.activeElement);
   useEffect(() => {
-    // `before` gets the focus back when this dialog closes. That is the element that opened it, unless that element was in
-    // another dialog, which this one has replaced. The element that the other dialog focused on closing is then used.
+    // `before` gets the focus back when this dialog closes. Normally it is the element that opened the dialog. If that element is
+    // gone, because it was in a dialog that this one has replaced, the currently focused element is used.
     const before = opener.current?.isConnected === true ? opener.current : document.activeElement;
     const first =
       sheet.current?.querySelector('[data-first]') ??

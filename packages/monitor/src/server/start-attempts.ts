@@ -31,8 +31,8 @@ export async function startInstance(body: object, pending: PendingKey): Promise<
     const startedKey = OTHER_REQUEST.exec(error.message)?.[1];
     const isUpgrading = error.message.startsWith(UPGRADE_NOT_FINISHED);
     if (startedKey !== undefined || isUpgrading) pending.current = undefined;
-    // Other rejections prove that this attempt started nothing, so its idempotency key is dropped. A 503 does not prove that: a
-    // browser resends a request whose connection broke, and the 503 may answer the resent request although the original was
+    // Any other rejection proves that this attempt has started no instance, so its idempotency key is dropped. The exception is
+    // status 503. The browser may have resent the request after a broken connection, and the first request may have been
     // executed.
     else if (error.status !== 503) pending.current = earlierKey;
     // An earlier attempt has started the instance, and the user has changed the input since then.

@@ -27,8 +27,8 @@ export interface Alternatives {
    */
   readonly task?: TaskPeople;
   /**
-   * Whether the predefined role `support` also allows the action. The role must be granted for the process that the first
-   * required permission names.
+   * Whether a user with the predefined role `support` may also perform the action. The user must have that role for the process
+   * in the first entry of `anyOf`.
    */
   readonly isRepair?: true;
 }

@@ -1,4 +1,6 @@
-/** The catalogue of texts in the language of the page. It is English until a page chooses another before it first draws. */
+/**
+ * The UI texts in the language of the page. They are English unless the page selects another language before its first render.
+ */
 import { ENGLISH, type Texts } from './english.js';
 
 export let texts: Texts = ENGLISH;

@@ -41,7 +41,8 @@ export interface Condition {
   /** What is wrong with a connector or the server. It has no values of instances, and can be sent without the read model. */
   readonly message?: string;
   /**
-   * True if a restart or routine maintenance can cause this condition. The alert is then delayed as long as for a missing worker.
+   * True if a restart or routine maintenance can cause this condition. The alert is then sent only after a delay, the same delay
+   * as for jobs that have no worker.
    */
   readonly mayBeTransient?: boolean;
   /** True if it is unknown whether the condition is met. It then neither fires nor clears an alert. */

@@ -1,7 +1,7 @@
 /**
- * Decides when a user task is reported as overdue, without state per task (ADR 210). It stores only a watermark, which is a due
- * date. Open tasks that were due up to the watermark have been reported, and a query of the read model finds the later ones. That
- * query would miss a task that gets a due date before the watermark, so such a task is reported when the date is set.
+ * Decides when a user task is reported as overdue, without state per task (ADR 210). It stores only a watermark: all open tasks
+ * that were due up to that time have been reported. Queries of the read model find the tasks that become due later. If a task is
+ * given a due date before the watermark, no query would find it, so it is reported at once.
  */
 import type { OverdueEvent } from '../tasks/task-event.js';
 import type { DuePlace, DueTask } from '../tasks/task-source.js';
@@ -18,8 +18,8 @@ export class OverdueWatermark {
   }
 
   /**
-   * Advances the watermark past the tasks that a query has returned.
-   * @param isComplete whether these are all tasks up to `untilMs`
+   * Advances the watermark (the due date up to which user tasks have been checked) past the tasks that a query has returned.
+   * @param isComplete whether the query returned all tasks that are due up to `untilMs`
    */
   advance(tasks: readonly DueTask[], untilMs: number, isComplete: boolean): void {
     this.#place = (isComplete ? undefined : tasks.at(-1)) ?? { dueMs: untilMs };

@@ -61,8 +61,9 @@ export class TaskEventReader {
       case 'ASSIGNING':
       case 'CLAIMING':
       case 'UPDATING':
-        // Assigning a task to a group is an update followed by this ASSIGNING. Keep the user who sent the update as the actor,
-        // because the ASSIGNING may be caused by a listener's job instead (ADR 205).
+        // When a task is assigned to a group, an update comes first and this ASSIGNING record follows. The notification must name
+        // the user who sent the update, so this record is ignored: its source may be a listener's job rather than that user (ADR
+        // 205).
         if (record.intent === 'ASSIGNING' && value.action === GROUP_ASSIGNMENT_ACTION) return [];
         this.#actorsOfChanges.set(key, this.#actorsOfCommands.get(record.sourceRecordPosition));
         return [];

@@ -63,8 +63,8 @@ export const batchOperationCreation = object((field) => ({
   mapsEqualIds: field.boolean(false),
   resubscribedIds: field.identifiers(STORED_ONLY_SINCE_HARDENING),
   /**
-   * The changes that an UPDATE_JOB operation makes to each job. Such an operation always sets this field, so the field's feature
-   * level also keeps the operation from being written while older brokers could not read it.
+   * The changes that an UPDATE_JOB operation makes to each job. This field can be written only once all brokers support it. Every
+   * UPDATE_JOB operation sets it, so no such operation reaches a broker that is too old.
    */
   jobChanges: field.object(jobChanges, NO_JOB_CHANGES, STORED_ONLY_SINCE_8_10),
   /** Whether a suspension or resumption also applies to called process instances. */

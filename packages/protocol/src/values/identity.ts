@@ -31,8 +31,8 @@ export const user = object((field) => ({
   email: field.string(''),
   passwordHash: field.string('', STORED_ONLY_SINCE_8_9),
   /**
-   * Whether user tasks or started process instances already exist under this username, which the new user would inherit. It is
-   * only set in CREATE (ADR 205).
+   * Whether this username is already used by user tasks (`TASKS`) or as the starter of process instances (`REQUESTS`). A new user
+   * with the name would inherit these. The field is only set in CREATE (ADR 205).
    */
   usernameUse: field.enumeration(['NONE', 'TASKS', 'REQUESTS'], 'NONE', STORED_ONLY_SINCE_1_5),
 }));

@@ -31,8 +31,8 @@ export const jobPolicy = object((field) => ({
   /** In SET, whether the stored value of `paused` is kept. */
   keepsPause: field.boolean(false),
   /**
-   * The key of the change that gave the policy a `maxActive` or rate limit. The permits to activate jobs, which enforce the
-   * limit, refer to it by this key.
+   * Identifies the policy's `maxActive` or rate limit. It is the key of the policy change that introduced the limit. Permits for
+   * activating jobs carry this key to show which limit they count against.
    */
   limitKey: field.key(NO_KEY),
 }));

@@ -40,8 +40,9 @@ export const messageQueueIntents = {
   FLUSH: command(3),
   FLUSHED: event(4),
   /**
-   * The queue stops waiting for a subscription that is still unanswered after the FLUSH round trip to its partition. That can
-   * happen while its instance is being migrated in several batches.
+   * The queue stops waiting for a subscription to acknowledge the current message, because the subscription's partition has
+   * answered FLUSH without doing so. That can happen while the subscription's process instance is being migrated in several
+   * batches.
    */
   SUBSCRIPTION_SKIPPED: event(5),
   DEQUEUED: event(6),

@@ -25,8 +25,8 @@ export const processInstanceRepair = object((field) => ({
   migratedPath: field.keys(),
   migratedVariables: field.int(0),
   /**
-   * A large modification is applied in several parts. These are the scopes that later parts must not terminate although they have
-   * no tokens. An earlier part activated an element in them that is not counted as a token, such as an event sub-process.
+   * The scopes that must stay active while a large modification is applied in several parts. These scopes look empty, because an
+   * earlier part has activated only an element that does not count as a token, such as an event sub-process.
    */
   keptScopeKeys: field.keys(),
   /** Whether a part has failed. The migration then waits for a client to send it again. */
@@ -39,6 +39,6 @@ export const processInstanceRepairIntents = {
   UPDATED: event(0),
   CONTINUE: command(1),
   ENDED: event(2),
-  /** Adds one token to the count of the scope that the event's key names, for an element whose activation is deferred. */
+  /** Counts one more token in the scope whose key the event has. The token stands for an element that will be activated later. */
   TOKEN_COUNTED: event(3),
 } as const;

@@ -1,4 +1,7 @@
-/** PURGE (spec 33 §8, ADR 154): all data of all partitions is deleted, between two tests. The value type is Grevy's own. */
+/**
+ * PURGE (spec 33 §8, ADR 154): deletes all data of all partitions, to reset a server between tests. This value type does not
+ * exist in Zeebe.
+ */
 import { NO_KEY } from '../key.js';
 import type { Infer } from '../schema/description.js';
 import { command, event } from '../schema/intents.js';
@@ -23,15 +26,15 @@ export type PurgeValue = Infer<typeof purge>;
 export const purgeIntents = {
   PURGE: command(0),
   CLEAR: command(1),
-  /** The state is deleted, so the partition starts nothing more. */
+  /** The partition has deleted its state, and therefore starts no further work. */
   CLEARED: event(2),
   FLUSH: command(3),
   /** Another partition has been cleared, and all commands that it had sent to this partition before that have arrived. */
   FLUSHED: event(4),
   FINISH: command(5),
   /**
-   * The partition's state is deleted again, this time together with the history, which ends its purge. The event's key is higher
-   * than the key of anything deployed before.
+   * Ends the partition's purge: its state is deleted a second time, now together with its history. The event's key is higher than
+   * the key of any earlier deployment.
    */
   PURGED: event(6),
   /** All partitions are purged. */

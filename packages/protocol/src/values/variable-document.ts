@@ -78,8 +78,8 @@ export const variableDocument = object(
     /** The variables that were changed. It is only set in the response to a command with `reportsOutcome`. */
     changes: field.listOf(variableChange, STORED_ONLY_SINCE_1_5),
     /**
-     * The names of the variables that are masked for the sender. A 1.6 gateway sends them only if the command has a placeholder
-     * that stands for a copy of a masked value in another variable.
+     * The names of the variables whose values are hidden from the sender. A gateway of version 1.6 sends these names only if a
+     * placeholder in the command stands for a hidden value that was copied to another variable.
      */
     maskedVariables: field.identifiers(STORED_ONLY_SINCE_1_6),
     /** The edits by path. This field and the next four are only set in commands, and in UPDATE they require `reportsResult`. */

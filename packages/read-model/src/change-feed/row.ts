@@ -82,6 +82,6 @@ export interface FeedSkipRow {
    */
   readonly fromPosition: number;
   readonly highestKey: number;
-  /** The timestamp of the log records that performed the skip of positions and keys. */
+  /** The time at which the partition skipped ahead to higher log positions and keys. */
   readonly skippedMs: number;
 }

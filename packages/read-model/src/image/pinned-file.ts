@@ -32,8 +32,9 @@ export class PinnedFile {
   readonly #images = new Map<number, ImagePages>();
   #isPinned = false;
   /**
-   * The frame of the write-ahead log up to which the open images have saved the old content of the changed pages. This number
-   * stays valid, because the open read transaction (the pin) keeps SQLite from restarting the log.
+   * How far the write-ahead log has been processed for the open images (point-in-time copies of the file). For the frames up to
+   * this number, the old page contents have been saved. The number stays valid, because an open read transaction keeps SQLite
+   * from restarting the log.
    */
   #preserved = { frames: 0, pageCount: 0 };
 
@@ -113,8 +114,8 @@ export class PinnedFile {
   }
 
   /**
-   * Lets SQLite checkpoint its write-ahead log, by renewing the read transaction (the pin) at the end of that log. It does
-   * nothing while a writer has the lock, or if too much was written since `preserveChanges`.
+   * Lets SQLite checkpoint its write-ahead log. An open read transaction blocks such checkpoints, so this ends the transaction
+   * and begins a new one. It does nothing while a writer has the lock, or if too much was written since `preserveChanges`.
    */
   checkpoint(): void {
     this.#closingImagesOnError(() => this.#movePin());
@@ -144,9 +145,9 @@ export class PinnedFile {
         this.#preserve(end);
       }
       this.#unpin();
-      // A WAL checkpoint runs before the pin, an open read transaction, is taken again. The new pin then needs nothing from the
-      // write-ahead log, so the next writer can restart that log.
-      // A large checkpoint would hold the write lock for too long, so it is left to the next commit or to `preserveChanges`.
+      // Run a WAL checkpoint before reopening the read transaction that pins the file. That transaction then does not depend on
+      // the write-ahead log, so the next writer can restart the log. A large checkpoint is skipped here, because it would hold
+      // the write lock for too long. The next commit or `preserveChanges` runs it.
       if (end.log - end.checkpointed <= MAX_LOCKED_PAGES) this.#runCheckpoint('PASSIVE');
       this.#pin.exec('BEGIN; SELECT count(*) FROM sqlite_master');
       this.#isPinned = true;

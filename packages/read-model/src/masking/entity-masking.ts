@@ -6,7 +6,7 @@ import type { Masking } from './masking.js';
 export interface EntityMasking<Item = Row, Name extends string = string> {
   /** Removes the values of masked variables from rows. */
   maskRows(rows: readonly Item[], masking: Masking): Promise<readonly Item[]>;
-  /** The filter fields whose text a worker or an expression may have made from variables. */
+  /** The searchable text fields that may contain the values of variables, because a worker or an expression has written them. */
   readonly searchedTexts: readonly Name[];
   /** Whether a caller who already knows a masked text can still find its row with an exact search (`$eq` or `$in`). */
   readonly findsExactTexts?: true;

@@ -1,4 +1,7 @@
-/** The ID of a cause is a hash of its text, so it is withheld if a masked value is a part of that cause. */
+/**
+ * Detects whether the cause of an incident (its normalized error message) contains a masked value. The cause's ID is a hash of
+ * that text, so the ID must then be hidden too.
+ */
 import { causeOf } from '@grevy/api/error-messages';
 import { HIDDEN_TEXT } from './masked-names.js';
 

@@ -1,4 +1,7 @@
-/** The forms, decisions and processes that the bindings of a process definition select now, in its tenant (spec 30 §6.2). */
+/**
+ * Finds the forms, decisions and processes that a process definition currently links to through its bindings, within its tenant
+ * (spec 30 §6.2).
+ */
 import type { BoundModel } from '@grevy/api';
 import type { Access } from '@grevy/protocol';
 import { parseXml } from '@grevy/xml';
@@ -39,9 +42,9 @@ const DEPLOYMENT = '(SELECT coalesce(min(f.deployment), ?2) FROM deployedFiles f
 const ORDERS = {
   latest: 'version DESC LIMIT 1',
   versionTag: 'version DESC',
-  // Picks the version that was deployed together with the process (`?2`). The files of a deployment get keys just below the
-  // deployment's key, or just above it if they were imported. So the right file has the nearest key on the same side as the
-  // process's key.
+  // Picks the version that was deployed together with the process (`?2`). All files of a deployment have keys just below the
+  // deployment's key, or all just above it if they were imported. So the query takes the key that is nearest to the deployment's
+  // key, on the same side as the process's key.
   deployment: `(key < ${DEPLOYMENT}) = (?2 < ${DEPLOYMENT}) OR ?2 = ${DEPLOYMENT} DESC, abs(key - ${DEPLOYMENT}) LIMIT 1`,
 };
 

@@ -17,7 +17,7 @@ import { isVisible, keyOf } from './result-rows.js';
 
 interface OfDefinition {
   readonly processDefinitionKey: string;
-  /** A filter of `process-instances`. */
+  /** A filter as in a search of `process-instances`. It selects the instances to count. */
   readonly filter: Filter;
   /** Whether process instances are counted. By default, element instances are counted. */
   readonly countsProcessInstances?: boolean;

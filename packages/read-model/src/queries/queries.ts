@@ -1,4 +1,7 @@
-/** Every query by its name, with its result; the file of the same name has its SQL, its merging and its masking. */
+/**
+ * Lists every read model query by name, with its result type. Each query has a file of the same name, which contains its SQL and
+ * the code that merges and masks its results.
+ */
 import type {
   CommandLogEntry,
   ElementDurations,

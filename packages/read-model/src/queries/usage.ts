@@ -61,8 +61,8 @@ const TENANTS = `
   GROUP BY tenantId ORDER BY tenantId`;
 
 /**
- * Returns the condition that a time is in the first or last hour, but outside the period. The period lasts from `?2` to `?3`, and
- * `?1` and `?4` are the full hours around it.
+ * Returns the SQL condition that a time lies just outside a period, but within the period's first or last clock hour. The period
+ * is from `?2` to `?3`. `?1` is its start rounded down to a full hour, and `?4` is its end rounded up.
  */
 function isOutsideOfPeriod(column: string): string {
   return `(${column} >= ?1 AND ${column} < ?2 OR ${column} >= ?3 AND ${column} < ?4)`;

@@ -334,8 +334,8 @@ const THROW_EVENTS = [
 ];
 
 /**
- * Finds the compensation throw events, which are the only throw events that wait without a job or an incident. Their handlers run
- * in the same scope, and started after them.
+ * Finds the compensation throw events that wait for their handlers. No other throw event can be active without a job or an
+ * incident. A handler is recognized as an active element in the same scope that started after the throw event.
  */
 const COMPENSATION = finder({
   query: `

@@ -1,8 +1,7 @@
 /**
- * The format of a request to another broker's read model. `tenantIds` must stay where older brokers expect it, because without it
- * they would return the data of all tenants.
- * A request that permissions restrict is wrapped in the kind `narrowed`. Masks are not sent, because the gateway applies them to
- * the merged result.
+ * The format of a request to another broker's read model. `tenantIds` must stay where older brokers expect it, or they would
+ * return the data of all tenants. If the caller's permissions restrict a request, it is wrapped in a request of the kind
+ * `narrowed`. Masking rules are not sent, because the gateway masks the merged result.
  */
 import { type Access, isPermitted, type Permission, withoutMasks } from '@grevy/protocol';
 import type { WithTenantIds } from '../public-read-model.js';

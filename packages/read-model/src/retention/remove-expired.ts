@@ -17,8 +17,8 @@ import { removeInstances } from './remove-instances.js';
 export interface Retention {
   readonly afterEndMs: number | null;
   /**
-   * The retentions that differ from the default, by process id. An entry also applies to a process whose id is only spelled
-   * differently, but then it can only lengthen that process's retention.
+   * The retention periods that differ from the default, by process id. If an entry's id is a spelling variant of a process's id,
+   * the entry applies to that process too, but only if it lengthens the retention.
    */
   readonly ofProcess: Readonly<Record<string, number | null>>;
   /** The audit log is kept this long, or as long as the history if that is longer. Default: 30 days. */
@@ -31,16 +31,16 @@ export interface Retention {
   /** How long a deleted resource can still be read. Default: null. */
   readonly deletedResourcesMs?: number | null;
   /**
-   * Whether documents are deleted together with the history that refers to them. If not, a running instance keeps all its
-   * document references when its old history is removed, so that erasing the instance later still finds the documents.
+   * Whether documents are deleted together with the history that refers to them. If this is false, removing the old history of a
+   * running instance keeps its document references, so that a later erasure of the instance can still find the documents.
    */
   readonly deletesDocuments?: boolean;
 }
 
 /**
  * Removes one batch of expired history. The projection must write its pending changes both before and after this call.
- * @param sweptMs the time up to which the cleanup of documents has processed released document references. Only those may be
- * removed.
+ * @param sweptMs how far the document cleanup has got. A document reference that was released after this time is kept, because
+ * the cleanup has not seen it yet.
  * @returns whether there may be more to remove
  */
 export function removeExpired(

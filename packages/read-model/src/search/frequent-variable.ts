@@ -60,9 +60,10 @@ function partsOf(filter: Filter): readonly Filter[] {
 }
 
 /**
- * Finds the instance keys of a page from the index of variable values, if the page is sorted by key or by newest start. Key order
- * approximates start order: it differs only if the clock was set back, by at most `partitions.startsBackMs`.
- * @returns undefined if the list has another order, or if the found instances may not be the first ones
+ * Finds one page of process instance keys through the index of variable values. This works if the list is sorted by key, or by
+ * start time with the newest first. Start order follows key order, except that a clock change can shift it by up to
+ * `partitions.startsBackMs`.
+ * @returns undefined if the list has another order, or if the method cannot guarantee the right page
  */
 export function keysByVariable(
   database: Database,
@@ -226,16 +227,16 @@ function newest(
     .all()
     .map(({ id, startsBackMs: backMs }) => {
       const range = [makeKey(id, 0), makeKey(id, MAX_KEY_COUNTER)] as [number, number];
-      // The list is sorted newest first. For a later page, skip the high keys whose instances all started after the last instance
-      // of the previous page.
+      // The list is sorted newest first. For a later page, skip the highest range of keys, because those instances started too
+      // late to appear on this page.
       if (startMs !== undefined) {
         const end = later.get(Number(startMs) + backMs, ...range)?.key;
         if (end !== undefined) range[1] = end;
       }
       const part = read(list, range, count);
       const oldestMs = Math.min(...part.instances.map(({ startedMs }) => startedMs));
-      // The instances that were not read have lower keys, so they normally started earlier. If the clock was set back, they can
-      // have started up to `backMs` later than the oldest instance that was read.
+      // The unread instances have lower keys, so they normally started before the oldest instance that was read. If the clock was
+      // set back, they may have started up to `backMs` after it.
       return { ...part, othersUntilMs: part.isWhole ? -Infinity : oldestMs + backMs };
     });
   const found = parts

@@ -23,9 +23,9 @@ const FORMER_BY_VARIABLE = 'CROSS JOIN formerValues former ON former.variable = 
 const FORMER_BY_VALUE = 'formerValues former CROSS JOIN variables ON variables.key = former.variable';
 
 /**
- * Builds the SQL condition that a user task has a matching variable. If the other filters leave few tasks, it checks each task's
- * variables. If they leave many, or if few former variable values match, it finds the matching variables first and then their
- * tasks.
+ * Builds the SQL condition that a user task has a matching variable, in one of two ways. If the other filters leave few tasks,
+ * the SQL checks the variables of each task. If they leave many tasks, or if few former values match, the SQL finds the matching
+ * variables first and then their tasks.
  * @param found the result of `lookedUpVariables`
  */
 export function taskVariableCondition(

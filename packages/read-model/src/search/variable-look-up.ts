@@ -26,9 +26,9 @@ export function indexedVariables({ isNumericRange }: Condition): string {
 }
 
 /**
- * Uses the index of variable values to turn a condition on variables into a condition on their keys. Returns undefined if it is
- * cheaper to test the variables of each candidate result instead.
- * @param instance the column in which the candidate rows have their process instance key
+ * Finds the variables that match a condition through the index of variable values, and returns an SQL condition on their keys.
+ * Returns undefined if it is cheaper to check the variables of each candidate row of the search.
+ * @param instance the column of the candidate rows that holds the process instance key
  * @throws {LongSearch} if a plan with `isLookingUp` would exceed its limit of rows
  */
 export function lookedUpVariables(

@@ -36,8 +36,8 @@ export async function selectMessages(
   const rows = await inPages(addresses, (page) =>
     readModel.ask('case-messages', { addresses: page }, FULL_ACCESS),
   );
-  // Also include the messages that the erased instances have received, but that have no row in the read model. The row of a
-  // message that is still buffered may have been removed together with an earlier instance that received it too.
+  // Also include received messages that have no row in the read model. Such a message may still be buffered in the engine,
+  // although its row was removed together with an earlier instance that also received it.
   const received = addresses.flatMap(({ message: key, tenantId, correlationKey }): CaseMessage[] =>
     key !== null && key > 0 ? [{ key, tenantId, correlationKey, expiryMs: Infinity, receivers: '[]' }] : [],
   );

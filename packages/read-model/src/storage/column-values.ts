@@ -1,4 +1,4 @@
-/** Numbers that both the tables and the queries over them depend on. */
+/** Constants for column values, which the read model's tables and its queries share. */
 
 /**
  * The size of each partition's key range. The keys of partition 1 begin at this number, and those of partition 2 at twice this

@@ -23,12 +23,15 @@ interface Plan<Row> {
 }
 
 export class Insertion<Row> {
-  /** The plans by their number of rows. Most tables never need the large plans. */
+  /**
+   * The prepared INSERT statements, keyed by the number of rows that they insert. They are prepared on demand, because most
+   * tables never need the large ones.
+   */
   readonly #plans = new Map<number, Plan<Row>>();
   #differences: ((one: Row, other: Row) => ColumnMask) | undefined;
   /**
-   * The columns in which rows have had different values so far. The other columns are bound only once per statement. The
-   * statements are prepared again whenever this set grows, which happens at most once per column.
+   * The columns whose values have differed between the rows of one INSERT statement. They need a parameter per row, while every
+   * other column needs only one parameter per statement. The statements are prepared again whenever a column joins this set.
    */
   #varying: ColumnMask = 1;
 

@@ -32,8 +32,8 @@ export function changesDocuments({ isChange, path }: AuditedRoute): boolean {
 }
 
 /**
- * Audits a message or signal sent from a web page. Programs send far more of them than an audit log can take, so theirs get no
- * entry.
+ * Writes an audit entry for a message or signal that was sent from a web page. Messages and signals from programs are too
+ * numerous to be audited.
  */
 export async function auditSentEvent(
   route: AuditedRoute,

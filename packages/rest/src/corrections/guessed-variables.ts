@@ -1,4 +1,4 @@
-/** Finds the variables for which a request supplies a value in place of one that the caller cannot see (spec 13 §9.7). */
+/** Finds the variables in which a correction request overwrites a masked value, which the caller cannot see (spec 13 §9.7). */
 import { documentEntries, MAX_PATH_STEPS } from '@grevy/protocol';
 import type { CorrectionReport } from '@grevy/protocol/correction-report';
 import { groupBy } from '@grevy/protocol/group-by';

@@ -9,7 +9,10 @@ import type { Runtime } from '@grevy/protocol';
 
 export class GracefulShutdown {
   #phase: 'serving' | 'draining' | 'closing' = 'serving';
-  /** The last open response of each connection. A pipelined response gets no event when its connection breaks. */
+  /**
+   * The last open response of each connection. Responses are tracked by connection, because a pipelined response emits no event
+   * when its connection breaks.
+   */
   readonly #responses = new Map<Socket, ServerResponse | undefined>();
 
   constructor(

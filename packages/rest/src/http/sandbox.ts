@@ -5,8 +5,8 @@
 import type { ServerResponse } from 'node:http';
 
 /**
- * Sets the sandbox headers. It is called for every request before any response, and only the web pages replace the policy
- * (`pages.ts`).
+ * Sets the headers that stop a browser from running scripts in a response. It is called for every request. Only the web pages
+ * replace this content security policy with their own (`pages.ts`).
  */
 export function sandbox(response: ServerResponse): void {
   response.setHeader('content-security-policy', "sandbox; default-src 'none'");

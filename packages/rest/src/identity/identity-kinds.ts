@@ -1,4 +1,7 @@
-/** The six kinds of identity data as the API shows them: their paths, their resources, and the rows that a caller may read. */
+/**
+ * Describes how the REST API presents each of the six kinds of identity data, such as users and groups: its URL path, its
+ * resource, and the rows that a caller may read.
+ */
 import {
   authorizationResource,
   type AuthorizationResult,

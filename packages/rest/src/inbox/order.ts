@@ -42,8 +42,8 @@ export async function tasksInOrder(
   const order = sort === undefined ? OWN_ORDERS[view] : sort === 'urgency' ? undefined : ORDERS[sort];
   if (order !== undefined) return (await search('user-tasks', filter, limit, order, 0, from)).items;
 
-  // When sorted by urgency, overdue tasks come first. Their total is needed only if this page has none of them, to work out how
-  // many of the other tasks to skip.
+  // When sorting by urgency, overdue tasks come first. If this page starts after the last overdue task, the number of overdue
+  // tasks is needed to compute the offset into the remaining tasks.
   const overdue = await search('user-tasks', allOf(filter, isOverdue(now)), limit, BY_PRIORITY, from, from);
   if (overdue.items.length === limit) return overdue.items;
   const skipped = overdue.items.length > 0 ? 0 : Math.max(0, from - overdue.totalItems);

@@ -1,4 +1,4 @@
-/** Messages, their subscriptions, and signals. */
+/** The REST operations for messages, message subscriptions and signals. */
 import {
   type InboundEventRequest,
   messageCorrelationRequest,

@@ -1,4 +1,7 @@
-/** A page of process instances with the names of their cases, optionally only those with certain words in that name or in a value. */
+/**
+ * Lists a page of process instances with their case names (the display names of their call hierarchies). The list can be filtered
+ * by words in that name or in a variable's value.
+ */
 import type {
   CaseSearch,
   Filter,
@@ -20,7 +23,7 @@ const NEWEST_FIRST = [{ field: 'startDate', order: 'DESC' }] as const;
 interface Words {
   readonly caseName: string;
   readonly contains: string;
-  /** An optional lower limit on the number of instances whose values are searched for the `contains:` text. */
+  /** Lowers the limit on how many instances are searched for the `contains:` text, to get a first result sooner. */
   readonly maxSearchedInstances?: number | undefined;
 }
 

@@ -1,4 +1,4 @@
-/** Adds to a page of process instances how each completed one has ended. */
+/** Adds the outcome of each completed instance to a page of process instances. */
 import type { Items, ListedInstance } from '@grevy/api';
 import type { Call } from '../call.js';
 

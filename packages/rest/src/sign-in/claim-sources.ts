@@ -105,7 +105,7 @@ export class ClaimSources {
     };
   }
 
-  /** The claims that decide who somebody is and what they may do. */
+  /** Returns the paths of the claims that determine the user's identity and permissions. */
   async #decidingClaims(earlier: readonly AddedClaim[]): Promise<readonly string[]> {
     const { identity, settings } = this.gateway;
     const groups = this.groupsClaim === undefined ? [] : [this.groupsClaim];
@@ -119,8 +119,8 @@ export class ClaimSources {
   }
 
   /**
-   * Verifies a token. The mode `identity` has no verifier for ID tokens, and trusts the token endpoint (OpenID Connect Core 1.0,
-   * §3.1.3.7).
+   * Verifies a token. In the authentication mode `identity` there is no verifier, and a token is trusted because it came directly
+   * from the token endpoint (OpenID Connect Core 1.0, §3.1.3.7).
    */
   #isValid(tokens: Tokens, kind: 'access' | 'id'): Promise<boolean> | boolean {
     return this.gateway.tokenSignIn?.isValid(tokens[kind] ?? '', kind) ?? true;

@@ -1,4 +1,4 @@
-/** What the two ways to sign in with a browser have in common: with a password, and at an issuer of tokens. */
+/** The interface that both browser sign-in methods implement: with a password, and through a token issuer. */
 import type { IncomingHttpHeaders } from 'node:http';
 import type { Peer } from '@grevy/gateway';
 import type { ChangedPassword } from '@grevy/gateway/commands/change-own-password';

@@ -16,7 +16,10 @@ export class FrameSplitter {
   /** The length of the partial frame, or undefined until its header is complete. */
   #frameBytes: number | undefined;
 
-  /** @param onFrame is called with the buffer and the bounds of each frame, including its header */
+  /**
+   * Creates a splitter for one frame format.
+   * @param onFrame is called with the buffer and the bounds of each frame, including its header
+   */
   constructor(
     private readonly format: FrameFormat,
     private readonly onFrame: (data: Buffer, start: number, end: number) => void,

@@ -18,7 +18,7 @@ export function retryAfterMsOf(
   return pauseMs === undefined ? undefined : Math.ceil(Math.min(pauseMs, maxMs));
 }
 
-/** For retry loops: the `retryAfterMs` of an error or of its direct cause, or else 0. */
+/** Returns how long to wait before a retry: the `retryAfterMs` of the error or of its direct cause, or 0 if neither has one. */
 export function requestedPauseMs(error: unknown): number {
   for (const each of error instanceof Error ? [error, error.cause] : []) {
     if (each instanceof Error && 'retryAfterMs' in each && Number(each.retryAfterMs) > 0)

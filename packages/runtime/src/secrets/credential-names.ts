@@ -29,8 +29,9 @@ export function isSettingName(name: string): boolean {
 }
 
 /**
- * Returns whether a secret is known not to be a credential, judging only by its name and value. That is true for a base URL, and
- * for a host, user or ID that is named as such. A URL with a password, a query or a generated path segment may grant access.
+ * Whether a stored secret is evidently an ordinary setting and not a credential. That is true for a plain base URL, and for a
+ * value whose name marks it as a host, user or ID. A URL with a password, a query or a random-looking path segment may be a
+ * credential.
  */
 export function isSetting(name: string, value: string): boolean {
   if (/hook/i.test(name)) return false;

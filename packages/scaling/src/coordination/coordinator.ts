@@ -141,7 +141,8 @@ export class Coordinator {
   }
 
   /**
-   * Decides on the stored configuration and writes the result. It retries if another writer has stored a version in the meantime.
+   * Passes the stored cluster configuration to `decide`, and stores the new version that it returns. It retries if another writer
+   * has stored a version in the meantime.
    */
   async #decide<Response extends object>(
     decide: (

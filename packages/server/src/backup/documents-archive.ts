@@ -54,8 +54,8 @@ export async function* archiveOf(
 }
 
 /**
- * Yields the archive entries of several documents. Documents that together fit into one slice are read concurrently, and a larger
- * document is streamed.
+ * Yields the archived bytes of several documents. Small documents are read concurrently, up to `BACKUP_SLICE_BYTES` at a time. A
+ * larger document is streamed.
  */
 async function* archivedDocuments(
   storage: ObjectStorage,
@@ -121,8 +121,9 @@ function archived(folder: ObjectFolder, name: string, bytes: Uint8Array): Uint8A
 }
 
 /**
- * Reads the archive to its last byte, where its checksum is compared. Objects that the storage has already are kept.
- * @returns the documents that were damaged when the archive was written, which releases before 1.1 did not check
+ * Restores documents from a backup's archive into the storage, without overwriting existing objects. The archive is read to its
+ * end, so that its checksum is verified.
+ * @returns the IDs of documents that were already damaged when they were archived, which releases before 1.1 did not detect
  * @throws Error if the archive is damaged or cut off
  */
 export async function restoreDocuments(

@@ -183,8 +183,8 @@ async function noteOf(
 }
 
 /**
- * Connects to the other brokers that run the same restore command, and runs `work`. The option `--copy` is part of that command,
- * so brokers that differ in it never find each other, and keep waiting without restoring anything.
+ * Connects to the other brokers that are restoring the same backup, and runs `work`. Brokers connect only if they agree on the
+ * option `--copy`. Otherwise they keep waiting and restore nothing.
  */
 async function withRestoringBrokers(
   { backupId, isCopy }: Omit<RestoreProgress, 'phase'>,

@@ -1,4 +1,4 @@
-/** Puts a backup into an empty data directory, or into those of a new cluster (spec 15 §13.4). */
+/** Restores a backup into an empty data directory, or into the data directories of a new cluster (spec 15 §13.4). */
 import { existsSync } from 'node:fs';
 import { readdir, rm } from 'node:fs/promises';
 import { join } from 'node:path';

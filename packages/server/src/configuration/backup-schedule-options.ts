@@ -1,4 +1,4 @@
-/** When backups are taken and deleted. */
+/** Reads the settings that say when backups are taken and deleted. */
 import { ConfigurationError, parseDurationMs, SETTINGS, type Configuration } from '@grevy/configuration';
 import { messageOf } from '@grevy/protocol/message-of';
 import { SYSTEM_RUNTIME, systemZone } from '@grevy/runtime';

@@ -1,4 +1,7 @@
-/** The settings of a server, read from file, environment and flags; without the server itself, so that it loads quickly. */
+/**
+ * Reads a server's settings from its file, the environment and the flags. This entry point does not import the server, so it
+ * loads quickly.
+ */
 export { sharesLogs } from './cluster-options.js';
 export { configurationFile, configurationSources } from './configuration-file.js';
 export { loadConfiguration, type LoadedConfiguration } from './load-configuration.js';

@@ -77,8 +77,8 @@ function alertOptions(
 }
 
 /**
- * Parses `address` or `tenantId=address`. An equals sign within the address is rejected. Otherwise an entry with an invalid
- * tenant ID would be read as a plain address, which gets the alerts of all tenants.
+ * Parses an alert recipient of the form `address` or `tenantId=address`. The address must not contain `=`. If it could, an entry
+ * with a malformed tenant ID would pass as a plain address, and would get the alerts of all tenants.
  */
 function alertRecipient(entry: string): AlertRecipient {
   const [, tenantId, address = ''] = /^(?:([\w.-]+|<default>)\s*=\s*)?([^=]*)$/.exec(entry) ?? [];

@@ -1,6 +1,6 @@
 /**
- * Releases an installation that was restored as a copy, and so has had no effects outside its data directories. Each broker works
- * as in production from its next start on (ADR 76).
+ * Releases a test copy of an installation for production use. Until then, the restored copy has no effects outside its data
+ * directories. Each broker switches to normal operation at its next start (ADR 76).
  */
 import type { BrokerRequests } from '@grevy/cluster';
 import { ReadModelUnavailableError } from '@grevy/read-model';

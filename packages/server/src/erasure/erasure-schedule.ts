@@ -1,6 +1,7 @@
 /**
- * Gives each store of a broker several erasure passes within the deadline, and retries a pass until it is complete (ADR 278).
- * A pass removes what was deleted before it began, so nothing has to keep track of deletions.
+ * Schedules erasure passes, which remove deleted values from a broker's files (ADR 278). Each store gets several passes within
+ * the erasure deadline, and a blocked pass is retried. A pass covers everything that was deleted before it began, so individual
+ * deletions need not be tracked.
  */
 import type { BrokerLogger } from '@grevy/broker';
 import type { Runtime } from '@grevy/protocol';
@@ -27,8 +28,8 @@ export interface ErasedStore {
 
 export interface ErasureScheduleOptions {
   /**
-   * The groups of stores, each as a function that lists the broker's current stores. Groups run in parallel, and the stores of a
-   * group take turns.
+   * The stores to erase, in groups. Each group is a function that lists its current stores. The groups are erased in parallel,
+   * and the stores within a group one at a time.
    */
   readonly groups: readonly (() => readonly ErasedStore[])[];
   readonly nodeId: number | undefined;
@@ -43,7 +44,7 @@ export interface ErasureScheduleOptions {
 interface Pass {
   readonly began: ClockReading;
   readonly attempt: Attempt;
-  /** The start of the pass. This time and `retryAtMs` are monotonic. */
+  /** The time at which the erasure pass began. This time and `retryAtMs` are on the monotonic clock. */
   readonly beganMs: number;
   retryAtMs: number;
   failures: number;

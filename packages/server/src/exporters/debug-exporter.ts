@@ -1,2 +1,5 @@
-/** Re-exports the exporter into the server's log as a module that threads can load (built-in-exporters.ts). */
+/**
+ * Re-exports the exporter that writes records to the server's log, so that threads can load it as a module
+ * (built-in-exporters.ts).
+ */
 export { default } from '@grevy/exporter-debug';

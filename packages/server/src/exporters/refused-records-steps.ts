@@ -21,7 +21,10 @@ export interface Steps {
   list: { given: object; result: readonly RefusedRecordsFile[] };
   /** Returns, for the partitions that the broker leads, how many refused records have been neither retried nor discarded. */
   count: { given: object; result: readonly UnresolvedRecords[] };
-  /** Makes the leader reset its count of the refused records that nobody has retried or discarded. */
+  /**
+   * Makes the leader reset its count of the records that an exporter has refused and that are still waiting to be retried or
+   * discarded.
+   */
   forget: { given: { readonly file: FileId }; result: unknown };
   claim: { given: { readonly file: FileId }; result: RefusedClaim };
   read: { given: FilePosition; result: RefusedLines };

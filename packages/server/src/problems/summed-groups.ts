@@ -10,7 +10,10 @@ export const RUNNING = 'active,suspended';
 /** Each problem links to a search for its instances. If no search term selects them, the search lists this many of their keys. */
 export const SEARCHED_KEYS = 20;
 
-/** The groups of one problem, from all partitions and versions. */
+/**
+ * One problem (`finding`), with the read model's result groups that make it up. There is a group for each partition and process
+ * version.
+ */
 interface Summed<Group> {
   readonly finding: Omit<Finding, 'search'>;
   readonly groups: readonly Group[];

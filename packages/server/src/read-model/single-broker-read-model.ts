@@ -92,7 +92,8 @@ export async function startSingleBrokerReadModel(context: ReadModelContext): Pro
 }
 
 /**
- * Fills the gaps of a file. A lack of space does not stop the start, because the engine does not need the history.
+ * Fills the gaps in the history of a read model file from the local logs. If disk space is lacking, the server still starts,
+ * because the engine does not need the history.
  * @returns the reason if a gap remains
  */
 async function fillGaps(

@@ -14,8 +14,8 @@ import { refusal, type Refusal } from '@grevy/scaling';
 import { PURGE_TIMEOUT_MS } from '../limits.js';
 
 /**
- * Returns a conflict if processing is on hold for an import or export. If the query fails, no conflict is reported. Such a
- * failure is unlikely, because the check for a running purge has just reached the same partition.
+ * Returns a conflict if processing is on hold for an import or export, and undefined otherwise. A failed query also gives
+ * undefined. That is unlikely, because the preceding check for a running purge has just reached the same partition.
  */
 export async function runningHold(bus: Bus): Promise<Refusal | undefined> {
   const request = {

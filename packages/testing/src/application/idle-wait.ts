@@ -5,7 +5,10 @@ import type { MemoryPartitions } from '../partition/memory-partitions.js';
 import type { ApplicationWork } from './application-work.js';
 
 export class IdleWait {
-  /** @param handlerTimeoutMs how long to wait for a handler, in real time */
+  /**
+   * Creates the helper that waits until the application under test is idle.
+   * @param handlerTimeoutMs how long to wait for a job handler to finish, in real time
+   */
   constructor(
     private readonly work: ApplicationWork,
     private readonly partitions: MemoryPartitions,

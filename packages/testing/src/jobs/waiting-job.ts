@@ -1,4 +1,7 @@
-/** The job that waits at one element now, for a test that ends it once: `engine.jobAt('check')`. */
+/**
+ * The job that is currently waiting at an element. A test gets it with `engine.jobAt('check')`, for example to complete or fail
+ * it.
+ */
 import type {
   AdHocResult,
   BusinessIdResult,

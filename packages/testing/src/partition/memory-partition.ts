@@ -164,8 +164,8 @@ export class MemoryPartition implements CommandTarget {
     const result = this.#core.query(request, this.#at.nowMs);
     if (result !== undefined) {
       respond(outcomeOf(result, this.position));
-      // A query for jobs tells the job queue that a worker is waiting. The queue may have to report that demand, so the partition
-      // runs again.
+      // A query for jobs shows that a worker is waiting. The job queue may have to write a command about that, so the partition
+      // is run again.
       if (request.valueType === 'JOB_QUEUE') this.run();
       return undefined;
     }
@@ -278,7 +278,8 @@ export class MemoryPartition implements CommandTarget {
       for (const task of turn.postCommitTasks) this.#carryOut(task);
       for (const { error } of turn.exceptions) this.options.engineFailed(error);
     }
-    // Notifies the mock worker for user task jobs, because it also handles native user tasks.
+    // Notify the mock worker for user tasks that a native user task may be ready. Native tasks have no jobs, so the notification
+    // about available jobs does not cover them.
     if (recordCount > 0 && this.state.userTasks.native.size > 0) this.options.userTasksChanged?.();
   }
 

@@ -1,4 +1,4 @@
-/** `@grevy/testing/replay`: the records of a process instance as a test. For `grevy replay`. */
+/** `@grevy/testing/replay`: turns the records of a process instance into a test. The command `grevy replay` uses it. */
 export { RefusedStep, type ScenarioResource } from '../scenario/scenario-engine.js';
 export { UnknownInstance } from './recorded-instance.js';
 export { replay, type ReplayedInstance, type ReplayOptions } from './replay.js';

@@ -100,9 +100,9 @@ const isLongWait = ({ bpmnElementType, bpmnEventType }: ValueOf<'PROCESS_INSTANC
   bpmnElementType === 'USER_TASK' || bpmnEventType === 'TIMER';
 
 /**
- * Finds the messages that were lost because they arrived before the instance had subscribed. A loss is always reported if it
- * leaves the instance stuck. Otherwise it is reported only if it is likely in practice: the message came during a user task or a
- * timer, or between two subscriptions to it.
+ * Finds the messages that were lost because they arrived while the instance had no subscription for them. A loss is reported if
+ * the instance is stuck as a result, or if the timing is likely in practice. It is likely if the message arrived during a user
+ * task, during a timer, or between two subscriptions to that message.
  */
 function lostMessages({ state, process, early, records, end }: SimulatedPath): readonly FoundOnPath[] {
   return early.flatMap(({ name, correlationKey, recordCount, during }) => {

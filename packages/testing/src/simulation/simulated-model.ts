@@ -1,4 +1,4 @@
-/** The files of a simulation, read once for all its paths. */
+/** The model files of a simulation. They are read once and reused for every simulated path. */
 import { readBpmn, type ExecutableProcess, type FlowNode, type SequenceFlow } from '@grevy/bpmn';
 import { followers, readModelData, type ModelSource } from '@grevy/bpmn/data-flow';
 import { resourceNameOf } from '@grevy/protocol/resource-name';
@@ -34,7 +34,10 @@ export class SimulatedModel {
   });
   readonly #repeated = new Map<ExecutableProcess, ReadonlySet<string>>();
 
-  /** @throws RefusedStep when the files cannot be deployed */
+  /**
+   * Reads and deploys the model files.
+   * @throws RefusedStep when the files cannot be deployed
+   */
   constructor(
     resources: readonly ScenarioResource[],
     readonly contract?: LoadedContract,

@@ -1,4 +1,4 @@
-/** What people do with user tasks, for a test: `engine.userTasks`. */
+/** Lets a test act on user tasks as a person would, through `engine.userTasks`. */
 import type {
   AnyVariables,
   IfTyped,

@@ -164,8 +164,8 @@ export class Comparisons {
 }
 
 /**
- * Returns the variable paths that must have a value for the condition to be true. For example, `order.total > 5` requires
- * `order.total`, with a value of the same type as the constant 5.
+ * Returns the paths of the variables that must have a value for a condition to be true. For example, `order.total > 5` returns
+ * `order.total`.
  */
 export function requiredPathsOf(node: Node): readonly string[] {
   const required = (subject: Node, others: readonly Node[]): readonly string[] => {
@@ -223,8 +223,8 @@ function hasBound(test: Node): boolean {
 }
 
 /**
- * Whether trying sample values around this constant gives an exact result for a comparison. It does not for a very long number.
- * Nor does it for a date or time, because variables store these as strings, which never equal a temporal constant.
+ * Whether a comparison with this constant can be analysed exactly by trying nearby sample values. That is not possible for a very
+ * long number. It is not possible for a date or time either, because variables store these as strings.
  */
 function isPlain(constant: FeelValue): boolean {
   if (!isNumber(constant)) return !isTemporal(constant);

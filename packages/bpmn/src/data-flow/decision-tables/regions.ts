@@ -1,4 +1,7 @@
-/** The inputs that a rule matches, and an R-tree that finds overlapping rules without comparing all pairs. */
+/**
+ * Represents the input values that a decision table rule matches, and finds overlapping rules with an R-tree instead of comparing
+ * all pairs.
+ */
 import type { Budget } from '../budget.js';
 import { differenceOf, intersectionOf, type Interval, type Intervals } from './intervals.js';
 

@@ -23,8 +23,9 @@ function mistakeOf({ read, by, text, place }: PlacedRead): Mistake | undefined {
   const reader = inputs.find(({ source }) => source === text);
   if (reader === undefined) return undefined;
   const paths = outerPathsOf(reader, read.name);
-  // Find the other input mapping whose target this mapping probably meant to read. A mapping such as `order.id` to `order.id` is
-  // skipped: it shows that an outer variable `order` exists, which this mapping may be reading on purpose.
+  // This mapping reads a variable that has no value yet. Find another input mapping that writes the variable, because the author
+  // probably meant that value. Ignore mappings such as `order.id` to `order.id`, which show that an outer variable of that name
+  // exists.
   const meant = inputs.find(
     (each) =>
       each !== reader &&

@@ -16,16 +16,16 @@ import { pathsOf, storedMisfits } from './stored-values.js';
 interface RunningVersion {
   readonly process: ExecutableProcess;
   /**
-   * The process with its currently linked resources. `after` has the same process with the resources that it links to after the
-   * release.
+   * The process with the forms, decisions and called processes that it uses before the release. `after` is the same process with
+   * those that it would use after the release.
    */
   readonly before: ModelData;
   readonly after: ModelData;
   /** Whether a process belongs to the application that is released. */
   readonly isOwn: (processId: string) => boolean;
   /**
-   * The latest deployed version of the models. Without a contract file, only these models show which job types the application
-   * has had workers for.
+   * The latest deployed version of the models. If there is no contract file, the job types in these models are taken as the job
+   * types that the application's workers have served so far.
    */
   readonly latest: ModelData | undefined;
   /** The elements that refer to another model which the analysis cannot examine, each with the reason. */

@@ -77,8 +77,8 @@ export class Outlook {
   }
 
   /**
-   * Returns whether the instance can reach the element that needs a variable while the variable is still missing.
-   * @param isBarred whether an instance without the variable cannot get past a point of the control flow
+   * Whether the instance can reach an element while a variable that the element needs is still missing.
+   * @param isBarred whether a point of the control flow is impassable without the variable
    */
   lacks(need: Need, isBarred?: (point: Point) => boolean): boolean {
     const isPresent = this.state.variables.includes(need.name) && this.version.inherits(need.by.process);
@@ -95,8 +95,8 @@ export class Outlook {
     const writes = need.writes.filter(
       (write) => !(isDemanded && write.isDeclaredOptional) && !(this.hasNewLinks && this.isFixed(write)),
     );
-    // The variable counts as supplied if the instance can still reach a write of it that precedes the read. The write need not
-    // lie on every path to the read, because it may run on a parallel branch.
+    // The variable counts as supplied if the instance can still reach an element that writes it before it is read. That element
+    // may be on a parallel branch, so it need not lie on every path to the reading element.
     const isSupplied = writes.some(
       (write) =>
         this.ahead.has(write.point) &&

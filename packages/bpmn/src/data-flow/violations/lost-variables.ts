@@ -1,6 +1,6 @@
 /**
- * Finds variables that are written but never read, probably because their name is misspelled. The check of reads misses such a
- * typo if the intended variable is optional or already has a value.
+ * Finds variables that are written but never read, probably because their name is misspelled. The check for missing variables
+ * cannot find such a typo if the correctly spelled variable is optional or already has a value.
  */
 import type { ContractFlow } from '../contract-flow.js';
 import type { ElementData } from '../element-data.js';
@@ -26,8 +26,8 @@ export function* lostVariables(flow: ContractFlow, { all, byElement }: Exchanges
   for (const [name, writes] of flow.writes) {
     for (const write of used.has(name) ? [] : writes) {
       const { by, source, point } = write;
-      // If the contract does not declare a job's inputs, as for a connector, its worker may read any variable. The target of an
-      // input mapping therefore counts as read.
+      // A worker may read any variable if the contract does not declare its job's inputs, as is the case for a connector. So the
+      // variables that the input mappings of such a task write count as read.
       const hasReader =
         point.stage === 'input' && byElement.get(by)?.some(({ job, supplies }) => job && !supplies);
       const evidence = hasReader === true ? undefined : evidenceOf(name, write, used, flow);

@@ -1,4 +1,4 @@
-/** What an ad-hoc sub-process may contain, and which of its settings go together (spec 30 §4.1). */
+/** Checks which elements an ad-hoc sub-process contains, and that its settings are compatible with each other (spec 30 §4.1). */
 import { adHocSettingsOf } from '../../document/ad-hoc-sub-process.js';
 import { childOf, extensionsOf, isEventSubProcess } from '../../document/bpmn-document.js';
 import { FLOW_NODES } from '../../document/element-kinds.js';

@@ -39,11 +39,11 @@ interface MigrateOptions extends BatchOptions {
   readonly to?: string;
   /** The element mappings. Each entry is `SOURCE=TARGET`, or a comma-separated list of such pairs. */
   readonly map?: readonly string[];
-  /** The IDs of catch events in the target. An entry may be a comma-separated list. */
+  /** The IDs of the target process's catch events that are to be subscribed again. An entry may be a comma-separated list. */
   readonly resubscribe?: readonly string[];
-  /** The IDs of elements in the target. An entry may be a comma-separated list. */
+  /** The IDs of the target process's elements whose jobs are to be recreated. An entry may be a comma-separated list. */
   readonly recreateJob?: readonly string[];
-  /** The IDs of user tasks in the target. An entry may be a comma-separated list. */
+  /** The IDs of the target process's user tasks whose forms are to be replaced. An entry may be a comma-separated list. */
   readonly replaceForm?: readonly string[];
   readonly updateTask?: readonly string[];
   readonly contract?: string;
@@ -188,8 +188,8 @@ function remediesOf({ resubscribe, recreateJob, replaceForm, updateTask }: Migra
 }
 
 /**
- * Combines the findings of a migration for the report. The engine's results list the old properties that instances have kept. The
- * dry run adds the missing variables, and the forms and called processes that stay on old versions.
+ * Combines the findings for the report of a migration. The engine's results show which properties instances have kept from their
+ * old version. The dry run shows the missing variables, and the forms and called processes that stay on old versions.
  * @param results one result for each migrated instance
  * @param unchecked the number of migrated instances that the dry run did not cover
  */

@@ -40,8 +40,8 @@ export async function release(worker: string, rest: RestClient, options: Recover
 }
 
 /**
- * Ends the retry backoffs of the jobs that the key selects, and returns their number. A rejection, for example by an older
- * server, must not keep `grevy retry` from resolving incidents.
+ * Ends the retry backoffs of the jobs that the key selects, and returns their number. If the server rejects the request, as an
+ * older one does, this returns 0, so that `grevy retry` can still resolve incidents.
  */
 export async function endBackoffsOf(
   key: string,

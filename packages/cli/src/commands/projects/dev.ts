@@ -76,7 +76,8 @@ function stopAtSignal(): AbortSignal {
   const stop = new AbortController();
   stop.signal.addEventListener('abort', () => limitStop({ error: printLine }));
   void stopSignal(() => undefined).then(() => stop.abort());
-  // The application has a process group of its own, which the signals of the terminal do not reach.
+  // The application runs in its own process group, so it does not get the terminal's signals. This process therefore has to stop
+  // it.
   for (const signal of ['SIGHUP', 'SIGQUIT']) process.on(signal, () => stop.abort());
   return stop.signal;
 }

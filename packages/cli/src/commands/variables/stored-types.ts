@@ -22,8 +22,8 @@ export function typeOfJson(text: string): JsonType | undefined {
 }
 
 /**
- * Returns the types that the path has in the instances. All scopes are included, because only the engine knows which variable an
- * edit refers to.
+ * Returns the JSON types that the value at a variable path has in the given process instances. Variables of all scopes are
+ * included, because only the engine knows which of them an edit will change.
  */
 export async function storedTypesAt(
   [name, ...steps]: VariablePath,

@@ -1,4 +1,4 @@
-/** Translates the agent's messages into those of the library, and the library's answer back. */
+/** Translates the agent's messages into the format of the language model library, and translates the library's response back. */
 import type {
   LanguageModelV3CallOptions,
   LanguageModelV3Content,

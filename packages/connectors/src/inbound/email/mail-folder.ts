@@ -116,7 +116,7 @@ export class MailFolder {
     this.client.close();
   }
 
-  /** Marks, moves or deletes e-mails. Returns false if the server rejects the command, as the library does. */
+  /** Marks e-mails as read, moves them or deletes them. Returns false if the IMAP server rejects the command. */
   async #apply(range: string, handling: Handling): Promise<boolean> {
     const { client } = this;
     if (handling.strategy !== 'MOVE') {

@@ -14,7 +14,7 @@ export const LOOP_COUNTER = 'loopCounter';
 /** The maximum number of UTF-8 bytes for one UTF-16 code unit. */
 const MAX_BYTES_PER_CHARACTER = 3;
 
-/** The collection with which a body is activated. */
+/** The evaluated input collection of a multi-instance body. */
 export interface InputCollection {
   readonly length: number;
   /**

@@ -1,6 +1,6 @@
 /**
- * A command of the engine that fits into no batch raises an incident on its process instance. The command is deferred as in a
- * suspension, and is processed again when the incident is resolved (ADR 271).
+ * Handles an internal command whose result is too large for any record batch. The engine raises an incident on the process
+ * instance and sets the command aside. The command is processed again when the incident is resolved (ADR 271).
  */
 import { type Key, NO_KEY, owningInstanceOf } from '@grevy/protocol';
 import { ELEMENTS } from '../../elements/registry.js';
@@ -44,8 +44,8 @@ export function raiseSizeIncident(processing: Processing, processInstanceKey: Ke
 }
 
 /**
- * Raises an incident on the process instance, unless it has one already. Resolving that earlier incident also releases the
- * deferred commands, which then raise their own incidents.
+ * Raises an incident on the process instance, unless it already has one. A second incident is not needed: resolving the first
+ * retries all deferred commands, and a command that fails again raises a new incident.
  */
 export function raiseProcessIncident(
   processing: Processing,

@@ -54,7 +54,10 @@ export function rejectionReasonOf(files: readonly ReadFile[]): string | undefine
   return blocks.length === 0 ? undefined : [introduction, ...blocks].join('\n');
 }
 
-/** The outcome of reading one file. Both fields are set if the file was read, but is bound to a missing target. */
+/**
+ * The outcome of reading one file. Both fields are set if the file is valid, but links to a form, decision or process that the
+ * deployment lacks.
+ */
 export interface ReadFile {
   readonly resource?: DeployedResource;
   readonly rejection?: RejectedResource | undefined;

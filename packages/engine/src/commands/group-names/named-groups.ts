@@ -9,8 +9,8 @@ import {
 import type { EngineState } from '../../state/engine-state.js';
 
 /**
- * Returns the group ID and name to distribute to the other partitions after a change of the identity data, or undefined if there
- * is nothing new to distribute.
+ * Returns the ID and name of the user group that an identity change affects, so that they can be sent to the other partitions.
+ * Returns undefined if there is nothing new to send.
  */
 export function changedGroup(
   state: EngineState,

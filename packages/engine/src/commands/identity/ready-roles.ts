@@ -40,7 +40,7 @@ export interface RolePlan {
   readonly event: 'ASSIGNED' | 'UNASSIGNED';
   readonly assignments: readonly RoleAssignment[];
   readonly changes: readonly (readonly [IdentityChange, AuthorizationValue])[];
-  /** The scopes of the role, such as single processes, in which the plan changes anything. */
+  /** The scopes, such as single processes, for which this plan grants or revokes at least one permission. */
   readonly scopes: readonly RoleScope[];
 }
 
@@ -122,9 +122,9 @@ export function allAssignments(identities: Identities): readonly RoleAssignment[
 }
 
 /**
- * Whether the installation is granting its first ready role, and already has the feature level ENGINE_OF_8_10. Such a role gets
- * all current permissions from the start, so the one-time upgrade of ready roles is marked as done. If it ran later, it would
- * restore permissions that an administrator had removed in the meantime.
+ * Whether the first ready role (a predefined set of permissions) is being granted, at feature level ENGINE_OF_8_10 or later. No
+ * older role then needs the one-time upgrade that adds new permissions, so that upgrade is marked as done. If it ran later, it
+ * would add back permissions that an administrator had removed.
  */
 function isFirstRoleOf8_10({ identities, featureLevel }: EngineState): boolean {
   if (identities.summary.areReadyRolesUpgraded || !featureLevel.has('ENGINE_OF_8_10')) return false;

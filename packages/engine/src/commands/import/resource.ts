@@ -48,9 +48,8 @@ const fromClient = contentHandler((processing, value, hash) => {
     return answer(processing, 'REJECTED', { findings: [conflictingContent(entryName(entry))] });
   if (isSame === true) {
     processing.event('IMPORT', 'REPEATED', NO_KEY, importValue.create({}));
-    // The resource was imported before, but may still be on its way to the other partitions. So an empty command is distributed
-    // after it. Distributions arrive in order, so when that command is acknowledged and the client gets its response, all
-    // partitions have the resource.
+    // The resource was imported before, but the other partitions may not have received it yet. So distribute an empty command,
+    // and respond only when it is acknowledged. Commands arrive in order, so all partitions have the resource by then.
     return distributeAndRespond(processing, 'REPEATED', [], hash);
   }
   const checked = checkResource(processing, entry);

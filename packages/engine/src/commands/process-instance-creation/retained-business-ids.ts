@@ -29,8 +29,8 @@ export function retainedBusinessIdRejection(
     processDefinitionKey,
   });
   if (earlier === undefined) return undefined;
-  // A restarted instance may reuse the business id of the instance that it replaces. All holders of the id are checked, because
-  // that instance may itself be a restart of the first holder.
+  // A restarted instance may reuse the business id of the instance that it replaces. After several restarts, several instances
+  // have reserved the id, so the replaced instance is looked for among all of them.
   const holders = processing.state.idempotencyKeys.takenWith({ idempotencyHash, tenantId }, processing.now);
   if (holders.some(({ processInstanceKey }) => processInstanceKey === restart.sourceKey)) return undefined;
   const rejection = new Rejection(

@@ -20,8 +20,8 @@ export function planCompensations(
   if (subscriptions.isEmpty) return [];
   const changes = new Map<Key, CompensationChange>();
   /**
-   * Maps the key of each completed scope in which a compensation subscription survives to that scope's element id in the target
-   * process.
+   * The completed scopes that still have a compensation subscription after the migration. It maps each scope's key to its element
+   * id in the target process.
    */
   const keptScopes = new Map<Key, string>();
 
@@ -46,8 +46,8 @@ export function planCompensations(
     );
   }
 
-  // This throw event has already triggered some compensation subscriptions, whose handlers are running. Running elements are
-  // covered by the mapping instructions, so these subscriptions take their new element IDs from there.
+  // Migrate the compensation subscriptions that this throw event has already triggered. Their handlers are running, so the
+  // migration's mapping instructions give their new element IDs.
   const inTarget = (id: string) => targetIdOf(migration, id) ?? id;
   for (const { key, value } of subscriptions.takenBy(elementInstanceKey)) {
     changes.set(

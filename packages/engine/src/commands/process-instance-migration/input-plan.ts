@@ -66,8 +66,8 @@ export function planInputs(
   const inputs = mapping && new PartialInputs(context, comparison, renamed).evaluate(mapping, variables);
   if (isFailure(inputs)) return failed(inputs);
 
-  // The lookup `variables` reads from `values` and `hidden`. After this loop has updated them, it shows the element instance with
-  // its new inputs.
+  // Store the new inputs in `values`, and remove their names from `hidden`. The returned `variables` reads from both collections,
+  // so it then shows the state after the migration.
   for (const { name } of comparison.wanted) {
     const text = inputs?.values.get(name);
     if (text === undefined) values.delete(name);
@@ -81,9 +81,9 @@ export function planInputs(
 }
 
 /**
- * Writes the new input variables, and deletes the local variables that the target element no longer maps. Exporters do not see
- * deletions, and would keep showing the old value. So a variable is first set to the value that becomes visible after its
- * deletion: that of the outer variable with the same name, or null.
+ * Writes the new input variables, and deletes the local variables that the target element no longer maps. Exporters are not told
+ * about deletions, and would keep showing the old value. So each such variable is first overwritten with the value of the outer
+ * variable of the same name, or with null.
  */
 export function migrateInputs(context: ElementContext, { values, secretPlaces, dropped }: InputPlan): void {
   const { processing, key, value } = context;
@@ -100,9 +100,9 @@ export function migrateInputs(context: ElementContext, { values, secretPlaces, d
 }
 
 /**
- * Returns the multi-instance variables (`loopCounter` and the input element) that a migration must set again, because the target
- * renames them or an old input mapping had overwritten them. If the input element is renamed, its old name is added to `hidden`,
- * the set of obsolete local variables.
+ * Returns the multi-instance variables (`loopCounter` and the input element) that a migration must set again. That is needed if
+ * an old input mapping has overwritten one, or if the target renames the input element. In the second case, the old name is added
+ * to `hidden`, the set of obsolete local variables.
  */
 function loopVariablesOf(
   { target, instance }: MappedInstance,

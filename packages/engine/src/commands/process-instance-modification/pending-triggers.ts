@@ -6,9 +6,9 @@ import { contextOfInstance } from '../../elements/transitions.js';
 import { isTerminating, type ElementInstance } from '../../state/element-instance.js';
 
 /**
- * Cleans up after a modification has overridden an interruption. An interrupting event sub-process may have been triggered but
- * not started, because it waits for its own start listeners or for the `canceling` listeners of the scope's children. Its trigger
- * is dropped, because a leftover conditional trigger would keep the scope from ever completing.
+ * Drops the trigger of an interrupting event sub-process if a modification cancels the interruption before the sub-process has
+ * started. The start can be delayed by start listeners, or by the `canceling` listeners of the scope's children. A leftover
+ * conditional trigger would keep the scope from ever completing.
  */
 export function dropReplacedInterruptions(
   root: ElementContext,
@@ -55,8 +55,8 @@ export function dropUntakenTriggers(
     const triggers = scope.eventScope.triggers.filter(
       ({ targetElementId }) => targetElementId === handler.startEvent.id,
     );
-    // Triggers are stored in the order of the event sub-process instances that they start, so the nth waiting instance owns the
-    // nth trigger. An instance that a client has activated has none, so a trigger is dropped only if there is one to spare.
+    // The nth waiting event sub-process instance belongs to the nth stored trigger. But an instance that a client has activated
+    // directly has no trigger. So the trigger is dropped only if there are more triggers than waiting instances.
     const own = triggers[waiting.filter((child) => child.key < key).length];
     if (own !== undefined && triggers.length > waiting.length)
       writeTriggered(contextOfInstance(root, scope), own);

@@ -1,8 +1,7 @@
 /**
  * PROCESS_INSTANCE_SUSPENSION RELEASE: after an instance is resumed, makes its jobs available again and writes the commands that
  * were deferred during the suspension (ADR 221). It works in portions, so that other instances get their turn. Each deferred
- * command is appended to the log and processed in its own batch, which keeps the order: a subscription is closed before it is
- * reopened.
+ * command is processed in a batch of its own, so that the commands take effect in their original order.
  */
 import { isKey, type Key, NO_KEY, type ProcessInstanceSuspensionValue } from '@grevy/protocol';
 import { publishWork } from '../../behaviours/jobs/jobs.js';
@@ -33,14 +32,14 @@ export const releaseSuspendedWork: CommandHandler<'PROCESS_INSTANCE_SUSPENSION'>
       publishWork(processing, job);
       count += 1;
     }
-    // The instance is being canceled, or has been suspended again.
+    // Release no deferred commands if the instance is being canceled or has been suspended again.
     if (state.suspensions.has(processInstanceKey)) return;
     for (const [key, command] of state.suspensions.commandsOf(processInstanceKey)) {
       // `commandKey` is the last command that was deferred when this release began. A released command may be deferred again
       // under a higher key, because of a new incident. Without this bound, it would be released again and again.
       if (value.commandKey > 0 && key > value.commandKey) return;
-      // This command belongs to an event that the instance has missed. The catch-up on missed events releases it, in order with
-      // the missed timers.
+      // This command delivers an event that occurred while the instance was suspended. It is skipped here, because such events
+      // are released separately, in chronological order with the timers that were missed.
       if (state.catchUps.missedEvents.has(key)) continue;
       if (isFull()) {
         const commandKey =

@@ -28,7 +28,8 @@ export function deleteProcess(
   const deleted = { ...definition, checksum: NO_BYTES, resource: NO_BYTES };
   processing.newEvent('PROCESS', 'DELETING', deleted);
   const previous = wasLatest ? state.latestProcess(bpmnProcessId, tenantId)?.value : undefined;
-  // Only partition 1 runs start timers, as after a deployment. Otherwise every partition would start its own instance.
+  // Only partition 1 runs timer start events, the same as after a deployment. Otherwise each partition would start an instance
+  // for the same timer.
   const timers =
     previous !== undefined && state.partitionId === 1
       ? planStartTimers(

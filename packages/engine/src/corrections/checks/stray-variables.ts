@@ -44,7 +44,10 @@ export function findStrayVariable(plan: ChangePlan, hasScopeId: boolean): Correc
  * of that name.
  */
 class StrayVariable {
-  /** Caches search results, because the items of a loop share the large variables around it. */
+  /**
+   * Caches whether a JSON value has a field with the new variable's name. The iterations of a loop all see the same outer
+   * variables, which may be large and would otherwise be searched repeatedly.
+   */
   readonly #searched = new Map<JsonTree, boolean>();
 
   constructor(
@@ -62,8 +65,8 @@ class StrayVariable {
     if ([...step.callers.filter(mayUpdate), ...step.scopes].some((scope) => readsOuter(scope, name)))
       return undefined;
     const { incident, context, repeatsActivation } = step;
-    // Only failed jobs and failed input mappings are checked. Any other expression may have failed because it lacked exactly this
-    // variable. If the variable is wrong, that expression just fails again, which does no harm.
+    // The check applies only to failed jobs and failed input mappings. For any other failed expression, a new variable may be
+    // exactly the right fix. And if it is not, the expression just fails again, which does no harm.
     if (incident.jobKey < 0 && !(repeatsActivation && incident.errorType === 'IO_MAPPING_ERROR'))
       return undefined;
     const stepId = context.element.id;
@@ -93,8 +96,8 @@ class StrayVariable {
   }
 
   #inCopy(scope: ElementContext, { name, expression, sources, links, isLoopItem }: Copy): Holder | undefined {
-    // The analysis follows an expression such as `payees[1].iban` only up to the filter, so it knows just the source `payees`.
-    // The field is therefore searched for in that whole list.
+    // For an input mapping such as `payees[1].iban`, the analysis knows only that the value comes from the list `payees`. So the
+    // whole list is searched for a field with the new variable's name.
     for (const { source } of isLoopItem || !expression.includes(this.name) ? [] : links) {
       const [variable, ...fields] = source;
       const path = formatVariablePath(source.slice(0, fields.indexOf(this.name) + 2));
@@ -103,15 +106,18 @@ class StrayVariable {
         : this.#holderAt(scope, source);
       if (holder !== undefined) return holder;
     }
-    // If the element's activation has failed, the input mapping has not created its variable. The variables that the mapping
-    // reads are searched instead.
+    // If the element's activation has failed, this input mapping has not created its target variable. In that case, search the
+    // source variables of the mapping instead.
     if (localValue(scope, name) === undefined)
       return sources.flatMap((source) => this.#holderAt(scope, [source]) ?? [])[0];
     const holder = this.#holderAt(scope, [name]);
     return holder && { ...holder, sources };
   }
 
-  /** Searches all variables of a failed job without input mappings, because its worker may read any of them. */
+  /**
+   * Searches all variables that a failed job can see, if its task has no input mappings. The worker of such a job may read any of
+   * them.
+   */
   #inVariablesOfJob({ incident, context, scopes }: FailedStep): Holder | undefined {
     if (incident.jobKey < 0 || (isFlowNode(context) && context.element.inputMappings !== undefined))
       return undefined;

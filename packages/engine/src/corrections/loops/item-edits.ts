@@ -47,8 +47,8 @@ function editOfRow(
   const scopes = scopesOf(item).slice(0, -1);
   const path = rowPathOf(scopes.at(-1), item.key);
   if (path === undefined) return undefined;
-  // If the loop's input collection was copied from an outer variable, the item is edited in that original. The variable that the
-  // loop itself reads is tried last, for the case that a mapping has computed the collection and the item exists only there.
+  // Find the list that contains the loop item. If the input collection is a copy of an outer variable, that outer variable is
+  // tried first. The loop's own collection is tried last, because an item that a mapping has computed exists only there.
   const owner = scopes.findLast((scope) => localValue(scope, path[0]) !== undefined) ?? item;
   for (const { scope, path: at } of [...originsOf(scopes, path), { scope: owner, path }]) {
     const variable = { scope, previous: localValue(scope, at[0]) };

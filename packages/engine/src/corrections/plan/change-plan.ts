@@ -36,8 +36,8 @@ export interface ChangeRequest {
    */
   readonly steps: readonly FailedStep[];
   /**
-   * Selects in which other scopes, besides those around `steps`, the input mappings and loop items that depend on the changed
-   * variables are recomputed.
+   * Where else to recompute the input mappings and loop items that depend on the changed variables: nowhere, at other failed
+   * steps, or in all scopes. They are always recomputed in the scopes that enclose `steps`.
    */
   readonly refreshes: 'NONE' | 'FAILED_STEPS' | 'ALL';
   readonly maskedVariables: readonly string[];
@@ -73,7 +73,7 @@ export interface PlannedScope extends ChangedScope {
 
 const NOTHING: ChangedView = { reached: new Map(), before: () => undefined, after: () => undefined };
 
-/** An estimate of the two records that write a variable, without its value. */
+/** The estimated size of the two records that write a variable, not counting the variable's value. */
 const BYTES_PER_WRITE = 300;
 
 export class ChangePlan {
@@ -148,8 +148,8 @@ export class ChangePlan {
   }
 
   /**
-   * Plans the remaining scopes that have mapped inputs or loop items computed from the changed variables. This cannot be left to
-   * a later correction, which could not tell whether such a value is outdated or was changed by a worker.
+   * Adds the other affected scopes to the plan: those with input mappings or loop items that depend on the corrected variables.
+   * They must be updated now, because a later correction could not tell an outdated value from one that a worker has changed.
    */
   #visitOthers(): void {
     const { state, environment } = this.processing;
@@ -225,8 +225,8 @@ export class ChangePlan {
   }
 
   /**
-   * Whether the plan writes a variable that the input collection of this multi-instance body reads. A variable that an input
-   * mapping derives from a changed one counts only if the plan recomputes that mapping.
+   * Whether the correction changes a variable that this multi-instance body's input collection reads. If the collection reads the
+   * target of an input mapping, that target counts as changed only if the correction recomputes the mapping.
    */
   #changesCollection({ scope: { element }, reached }: ChangedScope): boolean {
     if (element.elementType !== 'MULTI_INSTANCE_BODY') return false;

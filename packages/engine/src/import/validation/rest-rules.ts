@@ -65,8 +65,8 @@ function jobViolation(node: Node): Violation {
       : ['inconsistent-entry', 'has the job of an execution listener that it does not wait for'];
   }
   if (jobKind === 'TASK_LISTENER') {
-    // A task's `startedListeners` may be zero although a listener's job exists, if the task was migrated to one without
-    // listeners.
+    // A listener's job normally requires `startedListeners` to be above zero. The exception is a task that was migrated, while
+    // the job was open, to a task without such listeners.
     const event = jobListenerEventType.toLowerCase();
     const hasListeners =
       'task' in element &&
@@ -134,8 +134,8 @@ function counterViolation(node: Node): Violation {
   if (entry.activeSequenceFlows < NOT_REPORTED)
     return ['inconsistent-entry', 'has a negative number of tokens'];
   if (isEnding(node)) return undefined;
-  // The source system's count of active sequence flows is compared with the tokens that wait at joins. A higher count means that
-  // a token is still moving. A lower count is valid, because activating an element by a modification also decrements the count.
+  // In an idle instance, the only active sequence flows are those whose tokens wait at joins. If the source counts more, a token
+  // is still moving. The source may count fewer, because it also decrements the count when a modification activates an element.
   if (entry.activeSequenceFlows > tokenCountOf(node))
     return ['not-at-rest', 'has a token on its way to an element'];
   for (const flowId of tokens?.keys() ?? []) {
@@ -222,8 +222,8 @@ function waitsWhileActive(node: Node): boolean {
 function triggerViolation({ entry, element, triggeredElementIds }: Node): Violation {
   const hasTriggerFor = ({ id }: { readonly id: string }) => triggeredElementIds?.has(id) === true;
   if (entry.state === 'ELEMENT_ACTIVATED') {
-    // In an active scope, the only BPMN event that may be received but unprocessed is the start event of an event sub-process.
-    // That sub-process may be waiting for the scope's other children to end, or its activation may have failed.
+    // An active scope may have an unprocessed trigger only for the start event of an event sub-process. Such a sub-process may
+    // still be waiting for the scope's other children to end, or its activation may have failed.
     const waiting =
       'eventSubProcesses' in element
         ? element.eventSubProcesses.filter(({ startEvent }) => hasTriggerFor(startEvent))

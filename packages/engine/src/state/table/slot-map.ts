@@ -1,7 +1,7 @@
-/** The entities of one page, by their slots. */
+/** Maps that store the entities in one page of a state table. A slot is an entity's key within its page. */
 import type { Entity } from './table-codec.js';
 
-/** The part of `Map` that a page needs; `Map<string, V>` fulfils it for pages of string keys. */
+/** The subset of the `Map` interface that a page of a state table needs. Pages with string keys use a plain `Map`. */
 export interface SlotMap<S, V> {
   readonly size: number;
   get(slot: S): V | undefined;

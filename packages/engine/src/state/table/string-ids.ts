@@ -22,8 +22,9 @@ import { stringHash } from './string-hash.js';
 const SHARD_COUNT = 256;
 
 /**
- * A string of up to this length stays in memory after its last reference is gone, if its shard holds few strings. Some names are
- * added and released with every process instance. Dropping them would recreate the shard's map and read the checkpoint each time.
+ * An unreferenced string stays in memory if it has at most `KEPT_LENGTH` characters and its shard holds few strings. Some strings
+ * are added and released with every process instance. Dropping them each time would recreate the shard's map and cause a
+ * checkpoint read.
  */
 const KEPT_LENGTH = 256;
 const KEPT_SHARD_SIZE = 2;

@@ -32,7 +32,7 @@ export type ToThread =
   | { readonly kind: 'detach'; readonly file: string }
   | { readonly kind: 'partitions'; readonly partitions: readonly HostedPartition[] }
   | { readonly kind: 'installation'; readonly installation: string | undefined }
-  /** Exports what is left, for a short time at most, and closes everything. */
+  /** Spends a short time exporting the remaining rows, and then closes everything. */
   | { readonly kind: 'close' };
 
 export type FromThread =

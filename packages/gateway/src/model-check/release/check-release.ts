@@ -36,8 +36,8 @@ export async function checkRelease(
   server: RunningServer,
 ): Promise<readonly ReleaseFinding[]> {
   const release = new Release(modelDataOf(files, contract));
-  // A process may have been deployed together with the release's processes before, but be missing from this release. It counts as
-  // removed only if a contract file is given. Without one, the user may just have checked some of the application's files.
+  // Find the processes that this release removes: they were once deployed together with its processes, but are missing from it.
+  // This is done only if a contract file is given. Without one, the user may be checking just a part of the application.
   const removed = versions
     .filter(({ deployedWith }) => contract && deployedWith.some((id) => release.hasProcess(id)))
     .flatMap(({ deployedWith }) => deployedWith);
@@ -144,8 +144,8 @@ async function changesOf(
   const [current, next] = [follow(deployed), follow(deployed, released)];
   const { process, sources, usesRelease, unfollowed } = next;
   const declared = release.models.contract;
-  // The contract identifies user tasks by ID, and another application's process may happen to use the same IDs. The contract's
-  // user tasks are therefore ignored for such a process.
+  // For a process of another application, ignore the user tasks that the contract declares. The contract identifies them only by
+  // element ID, and that process may use the same IDs by coincidence.
   const contract = declared && !isOwn(process.id) ? { ...declared, userTasks: new Map() } : declared;
   const after = readModelData(sources, contract);
   const before = usesRelease ? readModelData(current.sources, contract) : after;

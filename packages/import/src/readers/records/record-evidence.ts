@@ -86,12 +86,12 @@ export class PartitionWitness {
   sequence(sign: SequenceSign, valueType: string): void {
     this.#isFirstOfItsType = sign === 'first';
     if (sign === 'late') this.#own.hasLateStart = true;
-    // `late` means that the earliest records of a value type are missing. This counts as a gap only for variables. For other
-    // types, the process models later show whether an instance needed the missing records.
+    // `late` means that the earliest records of a value type are missing. For variables, this is recorded as a gap at once. For
+    // other types, a later check uses the process models to decide whether any instance needed the missing records.
     if (sign === 'gap' || (sign === 'late' && valueType === 'VARIABLE')) this.gap();
   }
 
-  /** Collects the evidence from one record. Call it after the record has been folded. */
+  /** Collects the evidence from one record. Call it after the record has been applied to the reconstructed state. */
   add(record: AnyRecord): void {
     const own = this.#own;
     own.hasBeginning ||= this.#showsBeginning(record);
@@ -124,8 +124,8 @@ export class PartitionWitness {
   }
 
   /**
-   * Whether a record shows that the export covers the partition from its beginning. The first deployment is accepted as such a
-   * record. Only identity data and job polls can precede it, and those are often not exported anyway.
+   * Whether a record shows that the exported records reach back to the beginning of the partition. The first deployment counts as
+   * the beginning, because only identity data and job polls can precede it, and those are often not exported.
    */
   #showsBeginning({ position, sourceRecordPosition, key, valueType, recordType }: AnyRecord): boolean {
     if (position === 1 || (recordType === 'EVENT' && key === makeKey(this.partitionId, 1))) return true;
@@ -150,8 +150,9 @@ export class PartitionWitness {
     if (setsVariables(element)) global.calledFor.add('VARIABLE');
     if (intent === 'ELEMENT_ACTIVATED') {
       if (!completesAtOnce(element)) this.#expect(awaitedTypesOf(element));
-      // Expect the records of an element's work, such as a job, except in two cases. The source may have run a native user task
-      // as a job instead. An ad-hoc sub-process gets no job if a start instruction points inside it.
+      // An activated element should be followed by the records of its work, such as a JOB record. Native user tasks are exempt,
+      // because the source may have run them as jobs. Ad-hoc sub-processes are exempt, because they get no job if a start
+      // instruction activates an element inside them.
       if (!('task' in element) && element.elementType !== 'AD_HOC_SUB_PROCESS')
         this.#expect(workTypesOf(element));
       if (element.elementType === 'BOUNDARY_EVENT' && element.eventType === 'TIMER' && !element.interrupting)
@@ -203,8 +204,8 @@ export class PartitionWitness {
 }
 
 /**
- * Returns a key that the source engine generated when it wrote this event, or NO_KEY if none is known. Keys ascend, so an entity
- * with this key or a higher one has no records before this point of the log.
+ * Returns a key that the source engine generated together with this event, or NO_KEY if there is none. Keys are generated in
+ * ascending order, so earlier records cannot refer to this key or a higher one.
  */
 function issuedKeyOf({ key, valueType, intent, value }: AnyRecord): Key {
   if (intent === 'SEQUENCE_FLOW_TAKEN' || intent === 'PUBLISHED') return key;
@@ -264,8 +265,8 @@ function shownTypes({ global }: FoldedState): ReadonlySet<ValueType> {
   const shown = new Set([...seen].filter((type) => isUnreduced || DEFAULT_TYPES.includes(type)));
   for (const [type, witness] of WITNESSES) if (shown.has(witness) && !calledFor.has(type)) shown.add(type);
   if (global.filtersVariables) shown.delete('VARIABLE');
-  // Treat messages as not exported if their subscriptions are not exported. Without those, it is unknown which processes have
-  // already received a buffered message.
+  // If the source does not export message subscriptions, its exported messages are ignored too. Only the subscriptions show which
+  // processes have already received a buffered message.
   if (calledFor.has('PROCESS_MESSAGE_SUBSCRIPTION') && !shown.has('MESSAGE_SUBSCRIPTION'))
     shown.delete('MESSAGE');
   return shown;

@@ -69,7 +69,10 @@ export class DumpRow {
     return key;
   }
 
-  /** The outermost object of the value that has all these fields. Zeebe wraps most records in another object. */
+  /**
+   * Returns the outermost object in the row's value that contains all the named fields. The search is needed because Zeebe wraps
+   * most records in another object.
+   */
   find(...names: readonly string[]): Fields {
     for (const candidates = [this.json]; candidates.length > 0;) {
       const json = candidates.shift() ?? '';

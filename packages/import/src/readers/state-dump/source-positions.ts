@@ -8,6 +8,7 @@ interface PartitionStatus {
 }
 
 /**
+ * Reads the last processed position of each partition from the reports of a paused source cluster.
  * @param reports the text of each broker's response, by the name of its file
  * @returns the position of each partition's leader
  * @throws UnreadableSource unless every partition has a paused leader

@@ -77,8 +77,8 @@ export async function findingsOfTenants(
     const remedy = 'Enable multi-tenancy, or clients reach only the default tenant.';
     return [{ kind: 'multi-tenancy-disabled', verdict: 'derived', reason, remedy }];
   }
-  // Find the tenants that the importing user can access. Memberships in the import bundle count as well as those on the server,
-  // because they are imported before the instances.
+  // Find the tenants that the importing user can access. The memberships in the import bundle count too, because they will exist
+  // on the server by the time the instances are imported.
   const { username, tenants } = await readCaller(server);
   const own = new Set([
     qualifiedId('USER', username),

@@ -1,4 +1,4 @@
-/** What a requester has submitted, and what has happened to the request since. */
+/** Shows the values that a user has submitted to start a process, and what has happened to that request since. */
 import type { RequestHistory, RequestWithHistory } from '@grevy/api';
 import type { ComponentChildren } from 'preact';
 import { startFormOf } from '../../forms/form-content.js';

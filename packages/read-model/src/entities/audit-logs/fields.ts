@@ -70,9 +70,8 @@ const ofToolCall = (value: string): string =>
   `(SELECT ${value} FROM auditedToolCalls WHERE entry = auditLog.key)`;
 
 /**
- * Returns a search field for the key of the entity, such as a job, that an audit entry is about. A search reads the entries of
- * that entity's process instance. It also reads the entries without an instance, because the entry of a rejected command may lack
- * one.
+ * Returns a field for searching audit entries by the key of an entity, such as a job. Such a search scans the entries of the
+ * entity's process instance. It also scans the entries that have no process instance, as can happen for a rejected command.
  */
 const ofEntity = (source: string, owner: string): Field =>
   referringKey(source, {
@@ -111,7 +110,8 @@ export const AUDIT_LOG_FIELDS = searchableOf('audit-logs', {
       'elementInstance',
       `${ownerIn('elementInstances')} UNION ALL SELECT key FROM processInstances WHERE key = ?1`,
     ),
-    // An audit entry about all jobs of a type has that type, a text, as its entity key. Only the other entity keys are job keys.
+    // An audit entry about jobs has either a job key or a job type as its entity key. Job types are stored as text, and are
+    // excluded here.
     jobKey: ofEntity(
       `(CASE WHEN ${isAbout('JOB')} AND typeof(entityKey) <> 'text' THEN entityKey END)`,
       ownerIn('jobs'),

@@ -9,9 +9,9 @@ import type { ProcessInstanceRow } from '../process-instances/row.js';
 import type { AuditRow } from './row.js';
 
 /**
- * SQL that lists removed instances in `auditedInstances`, so that their audit entries are kept. An instance without audit entries
- * is skipped, unless it was deleted on request: the deleting batch operation may still write an entry for it. `?2` is then the
- * time of the deletion.
+ * SQL that adds removed process instances to `auditedInstances`, so that their audit entries are kept. An instance without audit
+ * entries is normally skipped. But for a deletion on request, `?2` is the deletion time and every instance is added, because the
+ * deletion's own audit entry may still follow.
  */
 const INSERTION = `
   INSERT OR REPLACE INTO auditedInstances (instance, process, definition, root, lastMs)

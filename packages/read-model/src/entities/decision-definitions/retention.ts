@@ -1,4 +1,4 @@
-/** Decision definitions are removed with their graph. */
+/** The retention rule of decision definitions: they are removed together with their decision requirements graph. */
 import { DEPLOYED, type TableRules } from '../../retention/table-rule.js';
 import type { DecisionDefinitionTables } from './row.js';
 

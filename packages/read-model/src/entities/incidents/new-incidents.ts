@@ -15,7 +15,7 @@ export interface NewIncident {
 }
 
 export interface NewIncidents {
-  /** The first few of the new incidents. The others are only counted. */
+  /** The first few new incidents, which are reported individually. `count` includes the rest. */
   readonly named: readonly NewIncident[];
   readonly count: number;
 }

@@ -1,4 +1,4 @@
-/** The rows of job policies. Each partition has its own copy, so that a query about its jobs needs no other broker. */
+/** The rows of job policies. Each partition stores all policies, so that a query about its jobs needs no other broker. */
 
 export interface JobPolicyTables {
   readonly jobPolicies: JobPolicyRow;

@@ -15,8 +15,8 @@ import { IS_OPEN_JOB, JOB_STATES, JobPhase, type JobTables } from './row.js';
 const CANCELED = JOB_STATES.indexOf('CANCELED');
 
 /**
- * A job that was restored from the engine's state (alias `n`) does not know its last event, such as a failure. This SQL condition
- * decides whether that event is copied from the job's row in the older database file (alias `o`).
+ * The SQL condition for copying a job's last event, such as a failure, from the older database file (alias `o`). The copy is
+ * needed for a row that was rebuilt from the engine's state (alias `n`), because that state does not record the last event.
  */
 const LACKS_LAST_EVENT = `n.state = ${JOB_STATES.indexOf('CREATED')} AND n.updatedMs <= o.updatedMs
   AND n.phase = o.phase AND n.retries = o.retries`;
@@ -66,7 +66,7 @@ function restoreJob(restoration: Restoration, job: RunningJob): void {
   if (jobs.find(key) === undefined) applyJob(tables, restoration.eventOf(job, 'CREATED', createdMs || nowMs));
   const row = jobs.find(key);
   if (row === undefined) return;
-  // The element may have been unknown when an earlier event of the job was projected.
+  // Update the job's element, because it may have been unknown when the job's row was first written.
   const element = elements.idOf(value.processDefinitionKey, elementIdOf(tables, value));
   if (row.element !== element) jobs.put(Object.assign(row, { element }));
   jobs.change(row, {

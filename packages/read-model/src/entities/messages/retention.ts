@@ -7,7 +7,10 @@ import { IN_INSTANCES, partitionOf, type TableRules } from '../../retention/tabl
 import { KEYS_PER_PARTITION } from '../../storage/column-values.js';
 import type { MessageTables } from './row.js';
 
-/** Selects the keys of the process instances `?1` in the API's text format, which the `receivers` of a message use. */
+/**
+ * SQL that converts the process instance keys in `?1` to the API's text format. The column `receivers` of a message stores keys
+ * in that format.
+ */
 const KEY_TEXTS = `SELECT CAST(((value / ${KEYS_PER_PARTITION}) << 51) + value % ${KEYS_PER_PARTITION} AS TEXT) FROM json_each(?1)`;
 
 const OTHER_RECEIVERS = `json_each(receivers) WHERE json_extract(value, '$.processInstanceKey') NOT IN (${KEY_TEXTS})`;
@@ -39,9 +42,9 @@ export const MESSAGE_RETENTION: TableRules<MessageTables> = {
 };
 
 /**
- * Removes an erased instance from the receivers of messages that are still buffered, so that the rows of these messages survive.
- * A row is normally deleted with its last receiver, and only the row keeps the message's documents from being deleted. Another
- * case may still receive the buffered message and need its documents.
+ * Removes an erased process instance from the receivers of messages that are still buffered. Otherwise a message's row would be
+ * deleted with its last receiver, and then its documents too. Another instance may still receive the message and need those
+ * documents.
  */
 export function detachBufferedMessages({ statements }: Tables, instance: number, erasedMs = 0): void {
   const isDetached = `expiryMs > ?2 AND NOT EXISTS (SELECT 1 FROM ${OTHER_RECEIVERS})`;

@@ -3,8 +3,8 @@ import { keyText, knownTime, list, nameAmong, tableExport, time } from '../../ch
 import { ACTIVE, LIFE_STATES } from '../../storage/states.js';
 
 /**
- * SQL for the ids of the sequence flows that an instance has taken. A migration moves a waiting token to a flow of the new
- * version. The old flow's count may then be 0, or both flows may have the same id, so the rows are filtered and grouped.
+ * SQL for the ids of the sequence flows that an instance has taken. A migration moves a waiting token from an old flow's row to a
+ * new flow's row. So the query skips rows whose count has dropped to 0, and merges rows with the same flow id.
  */
 const TAKEN_FLOWS = `json((SELECT json_group_array(elementId) FROM (
   SELECT e.elementId FROM takenFlows f CROSS JOIN elements e ON e.id = f.element

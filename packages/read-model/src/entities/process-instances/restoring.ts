@@ -23,8 +23,8 @@ import type { ProcessInstanceTables } from './row.js';
 import { applySuspension } from './suspension.js';
 
 /**
- * Recomputes `startsBackMs` for each partition. Instances normally start in the order of their keys. This value is the largest
- * time by which an instance started earlier than an instance with a lower key (see `start-order.ts`).
+ * Recomputes `startsBackMs`, which says how far a partition's start times deviate from key order. For example, it is at least 500
+ * if an instance started 500 ms before an instance with a lower key (see `start-order.ts`).
  */
 const START_ORDER = `UPDATE main.partitions SET startsBackMs = coalesce((
   SELECT max(latestMs - startedMs) FROM (
@@ -108,7 +108,10 @@ async function restoreSuspensions(restoration: Restoration): Promise<void> {
   );
 }
 
-/** The count of incidents starts at zero, because restoring the incidents counts each of them again. */
+/**
+ * Restores the row of a running instance. Its incident count starts at zero, because each incident is counted again when it is
+ * restored.
+ */
 function restoreInstance(restoration: Restoration, element: RunningElement): void {
   const { tables } = restoration;
   const row = instanceOf(tables, restoration.eventOf<'PROCESS_INSTANCE'>(element, 'ELEMENT_ACTIVATED'));

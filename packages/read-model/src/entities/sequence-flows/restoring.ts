@@ -29,9 +29,9 @@ export const SEQUENCE_FLOW_RESTORING: Restoring<SequenceFlowTables> = {
     flowsAfterGaps: HISTORY,
     flowCounts: { kind: 'counters', rows: 'SELECT element, sum(taken) FROM takenFlows GROUP BY 1' },
   },
-  // Merges the two files' counts of how often each sequence flow was taken. If the current file first saw the flow after the
-  // older file's last record, the counts are disjoint and are added. Otherwise they overlap, and only the tokens after that
-  // record are added to the older count.
+  // Merges how often each sequence flow was taken according to the older and the current database file. If the current file's
+  // count begins after the older file's last record, the two counts are added. Otherwise they overlap, so only the tokens after
+  // that record are added to the older count.
   completeRows: (database) =>
     database.exec(`
       UPDATE main.takenFlows AS n SET since = min(n.since, o.since), taken = CASE

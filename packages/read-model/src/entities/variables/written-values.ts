@@ -48,7 +48,10 @@ export function writtenValuesOf(
     .concat(keptValuesOf(database, instance), valuesOfSource(database, instance));
 }
 
-/** For a restarted instance, returns the values of the original instance that occur in the copied variables. */
+/**
+ * If an instance was created by restarting another one, returns those variable values of the original instance that the restart
+ * has copied.
+ */
 function valuesOfSource(database: Pick<Database, 'prepare'>, instance: number): readonly WrittenValue[] {
   const row = database
     .prepare<Pick<InstanceRestartRow, 'writtenValues'>>(
@@ -59,8 +62,8 @@ function valuesOfSource(database: Pick<Database, 'prepare'>, instance: number): 
 }
 
 /**
- * Returns the old variable values of a running instance that retention has removed from the history, but has saved so that their
- * repetitions can still be masked (see `retention/trimmed-values.ts`).
+ * Returns the variable values that retention has removed from a running instance's history. They are saved so that copies of them
+ * elsewhere can still be recognized and masked (see `retention/trimmed-values.ts`).
  */
 export function keptValuesOf(database: Pick<Database, 'prepare'>, instance: number): readonly WrittenValue[] {
   const row = database

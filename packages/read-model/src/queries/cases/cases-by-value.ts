@@ -80,8 +80,8 @@ function* batchesOfKeys(
     if (isLong) announceLongSearch();
     for (let from = 0; from < keys.length; from += CASES_PER_READ) {
       yield keys.slice(from, from + CASES_PER_READ);
-      // The keys of the older cases are fetched only after the first ones have been searched. For a frequent word this point is
-      // never reached, because the first cases already fill the result.
+      // Fetch the keys of the older instances only after the newest ones have been searched. A frequent word fills the result
+      // before that, which saves this second query.
       if (!isLong || from + CASES_PER_READ !== MAX_QUICKLY_SEARCHED_CASES) continue;
       keys = newest(room);
       if (keys.length > MAX_FEW_CANDIDATES) expectScan();

@@ -14,9 +14,9 @@ import { type EventRow, isAbout, isOperation, SUCCEEDED } from './event-rows.js'
 type Entry = AuditRow & ActorColumns;
 
 /**
- * Selects the audit entries with the given keys, and the entries that say who created, completed, resolved or canceled the
- * entities with these keys. All migration entries are selected too, because a migration's target version is stored only as the
- * source version of the next migration.
+ * Selects the audit entries with the given keys. It also treats the keys as entity keys, and selects the entries about the
+ * creation, completion, resolution or cancellation of those entities. All migration entries are included, because a migration's
+ * target version has to be read from the entry of the next migration.
  */
 const ENTRIES = `, wanted AS (SELECT value FROM json_each(?))
   SELECT audit.*, ${ACTOR_COLUMNS} FROM audit ${JOIN_ACTOR} WHERE key IN wanted OR ${SUCCEEDED} AND (

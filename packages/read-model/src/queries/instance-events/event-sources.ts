@@ -203,7 +203,8 @@ export class EventSources implements Record<
       return { kind: 'ERROR_THROWN', elementInstance, errorCode, text, actor: workerOf(worker) };
     }
     if (found.state !== COMPLETED) {
-      // A terminated event may have thrown an error or an escalation, because the catching scope terminates the throwing event.
+      // A terminated element may be an event that has thrown an error or an escalation. Such an event does not complete, because
+      // the scope that catches the error or escalation terminates it.
       const thrown = this.#thrownAt(elementInstance);
       if (thrown?.kind === 'unknown')
         return { kind: 'ELEMENT_OUTCOME_UNKNOWN', elementInstance, text: WITHOUT_MODEL };

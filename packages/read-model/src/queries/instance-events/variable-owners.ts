@@ -39,7 +39,7 @@ export interface SeparateWrites {
   readonly position: number;
   readonly ms: number;
   readonly elementInstance: number | null;
-  /** Whether the restart of a process instance wrote these values at first, and then overwrote them at once. */
+  /** Whether these are initial values of a restarted process instance, and the restart has immediately overwritten them. */
   readonly areReplaced?: boolean;
 }
 
@@ -142,9 +142,9 @@ export class VariableOwners {
   }
 
   /**
-   * Returns a function that assigns a value, which a restart has copied into the instance, to an event in the instance's
-   * timeline. Most values belong to the start. Those that the restart overwrote at once get one separate event. The function must
-   * be called in log order.
+   * A restart copies variable values into the new instance. This returns a function that assigns each copied value to an event in
+   * the instance's timeline. Most values go to the start, but those that the restart overwrote at once share a separate event.
+   * The function must be called in log order.
    */
   #copiesOf({ key: instance }: TreeInstance): (write: WriteRow) => Owner | undefined {
     const restart = restartOf(this.database, instance);
@@ -244,8 +244,8 @@ export class VariableOwners {
   }
 
   /**
-   * Returns the key of the audit entry for the command that wrote a variable value at this log position. A command that set
-   * several variables has one entry for each, with consecutive keys. The key of the first entry is returned then.
+   * Returns the key of the audit entry for the command that wrote a variable value at this log position. If the command set
+   * several variables, it has one entry per variable, and the first entry's key is returned.
    */
   #entryOf(position: number, instance: number): number | undefined {
     const { sql, parameters } = this.tree.tables;

@@ -1,4 +1,6 @@
-/** Durations by bucket. Unlike percentiles, the histograms of several read models can be added. */
+/**
+ * Histograms of durations. They are used instead of percentiles because the histograms of several read models can be added up.
+ */
 import { durationOf } from '../../storage/duration-buckets.js';
 
 /** How many durations each bucket has; the index is the bucket. */

@@ -21,7 +21,9 @@ import { trimOlderFile } from './trim-older-file.js';
 export interface MergeOptions {
   /** The partitions of the current file. */
   readonly partitionIds: readonly number[];
-  /** The deletions of history that the engine remembers. */
+  /**
+   * The history deletions that are recorded in the engine's state. The merge must not restore the history that they have deleted.
+   */
   readonly deletions: readonly HistoryDeletionValue[];
   readonly nowMs: number;
 }

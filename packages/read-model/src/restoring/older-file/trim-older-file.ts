@@ -12,8 +12,8 @@ import { keepingStatements } from '../../storage/kept-statements.js';
 import type { Database } from '../../storage/sqlite.js';
 
 /**
- * Selects the instances that are in the older database file but not in the current one, and that did not end during a gap in the
- * current file's history. The current file must have recorded their end and removed them later, so they must not be restored.
+ * Selects instances that must not be restored from the older database file. They are missing from the current file, although they
+ * did not end during a gap in its history. That means that the current file recorded their end and later deleted them.
  */
 const ENDED_OUTSIDE_GAPS = `
   SELECT key FROM processInstances i JOIN partitions p ON p.id = i.key / ${KEYS_PER_PARTITION}

@@ -1,4 +1,7 @@
-/** The tool `checkModels`: what `grevy check` reports. It costs as much as a deployment, so it needs the same rights. */
+/**
+ * The MCP tool `checkModels`, which returns the findings of `grevy check`. A check is as expensive as a deployment, so it
+ * requires the same permissions.
+ */
 import { content, document, listOf, object, text } from '@grevy/api';
 import { deployResources } from '@grevy/gateway/commands/deploy-resources';
 import type { LocalFile } from '@grevy/gateway/model-check/read-models';

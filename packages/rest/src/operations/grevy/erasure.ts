@@ -1,4 +1,4 @@
-/** Erases finished cases with their called instances, messages and documents (ADR 125). */
+/** Erases finished process instances together with their called instances, messages and documents (ADR 125). */
 import { caseErasureRequest, erasurePreview, erasureRequest, erasureResult } from '@grevy/api';
 import { formatSkipped } from '@grevy/api/erasure-words';
 import { authorize } from '@grevy/gateway';

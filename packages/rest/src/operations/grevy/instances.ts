@@ -94,7 +94,10 @@ export const INSTANCE_OPERATIONS = [
       object(
         {
           filter: optional(processInstanceResource.filter, EVERYTHING),
-          /** Words that the name of the case contains. */
+          /**
+           * Words that must occur in the case name, which is the display name of a root process instance and its called
+           * instances.
+           */
           caseName: optional(searchText, ''),
           /** The words to search for within the instance's variable values. */
           contains: optional(searchText, ''),
@@ -120,7 +123,9 @@ export const INSTANCE_OPERATIONS = [
         reasons: listOf(firstWaitingReason),
         caseSearch: nullable(caseSearch),
         valueSearch: nullable(valueSearch),
-        /** The number of matching instances that `isOnePerCase` has left out. */
+        /**
+         * The number of matching instances that were left out because `isOnePerCase` lists only one instance per call hierarchy.
+         */
         omittedInstances: integer,
         /**
          * The time before which the tags of instances were not searched. It is set only if `searchDepth` has limited the search.

@@ -23,8 +23,8 @@ interface DiskProblemsOptions {
 
 const HOUR_MS = 3_600_000;
 /**
- * A backup store's free space is the largest value among the samples of these ages, in hours. A single sample could mislead,
- * because the store is briefly fuller between a new backup and the deletion of the oldest.
+ * The ages, in hours, of the samples that determine a backup store's free space. The largest sampled value is used, because free
+ * space drops briefly after each new backup, until the oldest backup is deleted.
  */
 const CLEANUP_HOURS = [0, 1, 2];
 

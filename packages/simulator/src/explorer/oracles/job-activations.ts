@@ -104,8 +104,8 @@ class ActivationCheck {
         other.tenantId === value.tenantId &&
         other.bpmnProcessId === value.bpmnProcessId &&
         !this.#unjudged.has(other.processInstanceKey) &&
-        // Passing over the other job is no violation if a job policy restricts it but not the activated job, because that policy
-        // may have held it back.
+        // A job policy may have held back the waiting job. So the waiting job counts as wrongly skipped only if all of its
+        // policies also apply to the activated job.
         this.#policies.restricting(other).every((policy) => governs(policy, value)) &&
         (withLease || !this.#tokens.has(otherKey)) &&
         (other.priority === value.priority ? otherKey < key : other.priority > value.priority),

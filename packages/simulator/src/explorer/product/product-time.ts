@@ -20,7 +20,10 @@ export class ProductTime implements Runtime {
   readonly #virtual: VirtualRuntime;
   #wallClockMs = START_MS;
 
-  /** @param checkLimits is called between callbacks, and throws to end the wait */
+  /**
+   * Creates the simulated clock and timers.
+   * @param checkLimits is called between timer callbacks, and may throw to abort the current wait
+   */
   constructor(
     seed: number,
     private readonly checkLimits: () => void,

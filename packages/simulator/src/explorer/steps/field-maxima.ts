@@ -1,4 +1,4 @@
-/** Fills one string or list of a request up to its maximum. */
+/** Fills one string or list of a request up to the maximum length that its schema allows. */
 import { MAX_LIST_ITEMS, MAX_TEXT_LENGTH } from '@grevy/api';
 import type { Dice } from '../dice.js';
 import { MAX_FILLED_FIELD_BYTES } from '../limits.js';

@@ -1,11 +1,11 @@
-/** Fills the variables of requests up to the message size. */
+/** Pads the variables of generated requests until the requests reach the maximum message size. */
 import { CORRELATION_KEYS, MESSAGE_NAMES } from '../models/names.js';
 import { ADMINISTRATOR, type Json } from '../product.js';
 import type { Action } from '../scenario.js';
 
 /**
- * The possible sizes of the filler variable that is added to a request, as fractions of the maximum message size. Apart from 0,
- * they are chosen so that just five, three, two or one copies of it fit into a batch.
+ * The possible sizes of the padding variable that is added to a request, as fractions of the maximum message size. The nonzero
+ * sizes just fit into a batch five times, three times, twice and once.
  */
 const SHARES = [0, 0.19, 0.32, 0.48, 0.97];
 
@@ -15,7 +15,7 @@ export function withLargeVariables(action: Action, maxMessageBytes: number, rand
   const padding = ''.padEnd(length, String(random()));
   const pad = (name: string, value: Json): Json => {
     if (name !== 'variables') return value;
-    // gRPC has the variables as JSON text.
+    // In gRPC requests, the variables are JSON text, so the padding field is inserted as text.
     if (typeof value === 'string') return value.replace(/^\{"/, `{"padding":"${padding}","`);
     return typeof value !== 'object' || Array.isArray(value) ? value : Object.assign({ padding }, value);
   };

@@ -36,14 +36,15 @@ import type { VolatileResult } from './volatile-results.js';
 
 export interface ReplayConditions {
   /**
-   * Whether the replay assumes a race if two recorded batches are close in time: the first batch's follow-up commands may still
-   * have been pending during the second. The replay then infers the order of the commands from their events. That order is a
-   * guess, because some commands write no event.
+   * Whether the replay assumes that two recorded batches ran concurrently if their timestamps are close. In that case, follow-up
+   * commands of the first batch may have run after the second batch. The replay has to guess the order of the commands from their
+   * events.
    */
   readonly assumesRaces: boolean;
   /**
-   * Relaxes the comparison with the recording for a generated test, whose engine runs ahead of the recording and computes its own
-   * values. Only events of `valueTypes` must match, and additional events are checked only at the end of the replay.
+   * If set, the replay checks only the path through the process. A generated test needs this, because its engine computes its own
+   * values and may run ahead of the recording. Only events of `valueTypes` must match, and additional events are checked only at
+   * the end.
    */
   readonly pathOnly?: { readonly valueTypes: readonly ValueType[]; readonly mayGoFurther: boolean };
 }
@@ -89,8 +90,8 @@ export class InstanceReplay implements InputContext {
   #ownPlace: Place;
   #lastMatchedPosition = 0;
   /**
-   * The first event of the recorded batch that is being replayed, as long as the replay has found no command that caused this
-   * batch.
+   * The first event of the recorded batch that is being replayed. It is set only until the replay has found the command that
+   * caused the batch.
    */
   #uncaused: AnyRecord | undefined;
 

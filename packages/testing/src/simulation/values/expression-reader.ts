@@ -56,8 +56,8 @@ const OF_TIMES: Readonly<Record<string, ValueType>> = {
 };
 const OTHER_TEXT = 'other';
 /**
- * The test values for a number that is compared with a computed value. That value is unknown, so these numbers are chosen to lie
- * below, among and above typical results.
+ * The test values for a number that is compared with the result of a calculation. The result is unknown in advance, so the values
+ * range from very small to very large.
  */
 const FAR_APART = [0, 1, 2, 1_000_000];
 /** The maximum length of a chain of computed variables through which a comparison is traced back. */
@@ -280,8 +280,8 @@ export class ExpressionReader {
     if (literal === undefined) return;
     const place = placeOf(node, scope);
     if (place !== undefined) return addAround(place, literal);
-    // Only a comparison with a number or a string suggests further test values. A comparison with a boolean does not, because the
-    // values that make a function true or false have already been collected from the function's arguments.
+    // Only a comparison with a number or a string suggests further test values. A comparison such as `contains(name, "a") = true`
+    // adds nothing, because test values have already been derived from the function's arguments.
     if (typeof literal !== 'number' && typeof literal !== 'string') return;
     if (node.kind === 'for')
       return this.#compareWith(node.result, literal, iterationScope(node.iterators, scope));

@@ -48,12 +48,12 @@ const assigns: Rule<'USER_TASK'> = ({ key, value }, { rights, entities }) => {
 const migrates: Rule<'PROCESS_INSTANCE_MIGRATION'> = ({ key, value }, context) =>
   onProcessOf(key, UPDATE, context) && onProcessOf(value.targetProcessDefinitionKey, UPDATE, context);
 /**
- * A cancellation needs the permission on the root instance. The root has to be looked up, because when a cancellation is
- * repeated, its first event may belong to a called instance.
+ * A cancellation needs the permission on the root process instance. The root is looked up, because the first event of a repeated
+ * cancellation may belong to a called instance.
  */
 const cancels: Rule<'PROCESS_INSTANCE'> = ({ value }, context) =>
   onProcessOf(context.entities.rootOf(value.processInstanceKey), 'CANCEL_PROCESS_INSTANCE', context);
-/** A suspension or resumption needs the permission for every instance that has such an event, including called instances. */
+/** A suspension or resumption needs the permission for every process instance that it affects, including called instances. */
 const suspends: Rule<'PROCESS_INSTANCE_SUSPENSION'> = ({ intent }, context) =>
   context.events
     .filter((each) => each.valueType === 'PROCESS_INSTANCE_SUSPENSION' && each.intent === intent)
@@ -78,7 +78,7 @@ export const EFFECT_RULES: { readonly [V in ValueType]?: Rules<V> } = {
     PRIORITY_UPDATED: updatesItsProcess,
     UPDATED: updatesItsProcess,
   },
-  // If there is no hold, aborting an import or lifting a hold changes nothing and writes REPEATED.
+  // Aborting an import or ending a hold has no effect if the server is not on hold. It then only writes the event REPEATED.
   IMPORT: { REPEATED: administers },
   JOB_BATCH: {
     ACTIVATED: ({ value }, { rights }) =>

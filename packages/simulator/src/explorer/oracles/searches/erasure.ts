@@ -166,8 +166,8 @@ function mayBeNeeded(
 }
 
 /**
- * Returns the instances that have received a message and still exist, and whether the message was removed from the history.
- * Deleting its last receiver removes a message too, except if that deletion is an erasure and the message is still buffered.
+ * Returns the existing process instances that have received a message, and whether the message has left the history. A message
+ * leaves the history when its last receiver is deleted. The exception is an erasure while the message is still buffered.
  */
 function receiptsOf(
   history: History,
@@ -256,8 +256,8 @@ function documentsOf(
     if (isUploadedForCase) byUpload += 1;
     else if (fitsReference && !existing.includes(owner)) byReference += 1;
   }
-  // With multi-tenancy, erasing a reference deletes its document only if the uploader belonged to the reference's tenant. The
-  // records do not show the uploader's tenants, so this check accepts both outcomes.
+  // With multi-tenancy, an erasure deletes a referenced document only if its uploader belongs to the erased instance's tenant.
+  // The log records do not show the uploader's tenants, so the oracle accepts both deleting and keeping it.
   const isForeign = product.installation.hasTenants && shownAsErased === byUpload;
   const erased = isForeign ? byUpload : byUpload + byReference;
   return { erased, kept: found - erased };

@@ -62,7 +62,10 @@ export const DECISION_INSTANCES: Entity = {
 
 type Evaluation = RecordOf<'DECISION_EVALUATION'>;
 
-/** Whether an evaluated decision was deleted, either by its number or, with the number 0, as part of the whole evaluation. */
+/**
+ * Whether the decision at position `number` (from 1) of an evaluation was deleted from the history. A deletion record with the
+ * number 0 deletes all decisions of the evaluation.
+ */
 function isDeleted(history: History, { key }: Evaluation, number: number): boolean {
   return history
     .eventsOf('HISTORY_DELETION')
