@@ -76,7 +76,7 @@ const VARYING_PARTS: readonly (readonly [RegExp, string])[] = [
   [MONTH_OR_WEEKDAY, '#'],
 ];
 
-/** An HTTP status code of a failure: at the start, in brackets, or after a word that announces it. */
+/** Matches an HTTP error status in a message. The number must be at the start, in brackets, or after a word such as "status". */
 const STATUS_CODE =
   /(?:30[0-8]|4[0-3]\d|451|499|5[0-3]\d)(?<=(?:^|[[(]|(?:status|code|http(?:\/[\d.]{1,3})?|error|exception|response|returned|responded|(?:responded|failed) with)[\s"'\\:=]{1,6})\d{3})(?!\w|[.,:/-]\d| ?ms\b)/i;
 /**

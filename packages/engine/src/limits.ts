@@ -80,7 +80,7 @@ export const MAX_QUOTED_COMMAND_CHARACTERS = 1_024;
 /** If a rejected command is too large to be written to the log whole, it keeps only strings of up to this many characters. */
 export const MAX_KEPT_CHARACTERS = 256;
 
-/** The bytes that must stay free in a batch after an entry, when jobs are activated or children are terminated (spec 13 §4.3). */
+/** The bytes that must stay free in a record batch after each activated job or terminated child (spec 13 §4.3). */
 export const BATCH_RESERVE_BYTES = 8 * 1024;
 
 /**
@@ -150,14 +150,14 @@ export const MULTIPLYING_BATCH = { leftCommands: 4, repeatedShare: 1 / 2 };
 export const STEP_COSTS = { bytesPerStep: 4096, stepsPerExpressionMs: 25, stepsPerDelivery: 50 };
 
 /**
- * A loop may take only a limited number of steps without waiting. Each element that it passes costs `command` steps for the
- * command that activates the element, plus `activation` steps for the activation itself.
+ * The costs that count against a loop's step limit. Each element that the loop passes costs `command` steps for its activation
+ * command, plus `activation` steps for the activation itself.
  */
 export const LOOP_STEPS = { command: 0.5, activation: 2 };
 
 /**
- * Loop detection ignores a call hierarchy until it has taken `UNOBSERVED_HIERARCHY_STEPS` steps. For one external command, it
- * tracks at most `MAX_OBSERVED_HIERARCHIES` hierarchies. If it has to forget one, that hierarchy's count starts again at zero.
+ * Loop detection starts to watch a call hierarchy only after `UNOBSERVED_HIERARCHY_STEPS` steps. For one external command, it
+ * counts the steps of at most `MAX_OBSERVED_HIERARCHIES` hierarchies. The count of a forgotten hierarchy starts again at zero.
  */
 export const UNOBSERVED_HIERARCHY_STEPS = 25;
 export const MAX_OBSERVED_HIERARCHIES = 200_000;
@@ -264,8 +264,8 @@ export const MIN_ITEMWISE_LIST_LENGTH = 512;
 export const MIN_REMEMBERED_ITEMS = 32;
 
 /**
- * A cached input collection is reused while the variables that it reads are unchanged. Variables up to this length are compared
- * by their text, and longer ones by identity.
+ * A cached input collection is reused while the variables that it reads are unchanged. To detect a change, values up to this
+ * length are compared by their text, and longer values by object identity.
  */
 export const MAX_COMPARED_VARIABLE_LENGTH = 16_384;
 
@@ -350,16 +350,16 @@ export const COPY_PAGE_KEYS = 500;
 export const COPY_PAGE_BATCH_SHARE = 1 / 4;
 
 /**
- * After an upgrade, the names of user groups are sent to all partitions, which then resolve them in their open user tasks. Both
- * steps work in pages. A page has at most `GROUP_NAMES_PAGE_KEYS` groups or keys, and ends once it fills the given share of a
- * batch.
+ * After an upgrade, the names of user groups are sent to all partitions, and each partition updates its open user tasks with
+ * them. Both steps work in pages. A page has at most `GROUP_NAMES_PAGE_KEYS` groups or keys, and fills about the given share of a
+ * record batch at most.
  */
 export const GROUP_NAMES_PAGE_KEYS = 1_000;
 export const GROUP_NAMES_PAGE_BATCH_SHARE = 1 / 4;
 
 /**
- * A poll that does not request leases skips the jobs that require one, and reports how many it has skipped. Counting stops at
- * this number, to keep the poll fast.
+ * A poll that does not request leases skips the jobs that have been leased before, and reports how many it has skipped. Counting
+ * stops at this number, to keep the poll fast.
  */
 export const MAX_COUNTED_SKIPPED_JOBS = 100;
 
@@ -433,8 +433,8 @@ export const MAX_REFUNDABLE_ACTIVATIONS = 10_000;
 export const POLL_MEMORY_MS = 20_000;
 
 /**
- * A page of a schedule query ends with the process at which it reaches this many schedules, so that the query does not block
- * commands.
+ * The page size of a query for timer start schedules, so that one query does not block commands. A page may exceed it, because
+ * the schedules of one process are never split.
  */
 export const SCHEDULES_PER_PAGE = 100;
 
@@ -486,8 +486,8 @@ export const MAX_REPORTED_CHANGES = 1_000;
 export const MAX_REPORTED_LOST_FIELDS = 50;
 
 /**
- * The size limits of the report on a variable correction. `steps` limits the failed steps that it lists, and `partsOfStep` the
- * details per step. `share` limits the report's length, as a share of the maximum batch size.
+ * The size limits of the report on a variable correction. `steps` is the maximum number of failed elements, and `partsOfStep` the
+ * maximum number of details for each. `share` is the maximum length, as a fraction of the maximum batch size.
  */
 export const CORRECTION_REPORT = { steps: 100, partsOfStep: 500, share: 0.25 } as const;
 

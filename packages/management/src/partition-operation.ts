@@ -10,7 +10,7 @@ export type RefusedRecordsOperation =
    * file.
    */
   | { readonly kind: 'retry-refused-records'; readonly exporterId: string; readonly lines: readonly string[] }
-  /** Resets the count of unresolved records, after the operator has discarded them. */
+  /** Resets the count of the records that the export target has refused, after the operator has discarded them. */
   | { readonly kind: 'forget-refused-records'; readonly exporterId: string };
 
 export type PartitionOperation =

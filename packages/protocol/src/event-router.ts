@@ -29,8 +29,8 @@ export class EventRouter {
   /** The root instance key of each active element instance, or `NO_KEY` if its hierarchy is excluded. */
   readonly #roots = new Map<Key, Key>();
   /**
-   * The events that precede their instance's activation, such as its first variables. They wait here, because only the activation
-   * names the calling instance.
+   * Some events, such as the first variables, precede the activation of their process instance. They are held here until that
+   * activation, because only the activation record shows which call hierarchy they belong to.
    */
   readonly #earlyEvents = new Map<Key, AnyRecord[]>();
   /** The root instance keys of signal subscriptions, by tenant and signal name, and then by subscription key. */

@@ -52,7 +52,7 @@ export class SimulatedStream {
   /** The number of elections so far. The pending actions of an earlier term's leader are dropped. */
   #term = 0;
   #hasLeader = true;
-  /** The number of entries at the end of the stream that a new leader has not applied yet. */
+  /** The number of committed entries at the end of the stream that a newly elected leader has not applied yet. */
   #unapplied = 0;
   readonly #listeners = new Set<(entry: StreamEntry) => void>();
 

@@ -42,7 +42,7 @@ export function storedFor(
   });
 }
 
-/** Adds the permissions to those that the owner has on the resource. */
+/** Returns the request that adds a grant's permissions to the permissions that its owner already has on the resource. */
 export function requestToGrant(grant: Grant, all: readonly AuthorizationResult[]): AuthorizationRequest {
   const stored = storedFor(grant, all);
   if (stored === undefined) return { method: 'POST', path: '/authorizations', body: bodyOf(grant) };

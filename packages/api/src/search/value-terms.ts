@@ -28,8 +28,8 @@ const UNSUPPORTED: readonly (readonly [RegExp, string])[] = [
 ];
 
 /**
- * Syntax that is not supported, and that is rejected only after `!=`. Elsewhere it is simply searched for as text. After `!=`,
- * treating it as text would make the term match everything.
+ * The syntax of other search languages that is rejected only after `!=`. Elsewhere it is searched for as plain text. After `!=`
+ * that would be misleading, because the term would then match everything.
  */
 const UNSUPPORTED_IN_NEGATION: readonly (readonly [RegExp, string])[] = [
   [/\s(?:and|or)$|^not\s|\|/i, 'All terms must match, and a comma separates the values that != excludes'],

@@ -3,9 +3,9 @@ import { DATA_FLOW_LIMITS } from '../limits.js';
 import { groupBy } from '../group-by.js';
 
 /**
- * The scalar types of the analysis. A `temporal` value becomes a string when it is stored in a variable. `unknown` stands for any
- * value. `unproven-null` is a null that cannot be ruled out, as from a decision table without a catch-all rule. Generated types
- * include it, but the check does not report it.
+ * The scalar types of the analysis. A `temporal` value becomes a string when it is stored in a variable, and `unknown` stands for
+ * any value. `unproven-null` means that null cannot be ruled out, as for a decision table without a catch-all rule. It appears in
+ * generated types, but causes no warning.
  */
 export type ScalarType = 'string' | 'number' | 'boolean' | 'temporal' | 'null' | 'unproven-null' | 'unknown';
 
@@ -131,8 +131,8 @@ export function union(alternatives: readonly Shape[]): Shape {
 }
 
 /**
- * Returns the union of object types. A field that one of them lacks normally becomes optional. That does not apply if the type is
- * `partial`, because such a type lists only the fields that are written into an existing value.
+ * Returns the union of object types. A field becomes optional if one of the types lacks it. `partial` types are an exception,
+ * because they list only the fields that are written into an existing value.
  */
 export function unionOfObjects(objects: readonly ObjectShape[]): ObjectShape {
   if (objects.length === 1 && objects[0] !== undefined) return objects[0];

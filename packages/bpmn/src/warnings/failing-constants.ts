@@ -111,9 +111,8 @@ function constantValueOf(expression: string): FeelValue | undefined {
   };
   const evaluation = compiled.expression.evaluate(() => undefined, runtime);
   if (!evaluation.ok || asked.has('random')) return undefined;
-  // An expression that reads the clock was evaluated at an arbitrary time, so an invalid result may be valid at another time.
-  // That is possible if it has an `if` or a filter, which may choose differently, or gives a number, which may then be in range.
-  // Such a result is not judged.
+  // An expression that reads the clock was evaluated at an arbitrary time, so its result may differ at run time. An `if` or a
+  // filter may choose another value, and a number may fall into the valid range. In these cases the result is not checked.
   const mayChange = /\bif\b|\[/.test(expression) || isNumber(evaluation.value);
   return asked.has('clock') && mayChange ? undefined : evaluation.value;
 }

@@ -196,8 +196,8 @@ export class CommandExchange {
 }
 
 /**
- * Builds a probe, which asks another partition to send an acknowledgement. From that acknowledgement, this partition also learns
- * which command the other partition has sent to it last.
+ * Builds a probe, which asks another partition for an acknowledgement. That acknowledgement also names the last command that the
+ * other partition has sent to this one.
  * @param missingSequence the sequence number of a command that has not arrived, to request its retransmission
  */
 export function probeTo(partitionId: number, fromPartitionId: number, missingSequence = 0): CommandRequest {

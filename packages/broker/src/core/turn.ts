@@ -75,7 +75,7 @@ export interface TurnStart {
   readonly firstPosition: number;
   readonly at: Moment;
   readonly lastRequestId: RequestId;
-  /** The tasks to run after this turn's commit, besides those that its commands add. */
+  /** The tasks to run after this turn's batch is committed, in addition to the tasks that result from the turn's commands. */
   readonly tasks: readonly PostCommitTask[];
   readonly count: CountEvent;
   /** Is called with the records of each command, before the next command changes the state. */

@@ -99,7 +99,7 @@ export class ExporterLoop {
   #blocked: BlockedExport | undefined;
   /** The blockage that the exporter has reported through its controller. */
   #reported: BlockedExport | undefined;
-  /** Retries of refused records that wait until the loop is between two records. */
+  /** An operator's requests to retry refused records. They wait here until the loop has finished its current record. */
   readonly #retries: Retry[] = [];
   #refusedRecords = 0;
   #failure: string | undefined;
@@ -171,8 +171,8 @@ export class ExporterLoop {
       refusedRecords: this.#refusedRecords,
       unresolvedRecords: progress.unresolvedRecords,
       failure: this.#failure,
-      // The flag is taken from the stored progress, not from memory. It allows compacting records that the exporter has not
-      // exported, which is safe only once the disabling of the exporter is durable.
+      // Take the flag from the stored progress and not from memory. The flag lets the log be compacted past the exporter's
+      // position. That is safe only once the exporter's disabled state has been stored durably.
       isGivenUp: progress.stored.isGivenUp === true,
     };
   }

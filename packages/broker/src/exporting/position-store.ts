@@ -57,8 +57,8 @@ export interface StoredPosition {
 }
 
 /**
- * Returns the position of the oldest record that the exporter has already exported but must read again after a restart. Later
- * records refer to values in such records instead of repeating them.
+ * Returns the position of the oldest record that the exporter must read again after a restart, although it has already exported
+ * it. Later records refer to values in that record instead of repeating them.
  */
 export function oldestBaseOf({ basePosition, jobsBasePosition }: StoredPosition): number | undefined {
   return basePosition === undefined ? jobsBasePosition : Math.min(basePosition, jobsBasePosition ?? Infinity);

@@ -19,8 +19,8 @@ const LINE_FEED = 0x0a;
 export interface RefusedClaim {
   readonly claimId: number;
   /**
-   * Whether the claim covers only the records that an earlier, unfinished retry has left. Records that were refused since then
-   * need another claim.
+   * Whether this retry covers only the records that an earlier, unfinished retry has left. Records that were refused since then
+   * need a further retry.
    */
   readonly isRest: boolean;
 }

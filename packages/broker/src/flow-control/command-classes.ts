@@ -48,7 +48,7 @@ const CLASSES: { readonly [V in ValueType as CommandIntentOf<V> extends never ? 
   SCHEDULE: ['repair', 'PAUSE'],
   BATCH_OPERATION_LIFECYCLE_MANAGEMENT: ['repair', 'START', 'SUSPEND', 'CANCEL', 'FAIL'],
   SCALE: ['repair', 'SCALE_UP'],
-  // Chunks are exempt from back-pressure, because a gateway sends only one at a time.
+  // The chunks that carry a batch operation's items are exempt from back-pressure, because a gateway sends only one at a time.
   BATCH_OPERATION_CHUNK: ['repair', 'CREATE'],
   // These commands are exempt from back-pressure. Sign-outs must work under load too, and compaction points are needed to erase
   // deleted data by its deadline.

@@ -93,8 +93,8 @@ export class HistoryBacklog {
     }
     const hasGrown = hasAdvanced && backlog > last.backlog;
     invariant(wasCongested || !this.isCongested || hasGrown, 'Only a growing backlog may start congestion');
-    // New records are admitted through a leaky bucket that drains in proportion to the read model's write rate. Once the read
-    // model has made no progress for `targetMs`, the last measured rate no longer applies, so the bucket stops draining.
+    // New records are admitted at a rate proportional to the read model's last measured write rate. If the read model has made no
+    // progress for `targetMs`, that rate is outdated, so no further capacity is granted.
     const pacedUntilMs = Math.min(monotonicMs, this.#lastProgress.atMs + HISTORY_LAG.targetMs);
     this.#allRecords.leak(this.#recordsPerMs * HISTORY_LAG.admittedShare, pacedUntilMs);
     this.#heavyStarts.leak(GUARANTEED_STARTS.perSecond / 1_000 / partitionCount, monotonicMs);

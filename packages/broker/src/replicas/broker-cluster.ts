@@ -20,7 +20,7 @@ export interface ClusteredBroker {
   readonly configuration: ConfigurationSource;
   /** Returns the open partitions. */
   partitions(): readonly PartitionPort[];
-  /** See `SyncProbe.latencyMs`. */
+  /** Returns the disk's current sync latency, as measured by `SyncProbe`. */
   readonly syncMs: () => number;
   /** Returns the broker's disk space, or undefined if the disk is not monitored. */
   readonly disk: () => DiskSpace | undefined;
@@ -45,7 +45,7 @@ export interface BrokerCluster {
    * partitions.
    */
   readonly stalls?: () => readonly Stall[];
-  /** See `PartitionContext.onProgress`; for the partitions on the broker's own thread. */
+  /** Called every few milliseconds while an engine on the broker's own thread is computing, even in the middle of a command. */
   readonly onProgress?: () => void;
   /** Called once, before the first partition opens. */
   joined(broker: ClusteredBroker): void;

@@ -17,8 +17,8 @@ const SEARCH_PAUSE_MS = 5;
 
 export const PAST_ORDERS = 140;
 /**
- * The number of the last order whose user tasks and incidents the demo handles itself. Those of later orders are left to the
- * visitor.
+ * The demo itself completes the user tasks and resolves the incidents of the orders up to this number. Later orders are left for
+ * the visitor to handle.
  */
 const LAST_ATTENDED_ORDER = 100;
 

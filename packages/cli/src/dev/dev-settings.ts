@@ -58,7 +58,8 @@ export function loadDevSettings(options: DevOptions): DevSettings {
   const candidates = newPasswords(configurationFile(options.config, environment));
   const { users = [], memberships = [] } =
     load(candidates).server.gateway?.settings?.identityData?.initialData ?? {};
-  // Only the generated passwords of users are saved, because a made-up password is useless for a database or a mail server.
+  // Save only the passwords that were generated for users. A generated value is useless for other passwords, such as that of a
+  // database or a mail server.
   for (const [name, candidate] of Object.entries(candidates))
     if (users.some(({ password }) => password === candidate))
       appendFileSync(PASSWORDS_FILE, `\n${name}=${candidate}`, { mode: 0o600 });

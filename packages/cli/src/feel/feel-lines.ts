@@ -1,6 +1,6 @@
 /**
- * `grevy feel --jsonl`: evaluates expressions and unary tests, one JSON request per line, and answers in the encoding of
- * recorded results, which keeps types and all digits.
+ * `grevy feel --jsonl`: evaluates expressions and unary tests, with one JSON request per line. Results are encoded in a form that
+ * preserves their FEEL types and all digits of numbers.
  */
 import {
   FeelContext,

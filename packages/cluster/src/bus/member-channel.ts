@@ -78,9 +78,9 @@ export class MemberChannel implements Channel {
   }
 
   /**
-   * Detects that the most recent frames were lost, which no gap can reveal because no frame follows them. Each heartbeat of the
-   * side that opened the channel says how many frames it has received.
-   * If the other side has sent more, it replies with its count of sent frames, and the opening side closes the channel.
+   * Detects the loss of the most recent frames, which leaves no gap in the sequence numbers. The side that opened the channel
+   * reports in each heartbeat how many frames it has received. If the other side has sent more, it replies with its own count,
+   * and the opening side closes the channel.
    * @param count the other side's frame count; undefined if the frame is truncated
    */
   #compareCounts(count: number | undefined): void {

@@ -1,7 +1,7 @@
 /**
- * Keeps a copy of a cluster that was restored from a backup by version 1.5.0 from connecting to the original cluster (ADR 76).
- * Such a copy still has the original's NATS route password, so nothing else would stop it. Each of its brokers therefore checks
- * where its contact points lead before it starts its `nats-server`.
+ * Protects a cluster from a copy of itself that version 1.5.0 has restored from a backup (ADR 76). Such a copy still has the
+ * original's NATS route password, and could connect to the original. So each broker of the copy checks where its contact points
+ * lead before it starts its `nats-server`.
  */
 import { randomBytes } from 'node:crypto';
 import type { Restore } from '@grevy/scaling';
@@ -45,9 +45,9 @@ export async function refuseOriginalOfOlderCopy(
 }
 
 /**
- * Returns the first heartbeat that arrives from the cluster behind one contact point. It listens through a temporary NATS server
- * without JetStream. NATS servers pass their peers on to each other, which could join the two clusters. So this server knows only
- * that contact point, and uses a port that no other broker connects to.
+ * Returns the first heartbeat from the cluster behind one contact point, received through a temporary NATS server. NATS servers
+ * tell each other about their peers, so that server could accidentally join the original cluster and its copy. To prevent this,
+ * it knows only the one contact point, and listens on a port that no broker uses.
  */
 async function firstHeartbeatAt(
   contactPoint: string,

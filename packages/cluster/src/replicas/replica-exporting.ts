@@ -117,7 +117,7 @@ export class ReplicaExporting {
     return this.open(fillGap);
   }
 
-  /** Sets the role. The leader's exporters start or stop in the background. */
+  /** Sets whether this replica is the leader. The exporters that run only on the leader then start or stop in the background. */
   leads(isLeader: boolean): void {
     this.#isLeader = isLeader;
     this.notifyOwn();

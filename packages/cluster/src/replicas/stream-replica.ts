@@ -326,8 +326,8 @@ export class StreamReplica implements Replica {
     const options = partitionOptions(settings, {
       log,
       checkpoints: this.#state.checkpoints,
-      // `lowestPosition` claims that nothing has been exported (-1), so that taking a checkpoint never compacts the log. The log
-      // is shared, and another replica may still need records that this replica has finished with.
+      // Report that nothing has been exported (-1), so that taking a checkpoint never compacts the log. All replicas share the
+      // log, and another replica may still need its records.
       exporters: {
         lowestPosition: () => -1,
         historyPosition: () => this.exporting.historyPosition(),

@@ -7,10 +7,7 @@ import { CAUGHT_UP_WITHIN_MS } from '../limits.js';
 export class FollowerLag {
   /** The end of the log that the follower is reading towards, and the time at which the leader reported that end. */
   #target: { readonly entry: number; readonly heardMs: number } | undefined;
-  /**
-   * The last time at which the follower was fully caught up, in the sense that it now has every entry that the leader's log had
-   * at that time.
-   */
+  /** The most recent time for which the follower has caught up: it now has every entry that the leader's log had at that time. */
   #levelAtMs = -Infinity;
   #leaderEntry: number | undefined;
 

@@ -29,7 +29,10 @@ export function rebalance(channel: ClusterChannel): void {
 export interface MembershipOptions extends BrokerIdentity {
   readonly channel: ClusterChannel;
   readonly runtime: Runtime;
-  /** See `ProcessFailureDetectorOptions.hasAlerts`. */
+  /**
+   * Whether the broker is alerted when a connection in the cluster opens or closes. Without such alerts, the failure detector has
+   * to probe continuously.
+   */
   readonly hasAlerts?: boolean;
   /**
    * The election timeout of this broker's replicas. An idle broker sends fewer heartbeats only if this timeout is long enough for
@@ -46,7 +49,9 @@ export interface MembershipOptions extends BrokerIdentity {
    * fixed options `shape` and `layout`.
    */
   readonly configuration?: ConfigurationSource | undefined;
-  /** See `ClusterMember.appliedVersion`; the current version by default. */
+  /**
+   * Returns the newest configuration version that has been applied to the `nats-server`. By default, that is the current version.
+   */
   readonly appliedVersion?: (() => number) | undefined;
   readonly fitness?: () => Fitness;
   readonly disk?: () => NodeHeartbeat['disk'];

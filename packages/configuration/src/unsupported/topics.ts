@@ -105,9 +105,9 @@ const SERVER_PREFIXES = [BROKER, 'grevy', 'server', 'management.server', 'camund
 const ROOTS = ['zeebe', 'camunda', 'grevy', 'server', 'management', 'broker', 'gateway', ...SECURITY_WORDS];
 
 /**
- * The known setting names, which are compared with an unknown name to detect typos. A setting with freely named children is
- * compared with the name's beginning. That is limited to settings of a critical topic such as security, because short prefixes
- * would give too many false matches.
+ * The known setting names, with which an unknown name is compared to detect typos. `isPrefix` marks a setting with freely named
+ * children, which is compared only with the beginning of the unknown name. Prefixes give many false matches, so they are used
+ * only for critical topics such as security.
  */
 const KNOWN_NAMES = [
   ...SETTING_ENTRIES.map(([path, setting]) => ({ name: path, path, setting })),

@@ -33,7 +33,8 @@ export const AGENT_SUB_PROCESS = defineConnector({
       data.events.behavior === 'INTERRUPT_TOOL_CALLS' &&
       results.events.length > 0 &&
       memory.discovering.length === 0;
-    // Wait for the running tools. The results stay in their variable, and the next tool that ends creates a new job.
+    // While tools are still running, do not call the language model yet. The results so far stay in their variable, and the next
+    // tool that ends creates a new job.
     if (hasRunningTools && !isInterrupted) return new Completion({ adHoc: {} });
 
     const step = await nextStep(memory, results, toolbox, agent);

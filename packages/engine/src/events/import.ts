@@ -44,8 +44,9 @@ function keepReceipt({ imports }: EngineState, key: Key, hash: string): void {
 }
 
 /**
- * Raises the highest version number of a process, form or resource to that of a version that was deleted in the source, so that
- * the number is not used again. The command handler has checked that no higher version exists.
+ * Applies the import of a version that was deleted in the source. It raises the highest version number of the process, form or
+ * resource, so that the deleted version's number is not used again. The command handler has checked that no higher version
+ * exists.
  */
 function raiseVersion(
   state: EngineState,
@@ -54,8 +55,8 @@ function raiseVersion(
   const name = tenantScoped(tenantId, id);
   if (resourceType === 'PROCESS') {
     const versions = state.processVersions.get(name) ?? processVersions.create({});
-    // The checksum of the latest version is cleared, as a deletion would do. The next deployment of this process is then never
-    // taken for a duplicate.
+    // Clear the checksum of the latest version, as deleting that version would do. Otherwise the next deployment of this process
+    // could be mistaken for a duplicate.
     state.processVersions.put(name, { ...versions, highestVersion: version, latestChecksum: NO_BYTES });
     return;
   }

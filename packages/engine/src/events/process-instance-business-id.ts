@@ -1,4 +1,4 @@
-/** PROCESS_INSTANCE_BUSINESS_ID ASSIGNED: the process instance has the id from now on (spec 36 §6). */
+/** PROCESS_INSTANCE_BUSINESS_ID ASSIGNED: gives a running process instance its business id (spec 36 §6). */
 import type { Applier } from './applier.js';
 
 export const businessIdAssigned: Applier<'PROCESS_INSTANCE_BUSINESS_ID'> = (state, key, assigned) => {

@@ -39,8 +39,8 @@ export function pollQueues(
 }
 
 /**
- * Returns a predicate that tells whether a poll may take a job, given the job policies and the processes that the worker may
- * access. One call decides for a whole subgroup of queued jobs, because they all belong to the same process.
+ * Returns a predicate that tells whether a poll may take a job. It applies the job policies and the worker's permissions on
+ * processes. Queued jobs are grouped by process, so one call decides for a whole group.
  */
 export function admissionOf(
   budget: PermitBudget | undefined,

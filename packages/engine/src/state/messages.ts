@@ -34,8 +34,8 @@ export class Messages {
     message.businessId === '' ? addressText(addressOf(message)) : undefined,
   );
   /**
-   * The next three indexes hold the messages that have a business id. They find a message for a new subscription, or for a start
-   * event after an instance has released its correlation key or business id.
+   * The next three indexes hold the messages that have a business id. They are used to find a message for a new subscription.
+   * They also find the next message for a start event, after an instance has released its correlation key or business id.
    */
   readonly #byAddressAndBusinessId = withBusinessId((message) =>
     addressTextWithId(addressOf(message), message.businessId),

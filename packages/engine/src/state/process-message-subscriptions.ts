@@ -21,8 +21,8 @@ export const processMessageSubscription = object((field) => ({
 export type ProcessMessageSubscription = Infer<typeof processMessageSubscription>;
 
 /**
- * The single group key of the index `#pending`, which lists the subscriptions whose opening or closing the message's partition
- * has not confirmed yet.
+ * The only group key in the index `#pending`. That index lists the subscriptions that wait for the message's partition to confirm
+ * their opening or closing.
  */
 const PENDING = 1;
 

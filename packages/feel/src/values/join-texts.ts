@@ -25,7 +25,7 @@ export function joinTexts<Item>(
     chargeString(text.length + separator.length);
     texts.push(text);
   }
-  // The memory that was charged for the parts is released. The caller is charged for the joined text if it keeps it.
+  // Release the memory budget that the separate texts have used. The caller accounts for the joined text if it keeps it.
   release(mark);
   return texts.join(separator);
 }

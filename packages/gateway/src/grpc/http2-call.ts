@@ -294,7 +294,8 @@ export class Http2Call implements ResponseStream, UnaryCall, CallListener, Recei
     this.stream.respond(RESPONSE_HEADERS);
     this.stream.write(framed(response), ignore);
     this.stream.end(this.#okTrailers);
-    // This has no effect if the response was sent synchronously and the stream has already closed.
+    // Count the response as not yet read by the client. This has no effect if it was sent synchronously and the stream has
+    // already closed.
     this.#unread.sent(response.length);
   }
 

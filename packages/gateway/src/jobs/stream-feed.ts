@@ -206,8 +206,8 @@ export class StreamFeed {
     const isPollOpen = this.openPolls.has(this.scopeId);
     const isPolled = isPollOpen || nowMs - this.#lastPollMs < this.dependencies.probeMs;
     const skipsSuspects = isPolled || [...this.#members.values()].some(({ room }) => !room.isSuspect(nowMs));
-    // A worker with an open long poll is known to have capacity, so it is preferred. A stream then gets a job only if it
-    // currently holds none.
+    // While a worker has a long poll open, it is known to have capacity and should get the jobs. A job stream then gets a job
+    // only if it currently holds none.
     const freeOf = ({ room }: Member) =>
       isPollOpen ? 1 - room.load : room.free(nowMs, !isPolled && this.#members.size === 1);
     const ready = this.#candidates.filter(

@@ -48,8 +48,8 @@ export function personOf(
 ): PersonValue {
   const { username, claims, idClaims } = signIn;
   const profile = { ...claims, ...idClaims };
-  // A bearer token may lack claims only because it has fewer scopes, so the person's stored values are kept for the missing
-  // claims. Only a browser sign-in with a complete set of claims replaces all stored values.
+  // A bearer token may have fewer scopes and therefore lack some claims. For those claims, the person's stored values are kept.
+  // Only a browser sign-in with a complete set of claims replaces all stored values.
   const kept = idClaims === undefined || signIn.isIncomplete === true ? stored : undefined;
   const keptClaims = kept?.mappedClaims.filter(({ claimName }) => !hasClaim(claims, claimName)) ?? [];
   const isKept = ({ claimName, claimValue }: MappingRule) =>

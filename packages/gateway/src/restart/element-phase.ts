@@ -18,8 +18,8 @@ export interface ElementEvidence {
 }
 
 /**
- * Returns the phase in which an element was canceled. `PARTLY_DONE` means that it can only run again as a whole. `IN_TRANSITION`
- * means that it had state that only the engine knew, such as a result not yet applied.
+ * Returns the phase in which an element was canceled. `PARTLY_DONE` means that a restart can only run the whole element again.
+ * `IN_TRANSITION` means that the element had state that the read model does not show, such as a result that was not yet applied.
  */
 export function phaseOf(evidence: ElementEvidence): Phase | 'PARTLY_DONE' | 'IN_TRANSITION' {
   const { canceled, element, hadChildren } = evidence;
@@ -108,7 +108,7 @@ function waitsForEvent(element: ExecutableProcess | FlowNode): boolean {
 }
 
 /**
- * Whether the read model records when this kind of element does its work, for example as a job or a child instance.
+ * Whether the read model shows if this kind of element has done its work, for example through a job or a child instance.
  * `hasDoneItsWork` looks for that evidence.
  */
 function leavesEvidence(element: FlowNode): boolean {

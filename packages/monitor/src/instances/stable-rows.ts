@@ -3,8 +3,8 @@ import type { ListedInstance } from '@grevy/api';
 import { useRef, useState } from 'preact/hooks';
 
 /**
- * Returns the rows in a stable order. Rows that no longer match are removed, and new rows at the end are appended. Other new rows
- * are only counted, until `update` is called.
+ * Returns the rows of a list in a stable order. Rows that no longer match are removed, and new rows that sort last are appended.
+ * New rows that belong elsewhere are only counted, and appear when `update` is called.
  */
 export function useStableRows(query: string, rows: readonly ListedInstance[] | undefined) {
   const shown = useRef<{ readonly query: string; keys: readonly string[] }>({ query, keys: [] });

@@ -41,7 +41,8 @@ const NO_JOB_CHANGES = jobChanges.create({});
 
 export const batchOperationCreation = object((field) => ({
   /**
-   * The key of the operation, which a client's command does not have yet. The partition of this key coordinates the operation.
+   * The key of the batch operation. A client's command does not have it yet. The partition that this key belongs to coordinates
+   * the operation.
    */
   batchOperationKey: field.key(NO_KEY),
   batchOperationType: field.enumeration(BATCH_OPERATION_TYPES),

@@ -18,7 +18,7 @@ export const messageQueue = object((field) => ({
   partitionId: field.int(),
   /** The queued message. This field and `limits` are only set in ENQUEUED. */
   message: field.variant(QUEUED_VALUES),
-  /** If the caller who correlates the message is permitted to do so only for some processes, these limits say for which. */
+  /** If the sender may correlate the message only to some processes, these permission limits list those processes. */
   limits: field.listOf(permissionLimit),
   /** The subscription that blocks the message, because it is still correlating the earlier message `earlierMessageKey`. */
   subscriptionKey: field.key(NO_KEY),

@@ -29,7 +29,7 @@ export const processInstanceRepair = object((field) => ({
    * earlier part has activated only an element that does not count as a token, such as an event sub-process.
    */
   keptScopeKeys: field.keys(),
-  /** Whether a part has failed. The migration then waits for a client to send it again. */
+  /** Whether one part of a large migration has failed. The migration then waits until a client requests it again. */
   hasFailed: field.boolean(false),
 }));
 export type ProcessInstanceRepairValue = Infer<typeof processInstanceRepair>;

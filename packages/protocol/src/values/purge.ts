@@ -29,7 +29,7 @@ export const purgeIntents = {
   /** The partition has deleted its state, and therefore starts no further work. */
   CLEARED: event(2),
   FLUSH: command(3),
-  /** Another partition has been cleared, and all commands that it had sent to this partition before that have arrived. */
+  /** Another partition has been cleared, and all commands that it sent before it was cleared have arrived here. */
   FLUSHED: event(4),
   FINISH: command(5),
   /**

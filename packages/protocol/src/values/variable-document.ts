@@ -67,8 +67,8 @@ export const variableDocument = object(
     /** In CORRECT, the ID of the element or process in whose scope `variables` are set. */
     scopeId: field.string('', STORED_ONLY_SINCE_1_4),
     /**
-     * In CORRECT, the names of the local variables to recompute. Each is the item variable of a multi-instance activity or the
-     * target of an input mapping.
+     * In CORRECT, the names of the local variables to recompute. Each must be the input element of a multi-instance activity or
+     * the target of an input mapping.
      */
     refresh: field.identifiers(STORED_ONLY_SINCE_1_4),
     /** In commands, whether the placeholder of a masked value means that the stored value is kept. */
@@ -84,7 +84,7 @@ export const variableDocument = object(
     maskedVariables: field.identifiers(STORED_ONLY_SINCE_1_6),
     /** The edits by path. This field and the next four are only set in commands, and in UPDATE they require `reportsResult`. */
     edits: field.listOf(variableEdit, STORED_ONLY_SINCE_1_6),
-    /** Whether to apply the change even though its result looks like a mistake. */
+    /** Whether to apply the change even if the engine suspects that it is a mistake. */
     isForced: field.boolean(false, STORED_ONLY_SINCE_1_6),
     /** In UPDATE, whether to skip the variables and paths that already have a value. */
     ifMissing: field.boolean(false, STORED_ONLY_SINCE_1_6),

@@ -37,7 +37,7 @@ export interface ChangeFeedRow {
   readonly untilMs: number | null;
 }
 
-/** One transaction of the projection. It covers the records after the previous row's `untilPosition`. */
+/** One transaction of the read model. It covers the log records after the previous row's `untilPosition`. */
 export interface FeedChangeRow {
   readonly partition: number;
   readonly untilPosition: number;

@@ -12,7 +12,7 @@ export interface EntityMasking<Item = Row, Name extends string = string> {
   readonly findsExactTexts?: true;
   /** Returns the value of the key field, for rows that do not include that field. */
   keyOf?(row: Item): string;
-  /** The related rows that contain the searched texts, if the texts are not in the entity's own rows. */
+  /** The related rows that hold the searchable texts of this entity, if the entity's own rows do not hold them. */
   readonly textsWithin?: { readonly kind: EntityKind; readonly filter: Filter };
   /**
    * The fields by which a search must not be sorted, because that could reveal a masked value. A page's cursor contains the sort
@@ -21,7 +21,7 @@ export interface EntityMasking<Item = Row, Name extends string = string> {
   readonly unsortable: readonly Name[];
 }
 
-/** The masking of one resource, which can name only the fields of that resource. */
+/** The masking rules of one API resource. The type allows only the field names of that resource. */
 export type MaskingOf<Kind extends EntityKind> = EntityMasking<
   RowOf<Kind>,
   keyof (typeof RESOURCES)[Kind]['fields'] & string

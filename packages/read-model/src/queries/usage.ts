@@ -39,9 +39,9 @@ export const USAGE: QueryDefinition<UsageQuery, readonly TenantUsage[]> = {
 };
 
 /**
- * Selects the usage in a period. The counters cover whole hours, so the instances that started in the first or last hour but
- * outside the period are subtracted. Instances that have been deleted cannot be subtracted. The result for one shard may be
- * negative, because a former single broker keeps the counters of all its partitions in the shard of partition 1.
+ * Selects the usage in a period. The counters cover whole hours, so instances from the first and last hour that lie outside the
+ * period are subtracted, unless they have been deleted. One shard's result may be negative: after a single broker was converted
+ * to a cluster, all its old counters are in the shard of partition 1.
  */
 const COUNTS = `
   SELECT tenantId, kind, n FROM usageCounts WHERE hour >= ?1 / ${HOUR_MS} AND hour < ?4 / ${HOUR_MS}

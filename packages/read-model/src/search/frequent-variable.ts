@@ -157,9 +157,9 @@ function ownersWithin(list: InstanceList, range: KeyRange, count: number): Condi
   if (variable.isWholeValue === true) return { sql, parameters: [...variable.parameters, ...range] };
   const bound = boundOf(list, range, count);
   const narrowed = bound === undefined ? range : isDescending ? [bound, range[1]] : [range[0], bound];
-  // Chooses the direction in which the index is read. If the key range was narrowed, few entries remain, and reading forwards is
-  // faster on disk. Otherwise the requested order is used: for values that grow with time, the wanted instances then come first,
-  // and the sort can discard all later entries at once.
+  // Choose the direction in which the index is read. Forwards is faster on disk, so it is used if the key range was narrowed to
+  // few entries. Otherwise the requested order is used. For values that grow with time, the wanted instances then come first,
+  // which makes sorting cheap.
   const way = bound === undefined && isDescending ? 'DESC' : 'ASC';
   return {
     sql: `${sql} ORDER BY ${indexOrder(database, way)} LIMIT -1`,
@@ -172,8 +172,8 @@ function indexOrder(database: Database, direction: 'ASC' | 'DESC'): string {
 }
 
 /**
- * Estimates how far into the key range the first `count` matching instances reach, from a sample of index entries. Returns the
- * key at which the search can stop. The estimate is close for values that grow with time, such as order numbers.
+ * Estimates the instance key at which a search can stop, because it has found `count` matches by then. The estimate uses a sample
+ * of index entries. It is close for variable values that grow with time, such as order numbers.
  */
 function boundOf(
   { database, variable, isDescending }: InstanceList,

@@ -48,8 +48,8 @@ export function lookedUpVariables(
     const { sql, parameters } = candidates.select(instance);
     const ofCandidates = (column: string) =>
       withIndexedKeys(variable, join([{ sql: `${column} IN (${sql})`, parameters }, variable], 'AND'));
-    // The matching index entries are few, so scanning them is cheaper than one index lookup per candidate instance. The unary
-    // plus keeps SQLite from doing those lookups.
+    // There are few matching index entries, so scanning them all is cheaper than one index lookup per candidate instance. The
+    // unary plus in the SQL stops SQLite from choosing those lookups.
     if (passesAtMost(database, variable, ENTRIES_PER_CANDIDATE * fewCount)) return ofCandidates('+instance');
     return variable.isWholeValue === true ? ofCandidates('instance') : undefined;
   }

@@ -19,9 +19,9 @@ export interface SelectedMessages {
 }
 
 /**
- * Selects the messages of the cases that are being erased.
+ * Selects the messages of the process instances that are being erased.
  * @param includesWaiting whether to also select buffered messages that no instance has received yet. Such a message may be meant
- * for a future case with the same correlation key.
+ * for a future instance with the same correlation key.
  */
 export async function selectMessages(
   readModel: ReadModel,
@@ -52,8 +52,8 @@ export async function selectMessages(
   const waiting = new Set(buffered.filter(({ receivers }) => receivers === null && !includesWaiting));
   for (const tenantId of new Set(buffered.map((message) => message.tenantId))) {
     const ofTenant = buffered.filter((message) => message.tenantId === tenantId && !waiting.has(message));
-    // If the erasure has skipped a case because it is still running, all buffered messages of that case's tenant are kept. The
-    // case may yet wait for any of them, since its future correlation keys are unknown.
+    // The erasure skips process instances that are still running. If it has skipped one, all buffered messages of that tenant are
+    // kept. The instance may still need any of them, because its future correlation keys are unknown.
     const needed = cases.tenantsOfRunningCases.has(tenantId)
       ? ofTenant
       : await inPages(ofTenant, (page) => addressedToRunning(readModel, tenantId, page));

@@ -88,8 +88,8 @@ export function instanceOf({ metadata }: DocumentEntry): Key | undefined {
 }
 
 /**
- * Returns the names of the document's marker objects in the folder `expiries`: one for its expiry or quota, and one for its
- * process instance.
+ * Returns the names of the document's marker objects in the folder `expiries`. One marker records its expiry or quota, and
+ * another its process instance.
  */
 export function markerNames(entry: DocumentEntry): readonly string[] {
   const { key, timeMs } = partsOfName(entry.uploadName);

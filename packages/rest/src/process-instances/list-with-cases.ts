@@ -61,8 +61,8 @@ export async function listWithCases(
     items: items.map((item) => ({ ...item, caseName: names.get(item.processInstanceKey) ?? null })),
     page,
     ...(whole.searchedSince !== undefined && { searchedSince: whole.searchedSince }),
-    // Return the keys of the listed instances, so that a client can change exactly those. The filter alone also matches instances
-    // that the list omits.
+    // Return the keys of the listed instances, so that a client can run a batch operation on exactly those. The filter would not
+    // do, because it also matches instances that the list omits.
     caseSearch:
       processInstanceKeys === undefined
         ? null

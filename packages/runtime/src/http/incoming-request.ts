@@ -20,7 +20,7 @@ export class IncomingRequest {
   /** A body that arrived in one chunk and has not been read yet. It bypasses the request's stream. */
   #wholeBody: Buffer | undefined;
   #heldBytes = 0;
-  /** Set when the first bytes did not fit the budget; they and the rest are discarded. */
+  /** Whether the first bytes of the body exceeded the memory budget for requests. The whole body is then discarded. */
   #isOverBudget = false;
 
   /**

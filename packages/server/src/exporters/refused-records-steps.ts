@@ -22,13 +22,13 @@ export interface Steps {
   /** Returns, for the partitions that the broker leads, how many refused records have been neither retried nor discarded. */
   count: { given: object; result: readonly UnresolvedRecords[] };
   /**
-   * Makes the leader reset its count of the records that an exporter has refused and that are still waiting to be retried or
-   * discarded.
+   * Makes the leader reset its count of unresolved records, which are the records that an export target has refused and that
+   * nobody has retried or discarded.
    */
   forget: { given: { readonly file: FileId }; result: unknown };
   claim: { given: { readonly file: FileId }; result: RefusedClaim };
   read: { given: FilePosition; result: RefusedLines };
-  /** Makes the leader export the lines at the given position of the file. */
+  /** Makes the leader retry the export of the refused records at the given position of their file. */
   export: { given: FilePosition; result: { readonly records: number; readonly offset: number } };
   release: { given: FilePosition; result: unknown };
   /** Stores the refused records of another broker, which no longer has a replica of the partition. */

@@ -7,7 +7,10 @@ import type { Finding } from './problem-check.js';
 /** The value of the search term `state` that selects running instances. */
 export const RUNNING = 'active,suspended';
 
-/** Each problem links to a search for its instances. If no search term selects them, the search lists this many of their keys. */
+/**
+ * Each problem links to a search for its process instances. If no search term can select exactly those instances, the search
+ * lists their keys instead, up to this many.
+ */
 export const SEARCHED_KEYS = 20;
 
 /**

@@ -145,8 +145,8 @@ export class MemoryPartition implements CommandTarget {
     const nowMs = this.options.now();
     const date = nextDueDate(this.state, nowMs);
     const dueInMs = this.#core.dueInMs(this.#at);
-    // Work that is still due now is blocked, like a timer whose trigger was rejected. It is ignored, because moving the clock
-    // would not unblock it.
+    // Work that is still due at this point is blocked, for example a timer whose trigger was rejected. It does not count as the
+    // next due date, because advancing the clock would not unblock it.
     if (dueInMs === undefined || dueInMs === 0) return date;
     return Math.min(date ?? Infinity, nowMs + dueInMs);
   }

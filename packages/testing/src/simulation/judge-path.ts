@@ -23,8 +23,9 @@ export function judgePath(path: SimulatedPath, model: SimulatedModel): readonly 
 }
 
 /**
- * Reports the conditional events for which the simulation found no values that make the condition true. It reports only those
- * that keep the path from starting or ending, because the model may make the other conditions true by itself.
+ * Reports conditional events whose condition the simulation could not make true with any values. Only the events that keep the
+ * path from starting or ending are reported. The conditions of other events may become true through the model's own variable
+ * writes.
  */
 function unmetConditions({ state, steps, unmetConditions: unmet }: SimulatedPath): readonly FoundOnPath[] {
   const waiting = [...state.conditionalSubscriptions.table.entries()]

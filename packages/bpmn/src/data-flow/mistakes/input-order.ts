@@ -1,6 +1,7 @@
 /**
- * Finds input mappings that read a target which has no value yet. All mappings to `body.…` form one entry of a FEEL context,
- * which is evaluated at the position of the first. So mappings may run in a different order from their lines (spec 10 §5.3.1).
+ * Finds input mappings that read another mapping's target before it has a value. This can happen although the lines are in the
+ * right order. For example, all mappings to `body.a`, `body.b` and so on are evaluated together, at the position of the first one
+ * (spec 10 §5.3.1).
  */
 import type { DataFlow, PlacedRead } from '../data-flow.js';
 import type { Assignment } from '../element-data.js';

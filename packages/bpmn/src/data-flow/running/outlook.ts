@@ -234,8 +234,8 @@ export class Outlook {
 }
 
 /**
- * Returns the scopes that an event sub-process has interrupted. A scope counts only if that sub-process is its sole active
- * element. Any other active element means that the scope may still go on, for example in a second instance of it.
+ * Returns the scopes that an event sub-process has interrupted. A scope counts only if the sub-process is its sole active
+ * element. Another active element could belong to a second instance of the scope, which is still running.
  */
 function interruptedScopes(
   process: ExecutableProcess,

@@ -10,7 +10,7 @@ import { differInStyle, similarNames } from '../mistakes/similar-names.js';
 import type { Write } from '../variable.js';
 import type { Violation } from './violation.js';
 
-/** The task list shows this variable as the name of a case. */
+/** The task list shows this variable as the display name of the process instance. */
 const DISPLAY_NAME = 'taskContextDisplayName';
 
 export function* lostVariables(flow: ContractFlow, { all, byElement }: Exchanges): Generator<Violation> {

@@ -14,9 +14,9 @@ export function* wrongResults(flow: ContractFlow): Generator<Violation> {
       const accepted = ACCEPTED_KINDS[text.expected];
       const position = flow.positionOfRead({ by, text });
       if (text.feel === undefined || accepted.length === 0 || position === undefined) continue;
-      // A result of null is accepted where the attribute allows it, and in two more cases. The condition of a conditional event
-      // may be null, because the event then just keeps waiting. And if a variable is null because the element that writes it was
-      // skipped, another check reports that.
+      // An expression may give null if its attribute allows that. The condition of a conditional event may give null too, because
+      // the event then just keeps waiting. Null is also accepted if it comes from a variable whose writing element was skipped,
+      // because another check reports that.
       let mayBeNull = NULLABLE.includes(text.expected) || text.name === 'condition';
       const nullable = new Set<string>();
       let isUnproven = false;

@@ -261,8 +261,8 @@ async function targetOf(
 }
 
 /**
- * Turns `--to` into a filter. Its forms are unambiguous: a process ID has no leading digit and no colon, and a key has at least
- * 16 digits.
+ * Converts the option `--to` to a filter. Its forms cannot be confused: a process ID neither begins with a digit nor contains a
+ * colon, and a key has at least 16 digits, unlike a version.
  */
 function definitionFilter(source: ProcessInstance, to: string): Filter {
   if (/^\d{16,}$/.test(to)) return { processDefinitionKey: to };

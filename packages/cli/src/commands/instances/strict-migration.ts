@@ -40,8 +40,8 @@ export async function migrateAsChecked(
   let dryRun = first;
   for (let rechecks = 0; ; rechecks++) {
     const fingerprint = dryRun.fingerprints.get(key);
-    // The server is too old to return the fingerprint with which it would detect a change since the dry run. The dry run passes
-    // in that case only if the user has accepted this, so migrate without a fingerprint.
+    // An older server returns no fingerprint, and so cannot detect that the instance has changed since the dry run. The dry run
+    // has then passed only because the user has accepted that risk. So migrate without a fingerprint.
     if (fingerprint === undefined && dryRun.instancesWithUncheckedTokens > 0)
       return migrateInstance(key, plan, rest);
     try {

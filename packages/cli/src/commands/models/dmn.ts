@@ -67,7 +67,8 @@ async function readModel(file: string): Promise<DmnModel> {
   });
   const read = readDmn(bytes);
   if (read.ok) return read.model;
-  // `failure` is the message that a deployment would give. It does not locate the mistake, so the detail is appended.
+  // `failure` is the error message that a deployment would give. That message does not say where the mistake is, so the detail is
+  // appended.
   const detail = read.detail === undefined ? '' : ` (${inPlainWords(read.detail)})`;
   throw new CommandFailure(`${file} is not valid DMN: ${inPlainWords(read.failure)}${detail}`);
 }

@@ -92,8 +92,8 @@ export function readEachResource(
       return { rejection: new ResourceOverBudget(resourceName, error.message) };
     }
   });
-  // If any file was rejected, skip the check that models with the binding `deployment` find their forms, decisions and processes.
-  // The missing target could be in the rejected file.
+  // Models with the binding `deployment` must find their forms, decisions and processes in this deployment. Skip that check if
+  // any file was rejected, because the missing target could be in that file.
   if (earlier.length < files.length) return results;
   const rejections = missingBindingTargets(earlier);
   return earlier.map((resource) => ({ resource, rejection: rejections.get(resource) }));

@@ -21,8 +21,8 @@ export function changedGroup(
   const groupId = groupIdIn(entity);
   if (groupId === undefined || !state.featureLevel.has('HARDENING')) return undefined;
   const knownName = state.groupNames.nameOf(groupId);
-  // Skip a change of a group that an older version created, and whose name has therefore not been sent to the other partitions.
-  // The command GROUP_NAMES PUBLISH sends all such groups later.
+  // Skip the change if an older version created the group, so that the other partitions do not know its name yet. The command
+  // GROUP_NAMES PUBLISH sends all such groups later.
   if (entity.type === 'CONTAINER' && change !== 'CREATE' && knownName === undefined) return undefined;
   if (change === 'DELETE')
     return entity.type === 'CONTAINER' ? { key, groupId, name: '', isDeleted: true } : undefined;

@@ -175,8 +175,8 @@ function planToRevoke({ identities }: EngineState, request: Request): RolePlan |
       `Expected to revoke the ready role '${role}' for ${formatScopes(scopes)}, but the ${formatIdentity(ownerType, ownerId)} has it for all processes. Revoke it without naming any, and grant it for those that remain`,
     );
   }
-  // A role is granted per process, but also gives permissions for decisions and messages. Those are revoked when the owner loses
-  // the role for its last process.
+  // A ready role is granted for single processes, but it also includes permissions for decisions and messages. These extra
+  // permissions are revoked when the owner no longer has the role for any process.
   const isForProcess = ({ scope }: RoleAssignment): boolean => ['all', 'process'].includes(scope.kind);
   const losesLastProcess =
     named.some(isForProcess) && !ofRole.some((each) => isForProcess(each) && !named.includes(each));

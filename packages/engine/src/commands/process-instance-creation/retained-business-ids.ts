@@ -1,4 +1,7 @@
-/** If configured, a start reserves its business id for a period, in the same way as an idempotency key (spec 30 §7.5). */
+/**
+ * If a retention period is configured, starting an instance reserves its business id for that period, like an idempotency key
+ * (spec 30 §7.5).
+ */
 import { keyToText, upgradeNotFinishedMessage, utf8Bytes, type ValueOf } from '@grevy/protocol';
 import { sha256 } from '@noble/hashes/sha2.js';
 import { bytesToHex } from '@noble/hashes/utils.js';

@@ -42,8 +42,8 @@ export function migrateElement(migration: Migration, plan: ElementPlan, skipped?
 }
 
 /**
- * Applies the requested remedies: new inputs, a new job and an updated user task. A new job may be pushed to a worker at once, so
- * it is created only after the element and its inputs have been migrated.
+ * Applies the optional updates that a migration request has asked for: new inputs, a new job and an updated user task. The job is
+ * created only after the element and its inputs have been migrated, because it may be pushed to a worker at once.
  */
 export function applyRemedies({ context, inputs, newJob, userTask }: ElementPlan): void {
   migrateInputs(context, inputs);

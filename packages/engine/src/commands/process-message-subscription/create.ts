@@ -13,8 +13,8 @@ export const acknowledgeOpening: CommandHandler<'PROCESS_MESSAGE_SUBSCRIPTION'> 
     switch (subscription?.state) {
       case undefined:
         processing.reject('NOT_FOUND', `${prefix}no such subscription was found`);
-        // The subscription no longer exists here, but a reordered or duplicated command has opened its counterpart on the message
-        // partition. Close that counterpart, because nothing else would.
+        // The subscription no longer exists on this partition, but a late or duplicated command has opened its counterpart on the
+        // message's partition. Close that counterpart, because it would otherwise stay open for ever.
         send(processing, closeCommand(value));
         break;
       case 'OPENED':

@@ -40,8 +40,8 @@ export function findStrayVariable(plan: ChangePlan, hasScopeId: boolean): Correc
 }
 
 /**
- * Checks whether a variable that a correction would create is probably a mistake. No scope around the failed steps has a variable
- * of that name.
+ * Checks whether a new variable is probably a mistake. A correction creates such a variable if it uses a name that no scope
+ * around the failed elements has.
  */
 class StrayVariable {
   /**

@@ -60,8 +60,8 @@ export function reportOn(
 }
 
 /**
- * Collects the variables for the report of a correction. Each variable appears once and in full, because whether one of its
- * fields is masked may depend on the other values.
+ * Collects the variables for the report of a variable correction. Each variable is included once, with its whole value. Single
+ * fields would not be enough, because masking a field may depend on the other values.
  */
 class ReportedVariables {
   readonly all: ReportedVariable[] = [];

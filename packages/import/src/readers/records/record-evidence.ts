@@ -43,8 +43,8 @@ const DEFAULT_TYPES: readonly ValueType[] = [
 const DEPLOYED_TYPES: readonly ValueType[] = ['PROCESS', 'DECISION_REQUIREMENTS', 'FORM', 'RESOURCE'];
 
 /**
- * Pairs of a value type and its "witness" type. If a source has exported records of the witness type, it is assumed to export the
- * first type too. For example, if there are JOB records but no sign of an incident, the source had no incidents.
+ * Pairs of a value type and its "witness" type. If a source exports the witness type, it is assumed to export the first type too.
+ * For example, JOB is the witness of INCIDENT: an export with jobs but no incidents means that the source had no incidents.
  */
 const WITNESSES: readonly (readonly [ValueType, ValueType])[] = [
   ...DEPLOYED_TYPES.map((type) => [type, 'DEPLOYMENT'] as const),
@@ -132,8 +132,8 @@ export class PartitionWitness {
     if (recordType !== 'EVENT' || this.#own.lastBatches.has('PROCESS_INSTANCE')) return false;
     if (!DEPLOYED_TYPES.includes(valueType)) return false;
     if (this.#isFirstOfItsType || sourceRecordPosition === 1) return true;
-    // Another partition counts as complete if partition 1 is complete and this record belongs to the very first deployment. The
-    // source deletes records by age, so this partition cannot have lost more than partition 1.
+    // On a partition other than 1, the very first deployment also marks the beginning, provided that partition 1's records are
+    // complete. The source deletes records by age, so if partition 1 has lost none, this partition has lost none either.
     const { global, resources } = this.state;
     return (
       global.evidence.get(FIRST_PARTITION_ID)?.hasBeginning === true &&
@@ -166,8 +166,8 @@ export class PartitionWitness {
       if (isCreated && this.#own.lastCreatedKey < value.processInstanceKey) {
         global.calledFor.add('PROCESS_INSTANCE_CREATION');
         this.gap('PROCESS_INSTANCE_CREATION');
-        // A gap of more than two keys between the instance and its start event proves that variables exist. Without variables,
-        // only the creation record takes a key in between.
+        // Without variables, only the creation record takes a key between the keys of the instance and its start event. So a
+        // difference of more than two proves that the instance was created with variables.
         if (key - value.processInstanceKey > 2 && !this.#own.lastBatches.has('VARIABLE'))
           this.#expect(['VARIABLE']);
       }

@@ -103,9 +103,9 @@ async function fetchDecisions(api: SourceApi, resources: DeployedResources): Pro
 }
 
 /**
- * Adds the start timers of each process's latest version. It also reports process definitions that use a `deployment` binding.
- * Such a binding refers to a resource of the same deployment, but the searches of the REST API do not show which resources were
- * deployed together.
+ * Adds the start timers of each process's latest version, and reports the process definitions that use a `deployment` binding.
+ * Such a binding selects a resource of the same deployment. It cannot be resolved, because the source's REST searches do not show
+ * which resources were deployed together.
  */
 export function completeDefinitions(resources: DeployedResources, context: StartTimerContext): void {
   const { entries, deleting, startTimers } = resources.data;

@@ -37,7 +37,10 @@ export const ACTOR_TYPE = `CASE WHEN name = '' THEN 'ANONYMOUS' WHEN kind = ${AC
 
 const ofActor = (source: Source): Source => referOptionally('actor', 'actors', 'id', source);
 
-/** The entity key is a string in the API, because a filter may contain any text, and a rejected command may have no key. */
+/**
+ * The search field for the key of the entity that an audit entry is about. It is a plain string in the API: a filter may pass any
+ * text, and the entry of a rejected command may have no key.
+ */
 const ENTITY_KEY: Field = {
   source: 'entityKey',
   toSql: (value) => storedEntityKey(String(value)),

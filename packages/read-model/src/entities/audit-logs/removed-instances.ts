@@ -58,7 +58,8 @@ export function placeOfDeletedInstance({ statements }: Tables, key: number): Par
 export function removeAuditEntries({ statements }: Tables, instances: readonly number[]): void {
   if (instances.length === 0) return;
   const keys = JSON.stringify(instances);
-  // An entry without a definition was written after the instance was gone, and expires by itself.
+  // Entries without a definition are kept. They were written after the instance had been removed, and they expire by their own
+  // age.
   statements.add(`DELETE FROM auditLog WHERE instance ${IN_INSTANCES} AND +definition IS NOT NULL`, keys);
   statements.add(`DELETE FROM auditedInstances WHERE instance ${IN_INSTANCES}`, keys);
 }

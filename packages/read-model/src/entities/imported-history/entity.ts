@@ -1,6 +1,6 @@
 /**
- * The entity for history that was imported from another installation. It has no tables of its own. Its rows go into the tables of
- * other entities, which retain, restore and mask them.
+ * The read model entity for history that was imported from another installation. It has no tables of its own. Imported rows go
+ * into the tables of other entities, and follow those entities' rules for retention, restoring and masking.
  */
 import type { Entity } from '../entity.js';
 import { projectImportedHistory } from './projection.js';

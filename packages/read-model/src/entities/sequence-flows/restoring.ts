@@ -16,8 +16,8 @@ const TAKEN_LATER = `(SELECT coalesce(sum(taken), 0) FROM main.flowsAfterGaps la
   WHERE later.instance = n.instance AND later.element = n.element AND later.since > ${OLDER_POSITION})`;
 
 /**
- * The SQL condition that the older database file has records from a gap in the current file's history. If it ends before the
- * first gap, it has counted no token that the current file lacks.
+ * The SQL condition that the older database file reaches into a gap in the current file's history. If the older file ends before
+ * the first gap, the current file already has all of its sequence flow counts.
  */
 const REACHES_GAP = `EXISTS (SELECT 1 FROM main.historyGaps
   WHERE partition = o.instance / ${KEYS_PER_PARTITION} AND fromPosition < ${OLDER_POSITION})`;

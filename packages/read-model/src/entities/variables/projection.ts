@@ -13,9 +13,9 @@ import { Writers } from './writers.js';
 type VariableEvent = ProjectedEvent<'VARIABLE'>;
 
 /**
- * SQL that preserves a variable's large old value when it is overwritten, but only if a user task ended with that value or a
- * person submitted it to start the instance. The parameters are the variable (`?1`), its instance (`?2`), the log positions
- * between which the value was current (`?3`, `?4`), and the time of the overwrite (`?5`).
+ * SQL that preserves a variable's large old value when it is overwritten. The value is kept only if a user task ended with it, or
+ * if a person submitted it to start the instance. `?1` is the variable, `?2` its instance, `?3` and `?4` the log positions
+ * between which the value was current, and `?5` the time of the overwrite.
  */
 const KEEP_SUBMITTED_VALUE = `
   INSERT OR IGNORE INTO largeFormerValues (variable, since, value)

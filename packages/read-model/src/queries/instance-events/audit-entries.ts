@@ -25,8 +25,8 @@ const ENTRIES = `, wanted AS (SELECT value FROM json_each(?))
   ORDER BY key`;
 
 /**
- * Selects the elements that the modification command at position `?2` has activated. They are in the first modification row of
- * `instanceNotes` after that position, unless another modification was accepted in between.
+ * Selects the elements that the modification command at log position `?2` has activated. They are listed in the next modification
+ * row of `instanceNotes`. If another modification was accepted before that row, the result is empty.
  */
 const TARGETS = `
   SELECT m.elementId AS id, coalesce(nullif(trim(m.name), ''), m.elementId) AS name, m.id AS element FROM (
@@ -89,7 +89,7 @@ export class AuditEntries {
     const { description: text } = entry;
     const entity = AUDITED_ENTITIES[entry.entityType];
     if (entity === 'USER_TASK') return taskChangeOf(entry);
-    // The event gets no element instance, because the variables may belong to several scopes.
+    // The timeline event names no element instance, because the variables may belong to several scopes.
     if (entity === 'VARIABLE') return { kind: 'VARIABLES_SET', elementInstance: null };
     if (text === 'Job retry') return { kind: 'JOB_RETRIED' };
     if (entity === 'JOB') return { kind: 'JOB_UPDATED' };
@@ -119,9 +119,9 @@ export class AuditEntries {
   }
 
   /**
-   * Returns the definition to which an instance was migrated. If a batch operation did the migration, the audit entry names that
-   * definition. Otherwise the entry names the old definition, so the target is taken from the next migration or from the
-   * instance.
+   * Returns the process definition to which an instance was migrated. The audit entry of a batch migration names the target
+   * definition. The entry of a single migration names the source, so the target is read from the next migration's entry, or from
+   * the instance if there is none.
    */
   #targetOf(migration: Entry, instance: TreeInstance): number | null {
     if (migration.batch !== null) return migration.definition;

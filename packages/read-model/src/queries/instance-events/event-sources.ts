@@ -49,9 +49,8 @@ interface Work extends Pick<
 const FAILURES = 'SELECT count(*) FROM jobFailures WHERE job = ?1 AND since <= ?2';
 
 /**
- * Selects an end event or a throw event that was terminated after it had thrown. Events that still waited for a listener's job or
- * had an open incident are excluded, because they had not thrown yet. An incident also counts as open if the termination resolved
- * it, which happens directly before or after the event's last record.
+ * Selects a terminated end event or throw event, but only if it had already thrown. It had not if it was still waiting for a
+ * listener's job or had an open incident. An incident that was resolved by the termination itself counts as open.
  */
 const THROW_EVENT = `SELECT definition, elementId FROM elementInstances e CROSS JOIN (SELECT id, definition, elementId FROM elements) ON id = e.element
   WHERE e.key = ? AND ${isType('END_EVENT', 'INTERMEDIATE_THROW_EVENT')} AND state <> ${COMPLETED}

@@ -32,7 +32,8 @@ export interface Write extends WriteRow {
 }
 
 /**
- * Variable values that one element has written at the same time, and that no other event in the instance's timeline accounts for.
+ * A group of variable values that one element has written at the same time. They belong to no other event in the instance's
+ * timeline, and so form an event of their own.
  */
 export interface SeparateWrites {
   readonly instance: number;
@@ -78,8 +79,8 @@ const ENTRIES = `SELECT key, instance, ${IS_VARIABLE_ENTRY} AS isVariable FROM a
   WHERE ${SUCCEEDED} AND (${IS_VARIABLE_ENTRY} OR ${isOperation('MODIFY')} AND description IS NULL) ORDER BY key`;
 
 /**
- * Selects the catch event that was active at a log position and that ended first. Before 1.6, variable values did not record
- * which element wrote them. For values from a signal, this event is the best guess.
+ * Guesses which catch event has written a variable value that came from a signal. Releases before 1.6 did not record the writer.
+ * Of the catch events that were active at the value's log position, it selects the one that ended first.
  */
 const CATCH_EVENT = `SELECT key FROM elementInstances WHERE instance = ?1 AND since < ?2 AND until > ?2
   AND ${isType('START_EVENT', 'BOUNDARY_EVENT', 'INTERMEDIATE_CATCH_EVENT')} ORDER BY until LIMIT 1`;

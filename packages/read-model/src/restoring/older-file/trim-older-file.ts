@@ -1,6 +1,6 @@
 /**
- * Prepares an older database file for being merged into the current one, which is attached as `newer`. It removes the rows that
- * must not be restored, and marks rows as ended if their entity is no longer running.
+ * Prepares an older database file for being merged into the current file, which is attached as `newer`. It removes the rows that
+ * must not be restored. It also marks a row as ended if its entity is no longer running.
  */
 import type { HistoryDeletionValue } from '@grevy/protocol';
 import { ALL_ENTITIES } from '../../entities/entities.js';

@@ -23,8 +23,9 @@ export function withLargeVariables(action: Action, maxMessageBytes: number, rand
 }
 
 /**
- * Returns actions that publish messages of almost the maximum size, with a long time to live. A scenario begins with them,
- * because once a subscription is open, delivering such a message would exceed the batch size, and it would be rejected.
+ * Returns actions that publish messages of almost the maximum size, with a long time to live. They must come first in a scenario,
+ * so that the messages are only buffered. With a subscription open, the delivery would exceed the batch size and the message
+ * would be rejected.
  */
 export function largeBufferedMessages(maxMessageBytes: number): Action[] {
   return MESSAGE_NAMES.flatMap((name) =>

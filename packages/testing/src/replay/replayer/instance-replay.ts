@@ -141,8 +141,8 @@ export class InstanceReplay implements InputContext {
       const mayRace = this.#assumesRaces && events[0].timestamp - this.#current.event.timestamp < RACE_MS;
       if (index > 0 && beginsAtRest && !mayRace && this.#pathOnly === undefined) this.#comeToRest();
       checkMigration(batch);
-      // A batch counts as having no known cause unless it has an input other than CANCELED events. Such events alone prove no
-      // cancellation, because a modification also begins by canceling jobs and timers.
+      // Note whether the command that caused this recorded batch is still unknown. It is known if one of the batch's events shows
+      // an external command. CANCELED events do not count, because both a cancellation and a modification write them.
       this.#uncaused =
         index > 0 && [...inputs].every(({ intent }) => intent === 'CANCELED') ? events[0] : undefined;
       this.engine.beginBatch(index);
@@ -331,9 +331,9 @@ export class InstanceReplay implements InputContext {
       this.#reportSurplus(instead);
     const { action } = wordsOf(event);
     const recorded = { recorded: sentence(event), recordedNextId: enteredBy(event) };
-    // A recorded event has no match, and the replay has written another event instead. The two are reported as one difference
-    // only if they seem related: they are at the same element, the replay's event is an incident, or the recorded event enters
-    // the next element. Otherwise the replay's event probably belongs to a parallel branch.
+    // A recorded event has no match, and the replay has written another event. They are reported as one difference only if they
+    // seem related. That is so if they are at the same element, if the replay's event is an incident, or if the recorded event
+    // enters the next element. Otherwise the replay's event probably belongs to a parallel branch.
     const isRelated =
       instead?.place.elementId === place.elementId ||
       instead?.event.valueType === 'INCIDENT' ||

@@ -34,8 +34,8 @@ const SCOPES_WITH_FLOWS: readonly ExecutableElement['elementType'][] = [
 ];
 
 /**
- * Returns the tokens of each scope instance. Instances with the same tokens appear once, as a multi-instance activity may have
- * thousands.
+ * Returns the tokens of each scope instance. Scope instances with the same tokens are listed only once, because a multi-instance
+ * activity may have thousands of them.
  */
 export function scopeTokensOf(
   elements: readonly ElementPlan[],

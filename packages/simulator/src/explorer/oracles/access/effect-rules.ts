@@ -279,9 +279,10 @@ function createsBatch({ value }: RecordOf<'BATCH_OPERATION_CREATION'>, context: 
     .filter((each) => each.valueType === 'BATCH_OPERATION_CHUNK')
     .filter((chunk) => chunk.value.batchOperationKey === value.batchOperationKey)
     .flatMap((chunk) => chunk.value.items)
-    // Messages have no permission of their own. `searches/erasure.ts` checks that they belong to the erased cases.
+    // Messages need no permission of their own. `searches/erasure.ts` checks that they belong to the erased process instances.
     .filter(({ messageType }) => !value.isErasure || messageType === 'NONE');
-  // Deleting a resource's history uses the same operation type, but has its own permission.
+  // Deleting the history of a definition uses the same batch operation type as deleting instances, but has its own permission. So
+  // either permission is accepted.
   const kinds = type.startsWith('DELETE') ? [type, type.replace('INSTANCE', 'DEFINITION')] : [type];
   // A migration needs a permission on its target only if the target is a process in one of the caller's tenants. With any other
   // target, no instance can be migrated anyway.

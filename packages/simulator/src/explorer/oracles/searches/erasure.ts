@@ -35,7 +35,7 @@ interface Parts {
   readonly kept: { readonly sharedMessages: number; readonly waitingMessages: number };
 }
 
-/** Checks the dry run of an erasure for a random subset of the finished cases. */
+/** Checks the dry run of an erasure for a random subset of the finished process instances. */
 export const erasurePreview: Check = async (operation, inspection) => {
   const { history, product, random } = inspection;
   const share = 2 * random();
@@ -45,8 +45,7 @@ export const erasurePreview: Check = async (operation, inspection) => {
   const parts = partsOf(history, product, cases.flat(), includeWaitingMessages);
   const filter = { processInstanceKey: { $in: cases.flatMap((keys) => keys.slice(0, 1)) } };
   const query = { operation, body: { filter, includeWaitingMessages } };
-  // The uploads are downloaded first, because a download removes an expired document that the dry run would otherwise still
-  // count.
+  // Download the documents first. A download deletes a document that has expired, which the dry run would otherwise still count.
   const stored = await storedUploads(inspection);
   const { erased, kept } = itemIn(await read(query, inspection));
   const documents = documentsOf(inspection, parts, stored, itemIn(erased)['documents']);
@@ -86,7 +85,7 @@ export const listedDocuments: Check = async (operation, inspection) => {
   expectItems(query, listed, visible, ['documentId']);
 };
 
-/** Checks that an erasure has deleted exactly the instances and messages that belonged to its cases. */
+/** Checks that an erasure has deleted exactly the selected root instances, their called instances and their messages. */
 export function checkErasure({ request, response, records }: Exchange, product: Product): void {
   if (request.api !== 'rest' || !request.operation.endsWith('/erasure') || !response.isSuccess) return;
   const written = new Set<AnyRecord>(records);
@@ -105,7 +104,10 @@ export function checkErasure({ request, response, records }: Exchange, product: 
   expectItems(request, asItems(deletedIds(new History(records))), asItems(expected), ['id']);
 }
 
-/** Returns the instance keys of each finished case, with callers before the instances that they called. */
+/**
+ * Returns the keys of each finished call hierarchy (a root instance and its called instances), with callers before the instances
+ * that they called.
+ */
 function finishedCases(history: History): readonly (readonly string[])[] {
   const instances = scopesOf(history).filter(({ value }) => value.bpmnElementType === 'PROCESS');
   return groupsOf(instances, ({ key }) => ancestorsOf(history, key).at(-1)?.key ?? key)
