@@ -44,8 +44,8 @@ export class OpenJobStreams implements JobStreamRegistry {
 
   open(spec: JobStreamSpec, push: (job: PushedJob) => Promise<boolean>): JobStreamHandle {
     this.#lastId += 1;
-    // The fields are copied one by one. A spread would give each stream its own hidden class, for which V8 would recompile the
-    // engine.
+    // The fields are copied one by one for speed. With a spread, each stream object would get its own hidden class, and V8 would
+    // keep recompiling the code that uses the streams.
     const { jobType, worker, timeoutMs, fetchVariables, tenantIds, processIds, withLease } = spec;
     const streamId = this.#lastId;
     const stream: RegisteredStream = {

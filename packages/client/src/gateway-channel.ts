@@ -149,8 +149,8 @@ export class GatewayChannel {
     try {
       for (let hasRenewed = false; ;) {
         try {
-          // `await` is used even if the attempt's settings are available at once. Streaming calls do the same, so no call
-          // overtakes one that was made earlier.
+          // Always `await` the attempt's settings, even if they are available at once. Streaming calls do the same, so all calls
+          // are delayed equally and are sent in the order in which they were made.
           return await send(await this.#attempt(info, timeoutMs, signal));
         } catch (error) {
           // If the gateway has rejected the credentials and new ones are available, retry once without a delay.

@@ -60,8 +60,8 @@ export async function joinAsGateway(
   // has no data of its own that could be harmed.
   new UpgradeWindow(channel, runtime, logger);
   const gateway = clusteredGateway({ member, channel, runtime, logger, refusal: () => refusal });
-  // The reason why the brokers once refused this gateway is forgotten when a broker is reached, so that it is not blamed for a
-  // later outage.
+  // Once a broker is reached, forget why the brokers refused this gateway earlier. Otherwise the old reason would be reported for
+  // a later outage.
   gateway.bus.onTopologyChange(() => (refusal = undefined));
   return {
     bus: gateway.bus,

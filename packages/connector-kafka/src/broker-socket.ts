@@ -1,4 +1,4 @@
-/** A connection to a broker that has passed the address policy. */
+/** Connects to a Kafka broker, after checking that connectors are allowed to reach its address. */
 import { once } from 'node:events';
 import { isIP, type Socket } from 'node:net';
 import { Duplex } from 'node:stream';

@@ -86,8 +86,8 @@ function list<T>(item: Input<T>): Input<readonly T[]> {
 
 function object<F extends InputFields>(fields: F): Input<InputValues<F>> {
   return (value, path) => {
-    // A missing context is read as an empty one, because an error about a missing field is more helpful than one about its
-    // parent.
+    // A missing input object is read as an empty one. The error then names the missing field, which is more helpful than naming
+    // the object.
     const given = isMissing(value) ? {} : context(value, path);
     const entries = Object.entries(fields).map(([name, read]) => {
       const field = Object.hasOwn(given, name) ? given[name] : null;

@@ -33,7 +33,10 @@ const UPDATE = 'updateLastExportedRecordPosition()';
  * Validates the values that one exporter passes to the server. Each method throws an `ExporterContractError` for a wrong value.
  */
 export class ExporterChecks {
-  /** The last position of the log when exporting began. An earlier run of the exporter cannot have seen a later record. */
+  /**
+   * The last position of the log when exporting began. It is the highest position that the exporter can validly report from an
+   * earlier run.
+   */
   logEnd = Infinity;
   /**
    * A position that the exporter reported at an earlier start, and that was rejected because it was beyond the end of the log. It
@@ -68,7 +71,10 @@ export class ExporterChecks {
     return limits;
   }
 
-  /** Returns the position that `open` of a batch exporter has found in its target, if it has returned one. */
+  /**
+   * Validates the result of a batch exporter's `open`, which is the last position that its target system has stored. Returns
+   * undefined if `open` returned nothing.
+   */
   targetPosition(value: unknown): ExportedPosition | undefined {
     if (value === undefined || value === null) return undefined;
     const { position, metadata } = fieldsOf(value);
@@ -102,9 +108,9 @@ export class ExporterChecks {
   }
 
   /**
-   * Validates a position that the exporter has acknowledged, and returns the position to store. Once the exporter has received
-   * records, that is at most the position of the last one. Before then, it may acknowledge a higher position that its target
-   * system already has.
+   * Validates a position that the exporter has acknowledged, and returns the position to store. The result is capped at the
+   * position of the last record that the exporter has received. If the exporter has received no record yet, that cap does not
+   * apply.
    */
   acknowledgement(value: unknown, bytes: unknown, lastAcknowledged: number): ExportedPosition {
     const metadata = bytes === undefined || bytes === null ? undefined : this.metadata(UPDATE, bytes);

@@ -40,7 +40,7 @@ export abstract class Scope {
     this.parent = parent;
   }
 
-  /** The value that this scope itself gives the name. */
+  /** Looks up a variable in this scope only, ignoring the parent scopes. */
   protected abstract own(name: string): FeelValue | undefined;
 
   protected ownFunctions(_name: string): readonly FeelFunctionDefinition[] | undefined {

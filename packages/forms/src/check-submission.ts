@@ -94,7 +94,9 @@ function violationsOf({
   return first ?? [];
 }
 
-/** The variables of an accepted submission, with the masked values in place of their placeholders. */
+/**
+ * Returns the variables of an accepted form submission. Each placeholder of a masked value is replaced with the original value.
+ */
 export function withKeptValues({
   shown,
   submitted,

@@ -168,8 +168,8 @@ export class FilledField {
       const value = openedForm.untouchedValue(opened, instance);
       return areEqual(value, opened.shown, form.feel.budget) ? undefined : value;
     }
-    // A computed field is skipped only if it was read-only when the form opened and still is. A field that became read-only later
-    // must still be computed, or the form would submit an outdated result for it.
+    // Skip a computed field only if it has been read-only both when the form opened and now. A field that became read-only later
+    // must still be computed, or the form would submit an outdated value for it.
     if (!this.isReachable || (instance.isReadOnly() && openedForm.isReadOnly(opened))) return undefined;
     let count = 0;
     const runtime = { random: () => (this.#draws[count++] ??= random()) };

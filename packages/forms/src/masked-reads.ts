@@ -22,8 +22,8 @@ export function guardedLookup(lookup: Lookup): Lookup {
 }
 
 /**
- * Caches the copies of values that throw when a masked part is read. Without the cache, each row of a dynamic list could copy the
- * same long list again.
+ * Caches the result of `guarded` for each list and context. Without the cache, each row of a dynamic list could copy the same
+ * long list again.
  */
 const GUARDED = new WeakMap<object, FeelValue>();
 

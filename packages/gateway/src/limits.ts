@@ -99,8 +99,8 @@ export const MIN_LONG_POLL_MS = 1_000;
 export const SUBSCRIPTION_LINGER_MS = 100;
 
 /**
- * At the latest this long before a long poll times out, in ms, the gateway asks the partitions for jobs. The poll then still gets
- * a job whose announcement has not arrived.
+ * How long before a long poll times out the gateway checks the partitions for jobs, in ms. The check finds a job even if the
+ * notification about that job has not arrived.
  */
 export const PROBE_LEAD_MS = 500;
 
@@ -117,8 +117,8 @@ export const MAX_CALLS_PER_CONNECTION = 10_000;
 export const MAX_UNREAD_PUSH_BYTES = 32 * 1024;
 
 /**
- * A client that reads pushed jobs quickly may have as many bytes unread as it has just read, which absorbs bursts of jobs. This
- * is the lower limit of that allowance, and `MAX_BURST_PUSH_BYTES` is the upper limit.
+ * The lower and upper limit of a fast client's buffer for pushed jobs, in bytes. Within these limits, the buffer is as large as
+ * the amount that the client has recently read, so that it absorbs bursts.
  */
 export const MIN_BURST_PUSH_BYTES = 128 * 1024;
 export const MAX_BURST_PUSH_BYTES = 2 * 1024 * 1024;
@@ -146,8 +146,8 @@ export const MAX_PUSH_RECEIPT_MS = 5_000;
 export const MAX_UNREPORTED_JOBS = 32;
 
 /**
- * If a worker has been pushed `MAX_UNREPORTED_JOBS` jobs and has sent no result or error for any of them, it gets no more jobs
- * once the first of them is this many ms old.
+ * The grace period, in ms, for a worker that has received `MAX_UNREPORTED_JOBS` pushed jobs without completing or failing any.
+ * Once the first of these jobs is this old, the worker gets no more jobs.
  */
 export const MAX_UNREPORTED_MS = 1_000;
 
@@ -193,10 +193,7 @@ export const MAX_WAITING_COMMANDS = 10_000;
 /** How long a command waits for capacity at a partition that is busy with a burst but still responds to other commands, in ms. */
 export const MAX_BURST_WAIT_MS = 5_000;
 
-/**
- * How long a command waits for capacity at a partition that responds to nothing, or has been overloaded for longer than a burst,
- * in ms.
- */
+/** How long a command waits under back-pressure, in ms, if the partition is unresponsive or under sustained overload. */
 export const MAX_BACKPRESSURE_WAIT_MS = 1_000;
 
 /**
@@ -224,8 +221,8 @@ export const MAX_TIMER_MS = 2 ** 31 - 1;
 export const MAX_REMEMBERED_JOB_TYPES = 10_000;
 
 /**
- * How many calls a client may cancel in a burst on one connection; the next constant is the refill rate. The burst covers all
- * open calls, because they are cancelled together when the workers behind a proxy shut down.
+ * How many calls a client may cancel in a burst on one connection. The allowance refills at `CANCELLED_CALLS_PER_SECOND`. It
+ * equals the limit of open calls, because a proxy cancels all its calls at once when its workers shut down.
  */
 export const MAX_CANCELLED_CALLS = MAX_CALLS_PER_CONNECTION;
 export const CANCELLED_CALLS_PER_SECOND = 33;
@@ -245,8 +242,8 @@ export const MAX_REQUEST_HEADER_BYTES = 8 * 1024;
 export const MAX_SETTINGS_FRAMES = 1_000;
 
 /**
- * `node:http2` fails all calls of a connection after 1,000 stream resets. To stay below that, the client is asked to open a new
- * connection once its reset streams, plus the open ones that it may still reset, exceed this number.
+ * `node:http2` fails all calls of a connection after 1,000 stream resets. To stay below that, the gateway asks the client to
+ * reconnect at this lower limit. Open streams count towards the limit too, because the client may still reset them.
  */
 export const MAX_STREAM_RESETS = 900;
 
@@ -386,7 +383,10 @@ export const GUESSES_OF_ADDRESS = { burst: 100, intervalMs: 1_000 } as const;
 /** The size of each of the caches for correct passwords, wrong passwords and attempt counts. */
 export const MAX_REMEMBERED_LOGINS = 10_000;
 
-/** How long an unprotected API waits to learn the name of a caller who sends credentials, in ms. */
+/**
+ * If authentication is optional and a caller sends credentials anyway, this is how long the gateway waits to identify the caller,
+ * in ms.
+ */
 export const OPTIONAL_AUTHENTICATION_TIMEOUT_MS = 2_000;
 
 /** How often the TLS files are checked for changes, in ms. */
@@ -459,8 +459,8 @@ export const PERSON_RENEWAL_SHARE = 0.1;
 export const MAX_PERSON_TEXT_LENGTH = 256;
 
 /**
- * The minimum length of a password that is set on the web pages or by its owner, unless a setting gives a minimum for all
- * passwords.
+ * The default minimum length of a password that is set on the web pages, or that users change for themselves. A configured
+ * minimum length replaces it.
  */
 export const MIN_CHOSEN_PASSWORD_LENGTH = 8;
 
@@ -519,8 +519,8 @@ export const MAX_JOBS_WITH_SECRETS = 100_000;
 export const MAX_JOBS_WITHOUT_SECRETS = 200_000;
 
 /**
- * The gateway masks a job's secrets in the worker's result or error. If it does not know the job, and the leader is older than
- * 1.5 and cannot name the job's secrets, it masks all of the tenant's secrets that have at least this length.
+ * The minimum length of the secrets that a fallback masks in a worker's result or error. The fallback masks all of the tenant's
+ * secrets. It applies if the gateway cannot learn which secrets the job had, because the partition's leader is older than 1.5.
  */
 export const MIN_MASKED_TENANT_SECRET_LENGTH = 12;
 

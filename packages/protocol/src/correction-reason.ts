@@ -63,7 +63,7 @@ export interface NamedRows {
 /** Why the placeholder of a masked value in a request cannot be replaced by the stored value. */
 export type PlaceholderProblem = 'NO_STORED_VALUE' | 'MOVED_ROWS' | 'UNRECOGNIZED_ROW' | 'TOO_LARGE';
 
-/** The reasons why a correction would not reach the step with the ID `stepId`. */
+/** The reasons why corrected variable values would not take effect in the BPMN element `stepId`. */
 export type CorrectionObstacle = { readonly stepId: string } & (
   | { readonly kind: 'OUTDATED_COPIES'; readonly copies: readonly OutdatedCopy[] }
   | { readonly kind: 'DROPPED_FIELD'; readonly name: string; readonly variable: string }
@@ -97,8 +97,8 @@ export type CorrectionReason =
       readonly name: string;
       readonly scopes: readonly CorrectionScope[];
       /**
-       * Whether the variables with this name belong to different incidents. If false, they are in the nested scopes around one
-       * incident.
+       * Why the variable name is ambiguous. If true, it occurs in the scopes of different incidents. If false, it occurs in
+       * several nested scopes of one incident.
        */
       readonly isAcrossIncidents: boolean;
     }
@@ -113,8 +113,8 @@ export type CorrectionReason =
       /** The variables from which a mapping or a loop computes `variable`. */
       readonly sources: readonly string[];
       /**
-       * Set if no input mapping shows which variables the worker reads, so the rejection may be a false alarm. The client can
-       * then insist on creating the variable in the process with this ID.
+       * The ID of the process. It is set if the rejection may be a false alarm, because no input mapping shows which variables
+       * the worker reads. The client can repeat the request with this scope to create the variable anyway.
        */
       readonly scopeId?: string | undefined;
     }

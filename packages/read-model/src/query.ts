@@ -32,7 +32,7 @@ export interface Query {
    * hint.
    */
   readonly neededFor?: { readonly kind: EntityKind; readonly filter: Filter };
-  /** Searches the variables as they were at the end of this user task. */
+  /** If set, the search returns the variables as they were when the given user task ended. */
   readonly atEndOf?: { readonly userTaskKey: string; readonly hasWholeValues: boolean };
 }
 
@@ -57,7 +57,7 @@ export interface Page<Item = Row> {
 export interface Places {
   /** The cursor of each item. */
   readonly cursors: readonly string[];
-  /** For each sort value in a cursor, whether the values decrease as the search pages on. */
+  /** For each sort field of a cursor, whether its values descend from one page to the next. */
   readonly isDescending: readonly boolean[];
 }
 

@@ -32,7 +32,7 @@ import { checkPermission, readOrRefuse } from './permissions.js';
 
 export type Method = 'GET' | 'POST' | 'PUT' | 'PATCH' | 'DELETE';
 
-/** The names in braces of a path. */
+/** The parameters of a URL path, such as `key` in `/jobs/{key}`, as an object type. */
 type PathParameters<P extends string> = P extends `${string}{${infer Name}}${infer Rest}`
   ? { readonly [N in Name]: string } & PathParameters<Rest>
   : unknown;
@@ -56,8 +56,8 @@ interface Definition<P extends string, Q extends Fields, B> extends RequiredAcce
    */
   readonly permission: RequiredPermission;
   /**
-   * Returns the resource on which a plain permission is required. If it is omitted, the permission is required on all resources
-   * of its type.
+   * Returns the ID of the resource on which the caller needs `permission`. Without this function, the caller needs the permission
+   * on all resources of that type. It does not apply to a `perResource` permission.
    */
   readonly resourceId?: (request: OperationRequest<P, Q, B>) => string;
   readonly query?: Q;
@@ -172,7 +172,7 @@ export function operation<P extends string, B = undefined, Q extends Fields = Re
         if (resourceId === undefined) checkPermission(definition, call);
         const parts = await (reading = read(request, call));
         if (resourceId !== undefined) checkPermission(definition, call, resourceId(parts));
-        // A change is completed even if its caller has closed the page.
+        // A request that writes runs to its end even if the client disconnects. A request that only reads is cancelled.
         const served = writes ? call.until(undefined) : call.untilGone();
         if (definition.isShared === true)
           return await served.shared([method, path, parts], async (shared) => handle(parts, shared));

@@ -34,7 +34,10 @@ export const READ_MODEL_MAX_SILENCE_MS = 5 * 60_000;
 /** The pause before a replica tries again to fetch a read model for which its disk had no space. */
 export const READ_MODEL_NO_SPACE_RETRY_MS = 60_000;
 
-/** Merging an older history takes this multiple of its size: for its copy, the write-ahead log and the growth of the file. */
+/**
+ * The free disk space needed to merge an older history file, as a multiple of that file's size. It covers a copy of the file, the
+ * write-ahead log and the growth of the current database.
+ */
 export const HISTORY_MERGE_SPACE_FACTOR = 3;
 
 /** The memory budget of the temporary engine state from which a gap in the history is filled. */
@@ -167,15 +170,18 @@ export const ERASURE = {
   abandonedCopyMs: 24 * 3_600_000,
 } as const;
 
-/** How long a gateway retries a request to the documents of its cluster, and the pause before each round of retries. */
+/** How long a gateway retries a request to the cluster's document store, and the pause before each round of retries. */
 export const DOCUMENT_FAILOVER_TIMEOUT_MS = 20_000;
 export const DOCUMENT_RETRY_DELAY_MS = 200;
 /**
- * The upper limit of a safety margin of free disk space, on top of the minimum that the broker needs to accept commands. Document
- * uploads may not use this margin, and old notifications are dropped once the disk fills into it.
+ * The maximum size of the safety margin of free disk space. The margin is added to the minimum that the broker needs to accept
+ * commands. Within the margin, document uploads are rejected and old notifications are dropped.
  */
 export const MAX_LOG_HEADROOM_BYTES = 1024 ** 3;
-/** How often a gateway with uploads asks the brokers that hold documents for their free space, and how long it waits for them. */
+/**
+ * While documents are being uploaded, a gateway checks the free disk space of the brokers that store them. These are the interval
+ * and the timeout of that check.
+ */
 export const DOCUMENT_SPACE_CHECK = { periodMs: 1_000, timeoutMs: 250 } as const;
 
 /** Timeout of one call to the S3 bucket of a document store. */
@@ -199,7 +205,10 @@ export const SESSION_SECRET_TIMEOUT_MS = 2_000;
  */
 export const BROKER_REPORT_TIMEOUT_MS = 3_000;
 
-/** How long a purge waits for the partitions, and then for the read model. Camunda Process Test waits for 30 seconds. */
+/**
+ * How long a purge waits for the partitions, and again for the read model. The two waits together fit into the 30 seconds that
+ * Camunda Process Test allows.
+ */
 export const PURGE_TIMEOUT_MS = 15_000;
 
 /** How long the topology waits for the id of the last change or purge, before it reports the last one that it knows. */

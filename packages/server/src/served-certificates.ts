@@ -52,8 +52,8 @@ export class ServedCertificates {
   }
 
   /**
-   * Reads the certificate chain of the cluster port. `nats-server` reports only when its own certificate expires. The whole chain
-   * is taken from the file, but only if the file's first certificate has that expiry date.
+   * Reads the certificate chain of the cluster port. `nats-server` reports only the expiry date of its own certificate, so the
+   * chain is read from the certificate file. The file is ignored if its first certificate has a different expiry date.
    */
   async #readClusterChain(): Promise<void> {
     if (this.#clusterPort === undefined) return;

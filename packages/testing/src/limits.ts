@@ -104,8 +104,8 @@ export const MAX_REPORTED_VALUE_LENGTH = 400;
 export const MAX_TEST_SEEDS = 256;
 
 /**
- * A generated test may have to wait for a start timer, or for a timer in a model file that the user supplied. Its clock may then
- * differ from the recorded clock by at most this many ms.
+ * How far the clock of a generated test may deviate from the recorded run, in ms. It deviates if the test has to wait for a start
+ * timer, or for a timer in a user-supplied model.
  */
 export const MAX_TIMER_SHIFT_MS = 60_000;
 

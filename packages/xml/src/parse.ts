@@ -1,9 +1,8 @@
 /**
- * Strict XML 1.0 with namespaces: bytes to a tree, or the first violation.
- *
+ * Parses strict XML 1.0 with namespaces into a tree, or reports the first violation.
  * Invariants:
- *  1. Nothing outside the document is read: a DOCTYPE is refused, so there are no entities to resolve.
- *  2. Never an exception: whatever the bytes are, the result is a document or a fatal error. Only a meter may throw.
+ * 1. Nothing outside the document is read: a DOCTYPE is refused, so there are no entities to resolve.
+ * 2. No input causes an exception: the result is a document or a fatal error. Only the caller's `XmlMeter` may throw.
  */
 import { SaxesParser, type SaxesAttributeNS } from 'saxes';
 import { unsupportedVersion } from './broken-declaration.js';

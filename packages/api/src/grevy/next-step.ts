@@ -12,8 +12,8 @@ export const nextStepRequest = object(
   {
     elementIds: optional(listOf(text, MAX_NAMES_OF_STEP_WAIT), []),
     /**
-     * If true, the wait ends only when the instance reaches an element in `elementIds`, or ends. A user task in that list counts
-     * only while it can be completed.
+     * If true, the request waits until the instance ends or reaches an element in `elementIds`, and ignores all other steps. A
+     * listed user task counts as reached only while it can be completed.
      */
     onlyNamed: optional(flag),
     /**

@@ -56,7 +56,10 @@ export const instanceGroup = object({
   jobs: listOf(object({ type: text, elementId: text })),
   /** The forms of open tasks and the versions of running called instances. A broker of 1.3 does not report them. */
   openLinks: nullable(listOf(openLink)),
-  /** The requested paths that exist in the root scope. A masked value is `unknown`. */
+  /**
+   * The type of the value at each requested variable path that exists in the process scope. A masked value has the type
+   * `unknown`.
+   */
   values: listOf(
     object({
       path: listOf(text),

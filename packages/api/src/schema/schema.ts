@@ -23,7 +23,7 @@ export type Shape = { readonly [keyword: string]: unknown } & Readonly<
   | { type: 'string' | 'array'; [REQUEST_MAXIMUM]: number }
 >;
 
-/** Shapes that have a name, for `#/components/schemas`. */
+/** The named JSON schemas by name, for `#/components/schemas` of the OpenAPI document. */
 export type Components = Map<string, Shape>;
 
 export interface Schema<T> {

@@ -13,5 +13,5 @@ export const FIRST_SEARCH_DEPTHS = {
   taggedInstances: 20_000,
 } as const;
 
-/** Each further step reads this many times the rows of the step before. */
+/** If a search is repeated with a greater depth, it reads this many times as many rows as before. */
 export const SEARCH_DEPTH_FACTOR = 10;

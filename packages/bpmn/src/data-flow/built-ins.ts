@@ -20,7 +20,7 @@ import {
 
 interface Signature {
   readonly result: Shape;
-  /** The kind of the first argument, if the function accepts only one. */
+  /** The required type of the first argument, or undefined if the function accepts several types. */
   readonly first: Kind | undefined;
 }
 

@@ -21,7 +21,10 @@ export interface JobContract {
   readonly throws: ReadonlyMap<string, Payload>;
 }
 
-/** A set of variables. A schema that the file omits is `{}`, which declares no variable. */
+/**
+ * The JSON schema of a set of variables in the contract file. If the file omits the schema, it is `{}`, which declares no
+ * variable.
+ */
 export interface Payload {
   readonly line: number;
   /** Self-contained JSON Schema 2020-12: each `$ref` is `#/$defs/<name>`, and refers to the `$defs` of this object. */

@@ -45,8 +45,8 @@ export function either(alternatives: readonly Origins[]): Origins {
   const merged = new Map<Origin, readonly Fact[]>();
   for (const [origin, facts] of alternatives.flatMap((origins) => [...origins])) {
     const known = merged.get(origin) ?? facts;
-    // If the value certainly arrives from this origin on one path, it does not matter that the origin is uncertain on another
-    // path. The facts of the certain path are kept.
+    // Two paths may lead from the same origin, one certain and one uncertain. The origin is then certain, so keep the facts of
+    // the certain path.
     if (isDoubtful(known) !== isDoubtful(facts)) merged.set(origin, isDoubtful(known) ? facts : known);
     else merged.set(origin, commonFacts(known, facts));
   }
@@ -114,13 +114,13 @@ export function valueFrom(name: string, origins: Origins, budget: Budget, trusts
     if (origin === 'undeclared') return [];
     const guards = guardsIn(facts);
     const chosenBy = guards.flatMap((guard) => (shared.has(guard) ? [] : guard.names));
-    // Conditions on some variables have led to this origin. If a later gateway tests one of these variables too, it may exclude
-    // this origin, so the origin is not certain.
+    // The path from this origin depends on conditions on the variables in `chosenBy`. If a later gateway tests one of those
+    // variables again, it may rule out that path, so the origin is not certain.
     const isCertain = !isDoubtful(facts) && !chosenBy.some((each) => tested.has(each));
     const written = origin === 'unwritten' ? NULL : (origin.infer?.() ?? UNKNOWN);
     const isTypedByForm = trustsForms && origin === 'unwritten' && facts.includes('unsubmitted');
-    // A writer that may send any variable (`undeclared`) could have supplied the missing value. The value is then assumed to have
-    // the type that the known writers give it.
+    // The variable may also come from a writer that has not declared its outputs. Do not infer null in that case, so that the
+    // declared writers alone determine the type.
     const isSupplied = origins.has('undeclared') && isUnknown(written) && !isTypedByForm;
     const shape = narrowed(
       name,

@@ -1,8 +1,8 @@
 /** Converts the static text of a model to FEEL, for expressions that are generated from parts. */
 
 /**
- * An expression whose value is exactly this string. A quote that follows a backslash cannot be escaped in FEEL (spec 30 §12),
- * so the literal is split there.
+ * Returns a FEEL expression that evaluates to exactly this string. FEEL cannot escape a quote that follows a backslash (spec 30
+ * §12), so the string is split there into literals joined with `+`.
  */
 export function feelTextOf(text: string): string {
   return text

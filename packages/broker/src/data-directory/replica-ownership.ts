@@ -1,6 +1,6 @@
 /**
- * Records in `owner.json` which cluster and broker own a partition's directory. Only that cluster's configuration can cause a
- * deletion, so a wrong setting or a volume that is mounted on the wrong broker deletes nothing.
+ * Records in `owner.json` which cluster and broker own a partition's directory. The directory is deleted only if the owning
+ * cluster has removed the replica. A wrong setting or a volume on the wrong broker therefore causes no data loss.
  */
 import { readdir, readFile, rm } from 'node:fs/promises';
 import { join } from 'node:path';

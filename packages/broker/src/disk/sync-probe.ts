@@ -34,7 +34,8 @@ interface Sample {
 }
 
 /**
- * Counts at most one tick for each turn of the event loop, so that a blocked or starved thread is not mistaken for a slow disk.
+ * A stopwatch that advances by at most one tick per turn of the event loop. It thus ignores time in which the thread is blocked,
+ * which would otherwise look like a slow disk.
  */
 class Stopwatch {
   readonly #startMs: number;

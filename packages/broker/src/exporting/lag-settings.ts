@@ -1,5 +1,5 @@
 /**
- * How many records the log keeps for an exporter that is behind, as far as it has capacity for them, and what happens then:
+ * Limits how far an exporter may fall behind the log (`maxRecords`), and says what happens at that limit:
  * - `stop-commands`: the partition takes no more commands until the exporter has caught up a little
  * - `give-up-exporter`: the exporter stops, and its target misses the records that are then compacted
  */

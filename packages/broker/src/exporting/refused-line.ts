@@ -25,8 +25,8 @@ export function recordOfRefusedLine(line: string): AnyRecord {
 }
 
 /**
- * Removes an incomplete record from the start of a line. After a crash, earlier versions appended the next record to the
- * unfinished line. The incomplete record was exported again, so it is not lost.
+ * Removes an incomplete record from the start of a line. Older releases could leave one there, by appending to a line that a
+ * crash had cut off. That record is not lost, because it was exported again after the crash.
  */
 function withoutTornStart(line: string): string {
   for (let start = 0; start !== -1; start = line.indexOf(REFUSED_LINE_START, start + 1)) {

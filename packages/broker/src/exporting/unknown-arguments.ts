@@ -3,8 +3,8 @@ import { ExporterConfiguration } from '@grevy/exporter-api';
 import { parseRecordFormat } from '@grevy/protocol';
 
 /**
- * Learns the names of an exporter's arguments from the defaults that the exporter instantiates, because exporters do not declare
- * their arguments.
+ * An exporter configuration that records which arguments the exporter knows. Exporters do not declare their arguments, so the
+ * names are taken from the default values that the exporter passes to `instantiate`.
  */
 export class ObservedConfiguration extends ExporterConfiguration {
   readonly #known: (readonly string[])[] = [];

@@ -130,8 +130,8 @@ export class CommandLimiter {
     if (this.#limit === undefined) return;
     const share = this.#shares.of(ownerOfBatch(command, records, this.state));
     share.addWork(records.length);
-    // The batches of follow-up commands are counted as `loop`, because an instance that runs a loop writes most of its records in
-    // such batches.
+    // Attribute the records of follow-up commands to the cause `loop`. This is a heuristic: a looping process instance writes
+    // most of its records through follow-up commands.
     const isOfLoop = command.sourceRecordPosition >= 0;
     const cause = isOfLoop ? 'loop' : admissionOf(command, this.state) === 'new' ? 'start' : 'other';
     this.#history.written(records.length, share.isHeavy ? cause : 'other');
@@ -205,8 +205,8 @@ export class CommandLimiter {
   }
 
   /**
-   * Whether the processes that cause the most load may start no new instances, because the read model lags too far behind. That
-   * is also the case while running loops are postponed because of that lag, so that those loops finish first.
+   * Whether the busiest processes must wait before they start new instances, because the read model lags too far behind the log.
+   * They also wait while the lag is holding up running loops, so that those loops finish first.
    */
   #waitsForHistory(monotonicMs: number): boolean {
     if (this.isHistoryFull(monotonicMs)) return true;

@@ -39,8 +39,8 @@ export class WorkerBacklog {
   #latencies = { sumMs: 0, count: 0 };
   #meanLatencyMs = 0;
   /**
-   * The mean number of job handlers that were recently waiting for the partition's response to a command, estimated with Little's
-   * law. Only job types whose handlers are otherwise quick are counted.
+   * The mean number of job handlers that were recently waiting for the partition to respond to a command. It is estimated with
+   * Little's law, and covers only job types with fast handlers.
    */
   #waitingHandlers = 0;
   /** The number of jobs that may pile up beyond `TOLERATED_BACKLOG`; infinite while the backlog is not limited. */
@@ -94,15 +94,15 @@ export class WorkerBacklog {
       if (quickLead > 0) waitedMs += completions * this.#meanLatencyMs;
     this.#waitingHandlers = (this.#waitingHandlers + waitedMs / intervalMs) / 2;
     this.#latencies = { sumMs: 0, count: 0 };
-    // The backlog limit is raised gradually. Delaying new instances is what has ended the congestion. If the limit were lifted at
-    // once, the waiting starts would flood in, and the backlog would grow again in every second interval.
+    // Raise the backlog limit gradually. The limit has ended the congestion by delaying new process instances. If it were lifted
+    // at once, the delayed instances would all start together, and the congestion would return.
     this.#extraRoom = this.#extraRoom >= this.#growth ? Infinity : this.#extraRoom * BACKLOG_RELIEF_FACTOR;
     if (isCongested) this.congested();
     for (const [id, type] of this.#types) {
       type.isQuick = type.quickLead > 0;
       type.quickLead = Math.floor(type.quickLead / 2);
-      // A job type counts as quick if its workers are mainly limited by the partition. That is unlikely if it had no completions
-      // although the partition was not congested, so it is made to lose that status soon.
+      // A job type is "quick" if its workers mainly wait for the partition. If the partition was not congested and still no job
+      // was completed, the workers are slow for another reason. Let that status expire soon.
       if (!isCongested && type.completions === 0) type.quickLead = Math.min(type.quickLead, 1);
       type.completions = 0;
       if (!type.isQuick) this.#types.delete(id);
@@ -112,7 +112,10 @@ export class WorkerBacklog {
     }
   }
 
-  /** Limits the backlog if workers are waiting for the partition. */
+  /**
+   * Reacts to congestion of the partition. If workers are waiting for the partition's responses, it limits how many more jobs may
+   * pile up.
+   */
   congested(): void {
     if (this.#waitingHandlers > 1) this.#extraRoom = 1;
   }

@@ -1,4 +1,4 @@
-/** A partition as its broker sees it, wherever it runs: in the broker's own thread or in another. */
+/** The interface through which a broker uses a partition, whether the partition runs on the broker's thread or on another. */
 import type { PartitionOperation, PartitionStatus } from '@grevy/management';
 import type { DueCommand, RequestId } from '@grevy/engine';
 import type { LogBatch } from '@grevy/log';

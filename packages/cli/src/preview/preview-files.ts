@@ -1,4 +1,6 @@
-/** The files of a preview as they were last saved, with their findings and the last content of each that could be shown. */
+/**
+ * Tracks the files of a preview and their validation findings. For each file, it keeps the last content that could be displayed.
+ */
 import type { PreviewContent, PreviewEvaluation, PreviewFile, PreviewState } from '@grevy/api/preview';
 import { findContractFiles } from '@grevy/gateway/model-check/contract/read-contract';
 import { checkFiles } from '../check/check-files.js';

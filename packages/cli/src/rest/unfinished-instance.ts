@@ -8,8 +8,8 @@ import { joinLines } from '../terminal/format-text.js';
 const CLOCK_PRECISION_MS = 1_000;
 
 /**
- * Describes the instance whose result has timed out. Its key would have come with the response, so the instance is found by its
- * process and start time.
+ * Describes the process instance that is still running after the wait for its result has timed out. A timeout does not return the
+ * instance's key, so the instance is searched for by process and start time.
  * @param process the ID of the process, or the key of one of its versions
  * @param startedMs when the call began, by the clock of this machine
  */

@@ -73,7 +73,10 @@ function padded(cell: string, width: number): string {
  */
 let characters: Intl.Segmenter | undefined;
 
-/** The text, or its beginning with an ellipsis. Characters of several code points stay whole. */
+/**
+ * Truncates a text to a display width, and marks the cut with an ellipsis. It never splits a character that consists of several
+ * code points.
+ */
 export function cutToWidth(text: string, width: number): string {
   if (stringWidth(text) <= width) return text;
   let beginning = '';

@@ -48,8 +48,8 @@ export interface WaitForNextStepResponse {
   /** Whether the server's limit has cut off one of the lists. */
   readonly hasMoreItems: boolean;
   /**
-   * The instance's variables, merged with those of the first user task in the response. If there is no task, and the first
-   * incident or element in the response is in a called instance, that instance's variables are merged in instead.
+   * The variables of the process instance, merged with those of the first user task in the response. Without a task, the first
+   * incident or element counts: if it is in a called instance, the variables of that instance are merged in.
    */
   readonly variables: JsonObject;
 }

@@ -18,7 +18,7 @@ export function isRejectedReport(error: unknown, { kind }: ActivatedJob): boolea
       return isTooLarge(error);
     case 'FAILED_PRECONDITION':
       return !/is in state|\blease|suspended/.test(error.description);
-    // The result for an ad-hoc sub-process may name an element that does not exist.
+    // NOT_FOUND is the result's fault only if the result of an ad-hoc sub-process job names an element that does not exist.
     case 'NOT_FOUND':
       return kind === 'AD_HOC_SUB_PROCESS' && !error.description.includes('no such job');
     // These codes occur if the result's records do not fit into a batch, or if processing them has failed.

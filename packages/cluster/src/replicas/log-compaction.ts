@@ -64,13 +64,13 @@ export class LogCompaction {
   }
 
   /**
-   * Compacts the log, after writing a new snapshot unless an existing snapshot covers the position. Resolves to whether the log
-   * then begins after the position.
+   * Compacts the log up to the position. A new snapshot is written first, unless an existing one covers the position. Resolves to
+   * true if the log up to the position and the superseded snapshots are gone.
    */
   async upTo(position: number): Promise<boolean> {
     const { snapshots, log } = this.#options;
-    // This method is called to erase data, which old snapshots may still contain. Setting the flag also deletes the snapshots
-    // that an earlier leader may have left behind.
+    // The caller wants to erase data, and old snapshots may still contain that data. This flag makes the next compaction delete
+    // the old snapshots, including those of an earlier leader.
     this.#hasSuperseded = true;
     await this.#next(((await snapshots.newest())?.cursor.position ?? 0) < position);
     return (await log.find('start')).position >= position && !this.#hasSuperseded;
@@ -116,7 +116,8 @@ export class LogCompaction {
         position = (await this.#write(newest)) ?? position;
       }
     } finally {
-      // If a new snapshot was declined for lack of space, compacting up to the previous one may free that space.
+      // Compact even if no new snapshot was written. If the disk was too full for it, compacting up to the previous snapshot may
+      // free enough space.
       if (position !== undefined) await this.#deleteUpTo(position);
     }
   }

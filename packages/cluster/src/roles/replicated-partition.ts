@@ -89,8 +89,8 @@ export class ReplicatedPartition {
   #beginGivingWay: () => void = () => undefined;
   #givesWay = false;
   /**
-   * Wakes the follower's wait for its candidacy. It must be called when this replica may be able to lead earlier than previously
-   * calculated.
+   * Wakes a follower that is waiting for its turn to become a candidate. Call it whenever that turn may come earlier than the
+   * follower has calculated.
    */
   #notify: () => void = () => undefined;
 
@@ -348,8 +348,8 @@ export class ReplicatedPartition {
   }
 
   /**
-   * Aborts `end`, which stops following the log, as soon as this replica may become a candidate for leadership or no longer takes
-   * part in the partition.
+   * Waits until this replica may become a candidate for leadership, or no longer takes part in the partition. It then aborts
+   * `end`, which makes the replica stop following the log.
    */
   async #endWithoutLeader(end: AbortController, isLevel: () => boolean): Promise<void> {
     const { runtime } = this.#options;
@@ -373,8 +373,8 @@ export class ReplicatedPartition {
     const { candidateAtMs, leaderId } = this.#failureDetector;
     const nowMs = this.#options.runtime.monotonicMs();
     const waitMs = candidateAtMs - nowMs;
-    // Once the leader counts as gone, a lower-ranked replica delays its candidacy further. That delay is checked again after at
-    // most one heartbeat interval, because any heartbeat may change the ranking.
+    // After the leader has failed, a lower-ranked replica waits longer before it becomes a candidate. Any heartbeat may change
+    // the ranking, so the wait is recomputed after at most one heartbeat interval.
     return waitMs > 0
       ? waitMs
       : Math.min(waitMs + this.#ranking.candidacyDelayMs(leaderId, nowMs), HEARTBEAT_MS);
@@ -391,9 +391,9 @@ export class ReplicatedPartition {
   }
 
   /**
-   * Handles a leader's initial entry that was read from the log. The entry may come from this process's own attempt to lead,
-   * which it had already given up when the entry was stored. Nobody leads in that case, so the entry's author is treated as
-   * having stepped down.
+   * Handles the initial log entry with which a new leader announces itself.
+   * If this process wrote the entry, the entry stems from an attempt to lead that the process has already given up.
+   * There is then no leader, so the entry's author is treated as having stepped down.
    */
   #marked({ nodeId, member }: LeaderInfo, epoch: number): void {
     this.#leads(nodeId, epoch);

@@ -14,7 +14,7 @@ export interface GivenSetting {
   readonly path: readonly string[];
   readonly raw: RawValue;
   readonly origin: Origin;
-  /** Why a placeholder in the value cannot be filled. That matters only if the setting is used. */
+  /** The reason why a placeholder in the value cannot be resolved. It becomes an error only if the setting is used. */
   readonly unfilled?: string | undefined;
 }
 

@@ -112,8 +112,8 @@ export class DeployedElements {
   }
 
   /**
-   * Searches back from the given version of a process for as long as each version has an element that satisfies `matches`.
-   * Returns the earliest version of that unbroken series.
+   * Finds the process version since which every version, up to the given one, has had an inbound element that satisfies
+   * `matches`.
    */
   async seniorityOf(
     { processDefinitionId, tenantId, version, processDefinitionKey }: ProcessDefinition,
@@ -143,8 +143,8 @@ export class DeployedElements {
   }
 
   /**
-   * Reads a definition's inbound elements. Most models have none, and are neither parsed nor added to the cache that jobs use.
-   * @returns undefined if the gateway does not have the model, so that other processes are not blocked
+   * Reads the inbound connector elements of a process definition. A model that mentions no inbound connector is not parsed.
+   * @returns undefined if the gateway does not have the model
    */
   async #read(definition: ProcessDefinition): Promise<Elements | undefined> {
     const path = `/process-definitions/${definition.processDefinitionKey}/xml`;

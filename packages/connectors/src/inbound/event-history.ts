@@ -24,7 +24,10 @@ const REASONS = new Map([
   [INVALID_ELEMENT, 'The element is not valid.'],
 ]);
 
-/** Thrown when the search for a waiting instance's variables fails, which happens before there is any event. */
+/**
+ * Thrown if an inbound connector cannot read the variables of a waiting process instance. This happens before the connector has
+ * received any event.
+ */
 export class VariableSearchError extends Error {
   override readonly name = 'VariableSearchError';
 

@@ -14,7 +14,7 @@ export interface NetworkScope {
   /** Aborts the requests, and the connections that are still being opened. */
   readonly signal?: AbortSignal;
   readonly secrets?: {
-    /** Throws for an endpoint that must not get the secrets which are in use. */
+    /** Throws if the connector's secrets must not be sent to this endpoint. */
     checkDestination(endpoint: Endpoint): void;
     readonly checkRedirect?: ((target: URL) => void) | undefined;
     readonly credentials: { inRequest(url: URL, headers: Iterable<readonly [string, string]>): void };

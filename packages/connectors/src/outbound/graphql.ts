@@ -25,7 +25,8 @@ export const GRAPHQL_CONNECTOR = defineConnector({
     clientTls,
     documentReturnFormat,
     graphql: input.object({
-      // Versions 1 to 3 of the template have the bearer token here, and its type in `authentication`.
+      // Versions 1 to 3 of the element template put the bearer token into `graphql.authentication`, and the authentication type
+      // into the top-level `authentication`.
       authentication: input.optional(input.context),
       documentReturnFormat: input.optional(documentReturnFormat),
       url,

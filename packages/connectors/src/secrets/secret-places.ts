@@ -17,9 +17,9 @@ export interface SecretPlace {
   /** A text from the model that contains at least one secret placeholder, such as `Bearer {{secrets.A}}`. */
   readonly text: string;
   /**
-   * Where `text` is within the string at `path`. `static` means that the string comes from a mapping source without `=`, and so
-   * contains no variables. `below` means that the text may be in any string at or below `path`, because a function has rearranged
-   * the value.
+   * Where `text` is within the string at `path`. `static` means that the whole string is a constant from the model, and not a
+   * FEEL expression. `below` means that a FEEL function has transformed the value, so `text` may be in any string at or below
+   * `path`.
    */
   readonly position: 'static' | 'whole' | 'start' | 'end' | 'inside' | 'below';
 }
@@ -158,8 +158,8 @@ function under(step: string | number, places: readonly SecretPlace[]): readonly 
 }
 
 /**
- * Returns where a secret placeholder is in a concatenated string. `isFirst` and `isLast` tell whether the string that contained
- * it is the first or the last operand.
+ * Returns where a secret placeholder is after its string has been concatenated with other strings. `isFirst` and `isLast` tell
+ * whether its string is the first or the last operand.
  */
 function joined(place: SecretPlace, isFirst: boolean, isLast: boolean): SecretPlace {
   const { position } = place;

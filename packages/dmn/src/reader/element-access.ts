@@ -20,7 +20,7 @@ export function attribute(element: XmlElement, name: string): string {
   return element.attribute(name) ?? '';
 }
 
-/** The text of an element without control characters and blanks at its ends. */
+/** Returns the text of an element, with spaces and control characters trimmed from both ends. */
 export function trimmedText(element: XmlElement): string {
   return element.text().replace(/^[\0-\x20]+|[\0-\x20]+$/g, '');
 }

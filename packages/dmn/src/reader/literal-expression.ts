@@ -1,4 +1,4 @@
-/** Reads literal expressions, including elements of the same type that have another name. */
+/** Reads the literal expressions of a DMN file. */
 import type { XmlElement } from '@grevy/xml';
 import { LiteralExpression } from '../logic/literal-expression.js';
 import type { Reading } from './reading.js';

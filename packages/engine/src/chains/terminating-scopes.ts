@@ -19,8 +19,8 @@ export function awaitsTermination({ elementInstances }: EngineState, command: An
 }
 
 /**
- * Whether the command activates elements, so that it may be rejected inside a terminating scope. The activation of a called
- * process does not count. That process already has variables, so it must be activated before it can be terminated.
+ * Whether the command activates BPMN elements. Such a command may be rejected if its scope is terminating. Activating a called
+ * process is exempt: that process already has variables, so it must be activated first and terminated afterwards.
  */
 export function activatesElements({ valueType, intent, value }: AnyRecord): boolean {
   if (valueType === 'PROCESS_INSTANCE_BATCH') return intent === 'ACTIVATE';

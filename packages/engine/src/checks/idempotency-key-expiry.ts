@@ -2,7 +2,7 @@
 import { isKey, NO_KEY, VALUE_TYPES } from '@grevy/protocol';
 import { takeDueKeys, type DueCheck } from './due-command.js';
 
-/** Returns one command that releases all expired keys of this run, earliest deadline first. */
+/** Returns one command that releases up to `limit` expired idempotency keys, earliest deadline first. */
 export const expiredIdempotencyKeys: DueCheck = (state, now, limit, isScheduled) => {
   const { keys, more } = takeDueKeys(state.idempotencyKeys.deadlines.dueKeys(now), limit, isScheduled);
   if (keys.length === 0) return { commands: [], more };

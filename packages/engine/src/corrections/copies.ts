@@ -51,7 +51,7 @@ export function inputCopiesOf(scope: ElementContext): readonly Copy[] {
   return isFlowNode(scope) ? [...loopItemOf(scope), ...targetsOf(scope, scope.element.inputMappings)] : [];
 }
 
-/** Whether the activation of a scope reads a variable of this name from the scopes around it. */
+/** Whether a scope reads the named variable from an enclosing scope when it is activated, for example in an input mapping. */
 export function readsOuter(scope: ElementContext, name: string): boolean {
   const first = inputCopiesOf(scope).find((copy) => copy.name === name || copy.sources.includes(name));
   return first?.sources.includes(name) === true;
@@ -115,9 +115,9 @@ export function textOf(scope: ElementContext, value: FeelValue | undefined): Jso
 }
 
 /**
- * Whether the stored value of a mapped input or multi-instance item differs from the value that it would get now. Of a mapped
- * input, only the parts that come from other variables are compared, so generated IDs and fields that a worker has added are
- * ignored.
+ * Whether a local variable is out of date, meaning that its input mapping or input collection would now give a different value.
+ * For an input mapping, only the parts that come from other variables are compared. Generated IDs and fields added by a worker
+ * are ignored.
  */
 export function isOutdated(
   { processing }: ElementContext,
@@ -133,8 +133,8 @@ export function isOutdated(
 }
 
 /**
- * Whether a variable's new value leaves every string with a secret reference unchanged. A reference is resolved only in the exact
- * string that an input mapping wrote (ADR 225), so changing that string would break the reference.
+ * Whether a variable's new value keeps all strings that contain a secret reference. Changing such a string would break the
+ * reference, because secrets are resolved only in the exact string that the input mapping wrote (ADR 225).
  */
 export function keepsSecrets({ processing, key }: ElementContext, name: string, value: JsonText): boolean {
   const places = processing.state.localVariable(key, name)?.secretPlaces ?? [];

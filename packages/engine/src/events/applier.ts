@@ -1,4 +1,7 @@
-/** What an event does to the state. Appliers are the only code that changes tables; replay runs them alone. */
+/**
+ * The types of event appliers. An applier changes the state for one event. No other code changes the state, so a replay runs only
+ * the appliers.
+ */
 import type { AnyRecord, Key, ValueOf, ValueType } from '@grevy/protocol';
 import type { EngineState } from '../state/engine-state.js';
 

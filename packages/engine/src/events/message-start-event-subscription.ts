@@ -15,7 +15,10 @@ export const messageStartEventSubscriptionCreated: Applier<'MESSAGE_START_EVENT_
   subscriptions.table.put(key, { key, value });
 };
 
-/** Marks the message as received by the process. The new instance holds its correlation key and its business id until it ends. */
+/**
+ * Records that a message has started a process instance. Until that instance ends, it locks the message's correlation key and
+ * reserves its business id.
+ */
 export const messageStartEventSubscriptionCorrelated: Applier<'MESSAGE_START_EVENT_SUBSCRIPTION'> = (
   state,
   _key,

@@ -1,4 +1,6 @@
-/** SCALE events: how many partitions there are, and how far the new ones have come (ADR 165). */
+/**
+ * Appliers of the SCALE events, which record the number of partitions and the progress of setting up new partitions (ADR 165).
+ */
 import type { Applier } from './applier.js';
 
 export const partitionCountsSet: Applier<'SCALE'> = (state, key, { partitionCount, readyPartitionCount }) => {

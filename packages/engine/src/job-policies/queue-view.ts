@@ -52,8 +52,8 @@ export class QueueView {
   }
 
   /**
-   * Returns the report that this partition sends to the coordinator of a job policy, or undefined if there is nothing new to
-   * report. The report also gives back the permits for activating jobs that the partition does not need.
+   * Returns this partition's report to the coordinator of a job policy, or undefined if there is nothing new. A permit allows one
+   * job activation, and the report gives back the permits that this partition does not need.
    */
   reportOf(policy: JobPolicyValue, isForced = false): PermitBalance | undefined {
     const { balance, owesReport } = this.#state.jobPolicies.accounts.getOrThrow(policy.limitKey);

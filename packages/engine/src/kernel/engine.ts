@@ -338,9 +338,9 @@ function isLeftFromBeforePurge({ purges }: EngineState, { sourceRecordPosition }
 }
 
 /**
- * Rejects a command if the partition is frozen ("on hold") for an import or export, and returns whether it did.
- * During an export, only clients' commands are rejected. During an import, the engine's own commands are rejected too, unless
- * another partition has distributed them.
+ * Rejects a command if the partition is frozen ("on hold") for an import or export, and returns whether it did. An export blocks
+ * only the commands of clients. An import also blocks the engine's own commands, except commands that another partition has
+ * distributed.
  */
 function rejectIfHeld(processing: Processing): boolean {
   const { state, initialCommand, hasRequest } = processing;

@@ -33,8 +33,8 @@ export class ActivatableJobs {
   }
 
   /**
-   * Returns the first job of each subgroup of `group` in the ranked index. That index holds the jobs that have a priority, a
-   * lease, a counted timeout or a job queue.
+   * Returns the first job of each subgroup of `group` in the ranked index. That index holds the jobs that need special handling,
+   * such as jobs with a priority or a lease.
    */
   headsOf(group: string): readonly Job[] {
     return this.ranked.headsOf(group).map(this.#jobOf);
@@ -66,7 +66,9 @@ export class ActivatableJobs {
       : this.#merged(sequences, admits);
   }
 
-  /** Counts the activatable jobs that only a worker with leases can take, up to `limit`. */
+  /**
+   * Counts the activatable jobs that have a lease token, up to `limit`. Only a poll that asks for leases can activate these jobs.
+   */
   countLeased(type: string, tenantIds: readonly string[], limit: number): number {
     let count = 0;
     for (const tenantId of distinct(tenantIds)) {

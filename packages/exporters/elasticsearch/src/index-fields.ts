@@ -16,7 +16,7 @@ export type IndexKind =
   | 'object'
   | 'nested';
 
-/** How fields are indexed, by their paths: `jobs.type`. */
+/** Maps the path of each field, such as `jobs.type`, to the way in which that field is indexed. */
 export type IndexFields = ReadonlyMap<string, IndexKind>;
 
 interface Property {

@@ -78,8 +78,8 @@ export class StartTimes {
     const nowMs = ranges.at(-1)?.timeMs ?? 0;
     let keptMs = -Infinity;
     this.#ranges = ranges.filter(({ timeMs }, index) => {
-      // The merge is judged by the latest start time that a key of this range can have. The range may come from an earlier merge,
-      // so that is the time of the next range, and not its own time.
+      // Decide by the latest possible start time in this range, which is the time of the next range. The range's own time is not
+      // enough, because an earlier merge may have added later keys to it.
       const endMs = ranges[index + 1]?.timeMs ?? Infinity;
       if (endMs - keptMs <= (nowMs - endMs) * START_TIME_TOLERANCE) return false;
       keptMs = timeMs;

@@ -19,8 +19,8 @@ export const HEARTBEAT_PERIOD_MS = 3_000;
 export const LEASE_MS = 10_000;
 
 /**
- * How often the change feed is acknowledged. Each acknowledgement writes to the read model, which makes the read model's own
- * writer drop its cache.
+ * How often the export acknowledges its progress in the change feed. It does so rarely, because each acknowledgement writes to
+ * the read model's database, which invalidates the cache of the read model's writer.
  */
 export const ACKNOWLEDGEMENT_PERIOD_MS = 5_000;
 
@@ -31,9 +31,9 @@ export const RETRY_PAUSES_MS = [250, 1_000, 2_000, 5_000] as const;
 export const FAILURES_BEFORE_BLOCKED = 2;
 
 /**
- * The bounds of the grace period for an outage. Within these bounds, the period equals the setting `maxOutage`. If the export
- * lags more than `maxOutage` for a whole grace period, its backlog of changes is dropped. No changes are then recorded for
- * another grace period, so that retention can shrink the read model.
+ * The lower and upper limit of the grace period, which otherwise equals the setting `maxOutage`.
+ * If the export lags by more than `maxOutage` for a whole grace period, its backlog of changes is dropped.
+ * Change tracking then pauses for another grace period, so that retention can shrink the read model.
  */
 export const MIN_OUTAGE_GRACE_MS = 2 * ACKNOWLEDGEMENT_PERIOD_MS;
 export const MAX_OUTAGE_GRACE_MS = 600_000;
@@ -60,10 +60,13 @@ export const THREAD_RESTART_PAUSE_MS = 5_000;
 /** The size of the young generation of the export thread's heap, in MB. */
 export const YOUNG_GENERATION_MB = 8;
 
-/** The number of keys that one transaction of a full copy reads, in addition to the recent changes. */
+/**
+ * While the whole read model is being copied to PostgreSQL, each transaction copies this many entities in addition to the recent
+ * changes.
+ */
 export const COPIED_KEYS_PER_STEP = 10_000;
 
-/** Rows that one statement removes from a table. */
+/** The maximum number of rows that one SQL statement deletes from a table. */
 export const ROWS_PER_REMOVAL = 5_000;
 
 /** Process instances that one statement removes, with all of their rows. */

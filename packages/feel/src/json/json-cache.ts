@@ -97,8 +97,8 @@ class CachingReader extends JsonReader {
     const before = meterReading();
     const value = super.value(position, depth);
     if (typeof value === 'object' && this.#keeps(position, this.end)) {
-      // A parsed list may use extra memory, because its strings with escape sequences are copied out of the JSON text. The length
-      // of the list's text is counted for that.
+      // Estimate the extra memory of a parsed list by the length of its JSON text. The list needs extra memory if its strings
+      // have escape sequences, because such strings are copied.
       const copiedBytes = isList(value) ? this.end - position : 0;
       this.#values.set(position, { ...this.#parsed(value, before, copiedBytes), end: this.end });
     }

@@ -51,8 +51,8 @@ const ORDINARY_BOUND = powerOfTen(2 * DECIMAL_PRECISION);
 export class Decimal {
   #cachedDouble: number | undefined;
   /**
-   * The number of digits by which operations on this number count against the evaluation budget. It is zero for a number of
-   * ordinary length.
+   * The number of digits for which operations on this number are charged to the evaluation budget. It is zero unless the number
+   * is unusually long.
    */
   readonly #chargedDigits: number;
 
@@ -106,8 +106,8 @@ export class Decimal {
    * doubles.
    */
   toDouble(): number {
-    // Only a small cost counts against the evaluation budget. The double is nearly always cached, or its cost was covered by the
-    // calculation that made this number.
+    // Charge only a small cost to the evaluation budget. The double is nearly always cached, or the calculation that produced
+    // this number has already paid for the conversion.
     spend(STEPS.comparison);
     return (this.#cachedDouble ??= Number(`${this.unscaled}e${-this.scale}`));
   }

@@ -44,7 +44,7 @@ export class Parser extends Scanner {
   constructor(
     text: string,
     readonly rules: Rules,
-    /** If given, receives the text of the value of each context entry. */
+    /** If given, the parser stores the source text of each context entry's value in this map. */
     readonly entryTexts?: Map<Node, string>,
   ) {
     super(text);

@@ -15,7 +15,7 @@ export function hasFormOfDate(text: string): boolean {
   return DATE.test(text);
 }
 
-/** The date of a text, or undefined if it has another form or names no date. */
+/** Parses a date. Returns undefined if the text is not in date format, or if the date does not exist. */
 export function dateFrom(text: string): FeelDate | undefined {
   const match = DATE.exec(text);
   if (match === null) return undefined;

@@ -24,7 +24,10 @@ const REASSIGNABLE_CLAIMS: ReadonlySet<string> = new Set([
 /** Claims that, in a person's token, name the application with which the person signed in (RFC 9068, §2.2). */
 const APPLICATION_CLAIMS: ReadonlySet<string> = new Set(['client_id', 'azp', 'appid', 'cid', 'aud']);
 
-/** Entra ID's claims for the client id. They are safe to use, because Entra ID marks every person's token with `scp`. */
+/**
+ * The claims in which Entra ID gives the client ID. A person's token has them too, but cannot be mistaken for a client's token,
+ * because only a person's token has the claim `scp`.
+ */
 const ENTRA_CLIENT_CLAIMS: ReadonlySet<string> = new Set(['azp', 'appid']);
 
 const NEW_OWNER = 'A provider can give that value to another person, who then has the rights of the first.';

@@ -97,8 +97,8 @@ export const createProcessInstanceWithResult: UnaryCommand<
       tenantId,
       scopedKey,
     );
-    // The wait for the result is limited to the time for which the caller's token stays valid, but is at least the normal request
-    // timeout. An early timeout would be harmful, because without an idempotency key the client cannot safely retry.
+    // Wait for the result only while the caller's token is valid, but at least for the normal request timeout. Timing out sooner
+    // would be harmful: without an idempotency key, a retry could start a second instance.
     const allowedMs = Math.max(tokenTimeLeftMs(caller, runtime), settings.requestTimeoutMs);
     const timeoutMs =
       requestedMs > 0 ? Math.min(requestedMs, allowedMs, MAX_TIMER_MS) : settings.requestTimeoutMs;

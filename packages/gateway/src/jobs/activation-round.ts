@@ -73,9 +73,9 @@ export class ActivationRounds {
   }
 
   /**
-   * Asks the partitions for jobs once, on behalf of a poll.
-   * @param holdAlone is called when the worker gets a job on its last attempt, whose next timeout raises an incident. It is
-   * undefined if the worker may not get such a job now.
+   * Asks the partitions for jobs once, on behalf of a worker's poll.
+   * @param holdAlone is called when the worker gets a job whose next timeout would raise an incident. Pass undefined if the
+   * worker must not get such a job now.
    */
   async run(poll: Poll, table: PartitionTable, holdAlone: HoldAlone | undefined): Promise<RoundResult> {
     const { request } = poll;
@@ -171,8 +171,8 @@ export class ActivationRounds {
   ): RoundResult | undefined {
     const { request } = round.poll;
     if (outcome.kind === 'rejected') {
-      // The activation was rejected, for example during an import, so the partition's jobs are still there. It stays marked as
-      // having jobs, so that the next poll is sent to it and gets the rejection too.
+      // The activation was rejected, for example during an import, so the partition still has its jobs. Keep the partition marked
+      // as having jobs, so that the next poll goes there and gets the rejection too.
       round.locations.found(partitionId);
       return { kind: 'failed', error: rejected(outcome) };
     }

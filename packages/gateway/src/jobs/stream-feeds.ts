@@ -18,7 +18,10 @@ export class StreamFeeds {
 
   constructor(private readonly dependencies: FeedDependencies) {}
 
-  /** Adds a stream to the feed of its scope. Returns the function to call when the stream ends. */
+  /**
+   * Adds a job stream to the feed that serves all streams which ask for the same jobs. Returns the function to call when the
+   * stream ends.
+   */
   add(stream: FedStream): () => void {
     const { request } = stream;
     const feed =

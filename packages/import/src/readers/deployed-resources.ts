@@ -88,7 +88,8 @@ export class DeployedResources {
   addDecisionRequirements(value: ValueOf<'DECISION_REQUIREMENTS'>, createdMs = 0): void {
     this.#add(value.decisionRequirementsKey, {
       type: 'DECISION_REQUIREMENTS',
-      // `keepsZeroSeconds` (whether stored times end in `:00`) gets the value that a new deployment of this file would give it.
+      // Set `keepsZeroSeconds` as if the file were being deployed now. That flag decides whether time values are stored with
+      // `:00` seconds.
       value: {
         value: { ...value, keepsZeroSeconds: computesTimes(value.resource) },
         createdMs,

@@ -43,8 +43,8 @@ export class SuppliedModels {
     for (const { fileKey } of latest) usedKeys.add(fileKey);
     for (const version of living) {
       if (usedKeys.has(version.fileKey) || this.files.hasExactly(version)) this.addNamed(version);
-      // A supplied file that could not be verified against the source is dropped again. It was needed only for instances that
-      // have since ended.
+      // No running instance uses this version any more. If the user supplied its file and the file could not be verified against
+      // the source system, drop the file.
       else if (unverified.delete(version.fileKey)) this.resources.delete(version.fileKey);
     }
     return latest
@@ -64,7 +64,7 @@ export class SuppliedModels {
     const { data } = this.resources;
     const shown = new DeployedVersions(versionsIn(data));
     let versions = shown;
-    // The iteration of a map includes the called processes that are added meanwhile.
+    // The loop adds called processes to this map, and then visits them as well.
     for (const key of data.entries.keys()) {
       const model = this.resources.model(key);
       for (const reference of model === undefined
@@ -92,8 +92,8 @@ export class SuppliedModels {
   }
 
   /**
-   * Returns the resources that a reference in a model may point to. If the target ID is an expression, that is any supplied file
-   * of the right kind. Processes are excepted, because importing a process on such a guess would activate its start events.
+   * Returns the resources that a reference in a model may point to. If the target ID is an expression, every supplied file of the
+   * right kind is a candidate. Processes are never guessed like this, because importing a process activates its start events.
    */
   #candidates(reference: Reference): readonly Reference[] {
     if (reference.targetId !== undefined) return [reference];

@@ -1,4 +1,4 @@
-/** Copies documents through the API `/v2`, with their ids and so with their hashes (spec 37 §5). */
+/** Copies documents between servers through the `/v2` REST API. Each document keeps its id and its content hash (spec 37 §5). */
 import type { DocumentReference, DocumentSource } from '../bundle/document-references.js';
 import { sha256Of } from '../bundle/folder-writer.js';
 import { type ServerConnection, ServerError } from './server-connection.js';

@@ -16,7 +16,10 @@ export interface RequestItem {
   readonly json: string;
 }
 
-/** Requests that have to be sent one after the other. There are several only for a hierarchy with several parts. */
+/**
+ * A sequence of import requests that must be sent in order. It has several requests only if a large call hierarchy was split into
+ * parts.
+ */
 export type Batch = readonly (readonly RequestItem[])[];
 
 /**

@@ -13,8 +13,8 @@ export const VIEWS_KEY = `grevy.monitor.views${BASE_PATH}` as const;
 /** The storage key of the name that the user typed on a server without sign-in. */
 export const PERSON_KEY = 'grevy-person';
 /**
- * The prefix of the storage keys for the instances that a person has started. On a server without sign-in, the browser keeps one
- * list for each name that the user types. The lists are kept when the name changes, because testers switch between roles.
+ * The prefix of the browser storage keys under which the list of each person's started process instances is kept. Without
+ * sign-in, a person is the name that the user types. The lists survive a change of name, because testers switch between roles.
  */
 export const REQUESTS_PREFIX = `grevy-requests${BASE_PATH}:` as const;
 const OWNER_KEY = `grevy-owner${BASE_PATH}`;
@@ -79,7 +79,8 @@ export function noteSignedIn(name: string): void {
   if (hasLeft) return;
   const owner = localStorage.getItem(OWNER_KEY);
   if (owner !== null && owner !== name) removePersonalData();
-  // Views may have been saved by a version that did not record their owner. The first person who signs in becomes their owner.
+  // An older release may have saved views without recording their owner. The first person who signs in becomes the owner of these
+  // views.
   if (localStorage.getItem(VIEWS_KEY) !== null) localStorage.setItem(OWNER_KEY, name);
   // Reload the page if a different user has signed in from another tab.
   if (username !== undefined && username !== name) reloadForNobody();

@@ -1,4 +1,4 @@
-/** What a row and a page say about a task: its case and name, how urgent it is, and who has it. */
+/** Components that show a user task's details in the inbox and on the task's page: its name, its urgency and its assignee. */
 import type { InboxItem, UserTask } from '@grevy/api';
 import { useNames, UserName } from '../people/names.js';
 import { texts } from '../texts/texts.js';

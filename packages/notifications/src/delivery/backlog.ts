@@ -19,8 +19,8 @@ export class Backlog {
   readonly watermark: OverdueWatermark;
   readonly #history: History;
   /**
-   * The overdue notifications that have already been handled, kept to avoid duplicates. A query of the read model may find an
-   * overdue task before the log record that set its due date leaves the queue.
+   * The overdue notifications that have already been handled. They are kept to avoid duplicates, because the same overdue task
+   * can be found twice: by a query of the read model, and through a queued log record.
    */
   readonly #reportedOverdue = new BoundedMap<string, true>(MAX_REMEMBERED);
 

@@ -46,9 +46,8 @@ export interface DeliveryAcknowledgement {
   readonly fromPartitionId: number;
   readonly sequence: number;
   /**
-   * The acknowledging partition may have replied with commands of its own. This is the sequence number of the last command that
-   * it has sent in that direction and that is still unacknowledged, or 0. No reply to the acknowledged commands has a higher
-   * number.
+   * The sequence number of the last command that the acknowledging partition has sent back and that is itself not yet
+   * acknowledged, or 0. No reply to the acknowledged commands has a higher number.
    */
   readonly responseSequence: number;
 }

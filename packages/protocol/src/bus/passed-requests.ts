@@ -8,7 +8,10 @@ import { nextId } from './ids.js';
 import { PassingValues } from './passing-values.js';
 
 export class PassedRequests {
-  /** For each open request, by local request ID, the function that tells its target to stop waiting for the response. */
+  /**
+   * A function for each open request, by local request ID. The function tells the request's target that the response is no longer
+   * wanted.
+   */
   readonly #forgetting = new PassingValues<() => void>();
   #lastId = 0;
 

@@ -151,8 +151,8 @@ const importedUserTask = object((field) => ({
     'CREATED',
   ),
   /**
-   * Unless the state is CREATED, the task as it will be after the pending change. `startedListeners` counts that change's
-   * listeners that have a job.
+   * The user task as it will be after its pending change. There is no pending change in the state CREATED. `startedListeners` is
+   * the number of listener jobs that were created for the change.
    */
   changedValue: field.object(userTask, NO_CHANGED_TASK),
   startedListeners: field.int(0),
@@ -225,7 +225,7 @@ export const RESOURCE_ENTRIES = {
   })),
   FORM: object((field) => ({ createdMs: field.long(0), value: field.object(form) })),
   RESOURCE: object((field) => ({ createdMs: field.long(0), value: field.object(resource) })),
-  /** The highest version that an ID ever had, if that version has been deleted. */
+  /** Records the highest version number of a process, form or resource if that version has been deleted. */
   DELETED_VERSION: object((field) => ({
     resourceType: field.enumeration(['PROCESS', 'FORM', 'RESOURCE']),
     id: field.identifier(),

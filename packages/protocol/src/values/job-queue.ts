@@ -14,8 +14,8 @@ const queriedPoll = object((field) => ({
   processIds: field.identifiers(),
   withLease: field.boolean(false),
   /**
-   * Whether the poll does not want jobs that are on their last attempt. No permission to activate such jobs is then requested
-   * from their job policy. They still count when the partition decides whether the poll is worth sending.
+   * Whether the poll declines jobs that are on their last attempt. The partition then does not ask the job policy for permits to
+   * activate such jobs, but still counts them as available for the poll.
    */
   skipsLastAttempts: field.boolean(false),
 }));

@@ -68,7 +68,10 @@ export type RestoredElement = Infer<typeof restoredElement>;
  */
 const completedActivity = object((field) => ({
   elementId: field.identifier(),
-  /** The index of the activity's flow scope in the concatenation of the restored elements and the completed activities. */
+  /**
+   * The index of the activity's flow scope. It points into a list that has the restored elements first, followed by the completed
+   * activities.
+   */
   scopeIndex: field.int(0),
 }));
 export type CompletedActivity = Infer<typeof completedActivity>;
@@ -110,7 +113,7 @@ export const restartInstruction = object((field) => ({
   repeatedValues: field.string('[]'),
   /** The completed activities that can still be compensated, in the order of their completion. */
   completedActivities: field.listOf(completedActivity, STORED_ONLY_SINCE_1_7),
-  /** The text that the history shows at the start of the new instance. */
+  /** A note about the restart. It is shown at the start of the new process instance's history. */
   notice: field.string('', STORED_ONLY_SINCE_1_7),
   /** Whether the sender wants a response with `conflict` and the other instance's key, instead of a rejection message. */
   reportsConflict: field.boolean(false, STORED_ONLY_SINCE_1_7),
@@ -136,8 +139,8 @@ export const processInstanceRestart = object((field) => ({
   interruptingElementId: field.identifier(''),
   completions: field.listOf(taskCompletion),
   /**
-   * This field and the next two are only for the read model. It needs the restored progress and activities in case the new
-   * instance is restarted as well.
+   * Only the read model uses this field and the next two. It stores the restored state, so that the new process instance can
+   * itself be restarted later.
    */
   restoredProgress: field.listOf(restoredProgress, STORED_ONLY_SINCE_1_7),
   restoredActivities: field.listOf(restoredActivity, STORED_ONLY_SINCE_1_7),

@@ -15,7 +15,10 @@ export const signOutIntents = {
   CREATE: command(0),
   CREATED: event(1),
   EXPIRED: event(2),
-  /** Asks whether a session has signed out. The leader responds from its state, and writes nothing to the log. */
+  /**
+   * Asks whether a user's session has been signed out. The partition's leader responds from its state, and writes nothing to the
+   * log.
+   */
   QUERY: command(3),
   QUERIED: event(4),
 } as const;

@@ -20,7 +20,7 @@ export const variable = object((field) => ({
   tenantId: field.identifier(DEFAULT_TENANT_ID),
   /** In LIST_UPDATED and ITEM_UPDATED, this is the index of the item that was replaced or appended. */
   itemIndex: field.int(0, STORED_ONLY_SINCE_8_9),
-  /** In LIST_UPDATED and ITEM_UPDATED, this is the position of the variable's last LIST_UPDATED. */
+  /** In LIST_UPDATED and ITEM_UPDATED, the log position of the variable's last LIST_UPDATED event. */
   basePosition: field.long(0, STORED_ONLY_SINCE_8_9),
   /**
    * The strings in the value into which an input mapping has put references to secrets. Later updates of the variable keep this
@@ -42,8 +42,8 @@ export const variableIntents = {
   LIST_UPDATED: event(100, STORED_ONLY_SINCE_8_9),
   ITEM_UPDATED: event(101, STORED_ONLY_SINCE_8_9),
   /**
-   * An edit has removed the variable. Exporters do not get this event. They get only the UPDATED event before it, whose value is
-   * that of the outer variable of the same name, or null.
+   * An edit has removed the variable. Exporters do not get this event, but only the UPDATED event that precedes it. That event
+   * has the value of the same variable in an enclosing scope, or null if there is none.
    */
   DELETED: event(102, STORED_ONLY_SINCE_1_6),
 } as const;

@@ -18,7 +18,7 @@ export interface ExportContext {
   readonly database: Database;
   /** The names of the masked variables, or undefined if no variable is masked. */
   readonly maskedNames: MaskedNames | undefined;
-  /** The values of the masked variables of an instance and its callers. */
+  /** Returns the values of the masked variables of a process instance and of its parent instances. */
   maskedValuesOf(processInstanceKey: ExportedValue): MaskedValues;
 }
 
@@ -91,7 +91,10 @@ export function list(json: string): string {
   return `json(iif(json_valid(${json}), ${json}, '[]'))`;
 }
 
-/** The joins for a table with the columns `instance` and `element`. After a gap in the history, the definition may be unknown. */
+/**
+ * SQL joins that add the BPMN element, the definition and the process to the rows of a table. The last two are outer joins,
+ * because the definition may be missing after a gap in the history.
+ */
 export const PLACE_JOINS = `CROSS JOIN elements e ON e.id = r.element
   LEFT JOIN definitions d ON d.key = e.definition LEFT JOIN processes p ON p.id = d.process`;
 

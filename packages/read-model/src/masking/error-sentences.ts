@@ -147,8 +147,8 @@ function spansIn(text: string, values: readonly string[]): readonly (readonly [n
 }
 
 /**
- * Hides the values of the masked fields in a connector's error, but keeps the error messages that are listed in `shown`. A field
- * that contains such a message keeps its JSON structure, and only its other values are hidden.
+ * Masks the fields of a connector's error that have a masked name. Error messages that are keys of `shown` are not hidden, but
+ * replaced with their value in `shown`. A masked field that contains such a message keeps its JSON structure.
  */
 export function withSentences(json: string, names: MaskedNames, shown: ReadonlyMap<string, string>): string {
   const own = new Set(splitAtSentences(json, names).sentences.filter((each) => shown.has(each)));

@@ -4,7 +4,7 @@ import { independentTextsIn } from './independent-texts.js';
 import { HIDDEN, MaskedNames } from './masked-names.js';
 import { MaskedValues } from './masked-values.js';
 
-/** Hides the variables with a masked name, and the repetitions of their values. */
+/** Hides the variables that have a masked name. Copies of their values in other variables are hidden too. */
 export function maskedDocument(variables: JsonDocument, maskedVariables: readonly string[]): JsonDocument {
   const names = new MaskedNames(maskedVariables);
   const entries = documentEntries(variables);

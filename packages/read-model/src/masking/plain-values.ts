@@ -29,9 +29,10 @@ interface ValueRow {
 }
 
 /**
- * Selects the instances for which all values to mask are found in their own variables and those of their callers. It excludes
- * instances that were restarted or have lost old history, because they keep values in other tables. It also excludes a root
- * instance if its hierarchy has a terminated instance, which may have passed values up with a thrown event.
+ * Selects the process instances whose masked values are all in the variables of the instance or of its parent instances. It
+ * excludes:
+ * - restarted instances and those with trimmed history, which keep values in other tables
+ * - root instances with a terminated instance in their hierarchy, which may have thrown an event with values
  */
 const PLAIN_INSTANCES = `FROM (
     WITH RECURSIVE chain(key) AS (

@@ -1,4 +1,4 @@
-/** What every query consists of: its SQL, its permission, how the results of several read models are merged, and how a result is masked. */
+/** The definition of a read model query: how it runs, which permission it needs, and how its results are merged and masked. */
 import type { Access, Permission } from '@grevy/protocol';
 import type { Masking } from '../masking/masking.js';
 import type { Database } from '../storage/sqlite.js';
@@ -30,7 +30,8 @@ type Execution<Query, Result> =
       readonly decode?: undefined;
     }
   /**
-   * `run` may return text, which passes between threads faster than thousands of rows. `decode` parses it on the caller's thread.
+   * A query whose `run` returns its rows as one text, which passes between threads faster than thousands of objects. `decode`
+   * parses the text on the caller's thread.
    */
   | {
       readonly run: (database: Database, query: Query, access: Access) => unknown;
@@ -48,7 +49,7 @@ export interface QueryShards<Query, Result> {
     queryOf: (ownKeys: readonly string[]) => Query,
   ): Promise<readonly Result[]>;
   askPartition(partitionId: number, query: Query): Promise<Result>;
-  /** Queries the shard that receives deployments first. */
+  /** Queries the shard of the deployment partition, which gets new definitions before the other partitions do. */
   askDefinitions(query: Query): Promise<Result>;
   /** Returns an interface that sends a different kind of query to the same shards. */
   of<OtherQuery, OtherResult>(
@@ -57,7 +58,10 @@ export interface QueryShards<Query, Result> {
 }
 
 export interface PeriodicQuery {
-  /** Caches the result until the next change (periodic-results.ts). The cache has no limit, so only the server's fixed queries set this. */
+  /**
+   * Whether the result is cached until the read model changes (periodic-results.ts). The cache has no size limit, so only the
+   * server's own fixed queries may set this.
+   */
   readonly isPeriodic?: true;
 }
 

@@ -48,8 +48,8 @@ export class BoundedSet {
   }
 
   /**
-   * Adds the first candidates that fit. An instance is removed as a whole, so an instance that exceeds the bound forms a set by
-   * itself.
+   * Adds process instances to the set until its limit of instances or rows is reached. The first instance is always added, even
+   * if it alone has too many rows, because an instance cannot be removed in parts.
    */
   fill(candidates: readonly { readonly key: number }[]): void {
     const size = this.tables.statements.prepared<{ size: number }>(SIZES[this.kind]);

@@ -1,4 +1,7 @@
-/** Counts rows, either all of them or only far enough to know that they are few. */
+/**
+ * Counts the rows that match a search. One function counts them all, and another stops early to check whether there are only a
+ * few.
+ */
 import { MAX_TRIED_ROWS } from '../limits.js';
 import { IS_READ, withinRows } from '../storage/long-search.js';
 import type { Database } from '../storage/sqlite.js';

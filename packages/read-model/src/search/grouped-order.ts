@@ -66,7 +66,10 @@ export function keysByGroups(
 
 type Read = (group: SqlValue, rows: number) => SortedKey[];
 
-/** Returns the `wanted` groups whose first rows sort earliest. No other group can contain one of the first `wanted` rows. */
+/**
+ * Sorts the groups by their first row, and returns the first `wanted` groups. The first `wanted` rows overall must all be in
+ * these groups.
+ */
 function firstGroups(
   groups: readonly SqlValue[],
   wanted: number,

@@ -126,8 +126,8 @@ interface Plans {
   /** Finds all rows that meet the search's condition, and sorts them afterwards. */
   readonly sorted: () => SortedKey[];
   /**
-   * Takes the first matches directly from the index of variable values. It is for a value that many instances have, and returns
-   * undefined if the sort order does not allow it.
+   * Reads the first matches directly from the index of variable values. This plan suits a value that many instances have. It
+   * returns undefined if the index cannot supply the requested sort order.
    */
   readonly byFrequent: () => SortedKey[] | undefined;
   /** Finds all matches through their variables and other related rows, and sorts them. */
@@ -206,8 +206,8 @@ function orderOf(
 }
 
 /**
- * Returns what is needed to read a sorted list one sort value at a time: the table of the field's possible values, and a
- * condition for the rows with one value. The result is empty if the field does not support that.
+ * Prepares reading the rows in groups that have the same value in the sort field. Returns a table of the field's possible values,
+ * and a condition that selects one group. The result is empty if the field cannot be grouped.
  */
 function groupsOf(
   { groupedBy }: Searchable,

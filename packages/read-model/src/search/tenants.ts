@@ -25,9 +25,9 @@ export function tenantCondition(
 }
 
 /**
- * Returns the condition for rows that belong to several tenants. The caller must have all of them, because a row's counts cover
- * them all.
- * @param source the source of the JSON list of tenants, which is null for all tenants
+ * Returns the access condition for rows that aggregate several tenants. A caller may see such a row only with access to all of
+ * its tenants.
+ * @param source the column with the row's tenants as a JSON list, where null means all tenants
  */
 export function allTenantsCondition(source: Source | undefined, access: Access): Condition {
   if (access.tenants.kind === 'all' || source === undefined) return ALWAYS;

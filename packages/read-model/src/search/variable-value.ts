@@ -31,7 +31,7 @@ export const WHOLE_VALUE = `iif(isTruncated AND ${CHECK_INTERRUPTION}, coalesce(
 export const WHOLE_FORMER_VALUE = `iif(former.isTruncated AND ${CHECK_INTERRUPTION},
   (SELECT l.value FROM largeFormerValues l WHERE l.variable = former.variable AND l.since = former.since), former.value)`;
 
-/** Marks a condition that needs more of a value than the index has. */
+/** Marks a search condition as needing the whole value of a variable, and not only the prefix in the index. */
 export function readingValue(condition: Condition): Condition {
   return { ...condition, readsValue: true };
 }

@@ -57,7 +57,10 @@ export function permissionToFilter(type: BatchOperationType, filter: Filter): Pe
   return permissionToRead(type === 'DELETE_DECISION_INSTANCE' ? 'decision-instances' : 'process-instances');
 }
 
-/** Returns an access that can read only the rows that the caller may both change and search with this filter. */
+/**
+ * Restricts a caller's access for selecting the items of a batch operation. The result can read a row only if the caller may
+ * change it and may also search it with this filter.
+ */
 export function selectingAccess(
   access: Access,
   kind: EntityKind,

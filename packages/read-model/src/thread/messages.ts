@@ -30,7 +30,7 @@ export type ThreadRequest =
   | { readonly kind: 'count'; readonly entity: EntityKind; readonly filter: Filter; readonly access: Access };
 
 export interface ThreadData {
-  /** How long a query may run while others wait. */
+  /** How long a query may run, in ms, while other queries are waiting for the thread. */
   readonly timeSliceMs: number;
   /** How long a query that scans the history may run while others wait. */
   readonly scanSliceMs: number;

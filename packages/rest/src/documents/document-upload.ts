@@ -50,8 +50,8 @@ export class DocumentUpload {
   async flush(): Promise<void> {
     if (this.#pending.length === 0) return;
     const name = chunkName(this.#uploadName, this.#chunkCount++);
-    // The result, which says whether the name was still free, is ignored. The name is unique, so it can already exist only if the
-    // storage has retried this very write.
+    // `create` reports whether the chunk already existed, and that is ignored. The name is unique, so the chunk can only stem
+    // from an earlier attempt of this same write.
     await this.storage.create('chunks', name, this.#pending.take());
   }
 

@@ -1,4 +1,4 @@
-/** The body of a request for an operation: read within limits, and rejected with a problem beyond them. */
+/** Reads the body of a REST request, and rejects a body that exceeds the size limits. */
 import { BodyRejection, type IncomingRequest } from '@grevy/runtime';
 import type { Reservation } from '@grevy/runtime/memory';
 import { MAX_UPLOAD_OVERHEAD_BYTES } from '../limits.js';

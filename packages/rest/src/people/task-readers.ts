@@ -35,8 +35,8 @@ export class TaskReaders {
   #canOpenAll(type: PersonType, id: string, tasks: readonly UserTask[]): boolean {
     if (type === 'USER') return tasks.every((task) => this.#canOpen(id, { ...task, assignee: id }));
     const members = [...this.membersOf(id)];
-    // After the reassignment, the group would be the only candidate of each task. Permissions would then differ only by tenant
-    // and process, so one task for each of those is checked.
+    // After the reassignment, the group is the only candidate of each task. Access then depends only on the tenant and the
+    // process, so check one task for each combination of the two.
     const samples = new Map(tasks.map((task) => [`${task.tenantId} ${task.processDefinitionId}`, task]));
     return [...samples.values()]
       .map((task) => ({ ...task, assignee: null, candidateUsers: [], candidateGroups: [id] }))

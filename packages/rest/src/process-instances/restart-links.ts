@@ -49,7 +49,9 @@ export async function linkedKeysOf(
   return [...all].slice(given);
 }
 
-/** The linked instances that the history still has. */
+/**
+ * Returns the root process instances that are linked to the given instances through restarts, if they are still in the history.
+ */
 export async function linkedInstancesOf(
   keys: readonly string[],
   readModel: ReadModel,

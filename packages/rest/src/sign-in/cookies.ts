@@ -56,7 +56,7 @@ export function splitCookie(
   });
 }
 
-/** The value that `splitCookie` has set; undefined if there is none. */
+/** Reassembles a value that `splitCookie` has split over several cookies. Returns undefined if the request has no such cookie. */
 export function joinedCookie(headers: IncomingHttpHeaders, name: string): string | undefined {
   if (headers.cookie === undefined) return undefined;
   let value = '';

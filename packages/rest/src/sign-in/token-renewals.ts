@@ -13,7 +13,10 @@ import type { Renewal, Tokens } from './issuer.js';
 /** The contents of a session cookie. */
 export interface TokenSession {
   readonly tokens: Tokens;
-  /** Which token names the person. The access token of some issuers is opaque, or lacks the claim. */
+  /**
+   * Whether the access token or the ID token identifies the user. The ID token is needed if the access token is opaque or lacks
+   * the username claim.
+   */
   readonly proof: 'access' | 'id';
   readonly renewals: number;
   /**

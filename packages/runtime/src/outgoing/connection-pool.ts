@@ -9,7 +9,10 @@ import type { Proxies } from './proxies.js';
 export interface RouteGuard {
   /** Resolves the host for a direct connection. */
   lookupFor(target: Endpoint): Promise<LookupFunction>;
-  /** Returns the name or address to request from a proxy, and the advice to show if the proxy rejects that host. */
+  /**
+   * Returns the host name or IP address to which a proxy is asked to connect. `advice` is shown to the user if the proxy rejects
+   * that host.
+   */
   hostForProxy(target: Endpoint): Promise<{ readonly host: string; readonly advice?: string }>;
   /** Whether the target's host name may be sent to a proxy unchanged, as it is written in the URL. */
   mayForward(target: Endpoint): boolean;

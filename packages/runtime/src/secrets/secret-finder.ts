@@ -78,8 +78,8 @@ function patternOf(piece: string, spell: Spelling, flags: 'g' | 'y'): RegExp {
 }
 
 /**
- * Returns the Base64 forms of the bytes: encoded alone, and at each of the three alignments inside a longer text. The latter omit
- * the characters that also depend on neighbouring bytes.
+ * Returns the Base64 strings to search for: the bytes encoded alone, and at each of the three possible alignments within longer
+ * data. The aligned forms omit their edge characters, which also depend on the neighbouring bytes.
  */
 function base64FormsOf(bytes: Buffer): readonly string[] {
   const inside = [0, 1, 2].map((offset) =>

@@ -29,8 +29,8 @@ export function nextVersion(
 }
 
 /**
- * Sets a broker's state, and adds the broker if it is new. A server name is never reused, because NATS ignores the name of a
- * removed server for minutes.
+ * Sets a broker's state, and adds the broker if it is new. A new broker gets a NATS server name that was never used before,
+ * because NATS ignores the name of a removed server for minutes.
  */
 export function withBroker(
   configuration: ClusterConfiguration,

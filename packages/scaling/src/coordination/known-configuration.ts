@@ -14,7 +14,7 @@ export class KnownConfiguration implements ConfigurationSource {
     return this.#current;
   }
 
-  /** Ignores a version that is not newer. */
+  /** Adopts the configuration and notifies the listeners, unless its version is not newer than the current one. */
   update(next: ClusterConfiguration): void {
     if (next.version <= this.#current.version) return;
     this.#current = next;

@@ -1,4 +1,4 @@
-/** A thread of partitions whose logs are shared with other brokers. */
+/** The entry point of a worker thread that runs replicated partitions. */
 import { parentPort, workerData } from 'node:worker_threads';
 import { serveReplicas, type ReplicaThreadData } from '@grevy/cluster';
 import { fillReplicaReadModel } from '../read-model/fill-gap.js';

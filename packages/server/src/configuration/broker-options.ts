@@ -1,4 +1,4 @@
-/** Derives the broker's options. Most settings pass unchanged from the table of settings, and the others are computed here. */
+/** Builds the broker's options from the server's configuration. */
 import type { CommonPartitionSettings, DiskWatermarks, FlowControlSettings } from '@grevy/broker';
 import {
   configuredDefaultBackoff,

@@ -99,9 +99,8 @@ export function readyRoleEntries(configuration: Configuration): InitializationEn
 }
 
 /**
- * Groups the given settings into the entries of the known lists, and collects the unknown names.
- * @param prefix is put in front of each setting's name. It supplies the list's name, such as `ready-roles.`, if the names lack
- * it.
+ * Groups the given settings into the entries of the known lists, and collects the unknown setting names.
+ * @param prefix is prepended to each setting's name, such as `ready-roles.` for names that lack the name of their list
  */
 function entriesOf(
   given: ReturnType<Configuration['givenLeaves']>,

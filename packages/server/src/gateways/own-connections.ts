@@ -1,4 +1,4 @@
-/** The share of the connections that the gateway in the server's own process serves. */
+/** Passes accepted client connections to the gateway in the server's own process, and counts the open ones. */
 import type { Socket } from 'node:net';
 import type { ConnectionTaker } from '@grevy/gateway';
 

@@ -68,7 +68,10 @@ export function registerJobMetrics(
   registerScrapedMetrics(registry, load, METRICS);
 }
 
-/** An expression can give every job a type of its own, so only the types with the most jobs get their own series. */
+/**
+ * Keeps the job types with the most jobs, and merges the rest into one entry. This limits the number of metric series, because a
+ * job type expression can give every job a different type.
+ */
 function bounded(types: readonly JobsWithBacklog[]): Source['types'] {
   const sorted = types.toSorted(
     (one, other) => other.waiting + other.activated - one.waiting - one.activated,

@@ -1,7 +1,7 @@
 /** The settings of a server that sends alerts or notifications of user tasks. */
 import type { AlertSettings, ChannelSettings, MessageSettings, NotificationKind } from '@grevy/notifications';
 
-/** Addresses that the settings give to a user or a group. A name may occur several times. */
+/** The configured notification addresses of users or groups. A name may occur several times. */
 export type ConfiguredAddresses = readonly { readonly name: string; readonly address: string }[];
 
 export interface NotificationSettings extends MessageSettings {

@@ -79,8 +79,8 @@ export class TaskAudience {
   }
 
   /**
-   * Whether the task may be for somebody who has not signed in yet, and is therefore unknown. An unknown username is not taken
-   * for a typo just because it resembles a known one, since similar usernames are common.
+   * Whether the task may be meant for a person who is unknown only because they have not signed in yet. An unknown username
+   * counts as such a person even if it resembles a known one, because similar usernames are common.
    */
   mayReachNewcomer(task: AddressedTask): boolean {
     if (this.directory.isComplete) return false;

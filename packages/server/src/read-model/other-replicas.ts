@@ -39,7 +39,10 @@ export interface Offers {
   readonly offers: readonly Offer[];
   /** Whether all replicas have responded. It is false if one is down or still starting. */
   readonly haveAllAnswered: boolean;
-  /** Whether no better offer can come later. It is false if a replica has not responded, or is still repairing its read model. */
+  /**
+   * Whether waiting cannot yield a more complete read model than those offered. It is false if a replica has not responded, or is
+   * still repairing its read model.
+   */
   readonly isFinal: boolean;
 }
 

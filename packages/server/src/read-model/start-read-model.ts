@@ -1,4 +1,4 @@
-/** Starts one file of a server's read model, and says where these files are. */
+/** Opens and starts the read model in one database file, and determines the directories of these files. */
 import {
   FilePositionStore,
   partitionRoot,

@@ -59,8 +59,8 @@ export class ScalingClient implements ManagedScaling {
   }
 
   /**
-   * Returns the ID of the last change or purge that has ended, or -1. The topology includes it, so this must return even if no
-   * broker responds.
+   * Returns the ID of the last finished cluster change or purge, or -1. If no broker responds in time, it returns the last known
+   * ID, so that topology requests do not hang.
    */
   async lastChangeId(): Promise<number> {
     const request = { operation: 'last-change' } as const;

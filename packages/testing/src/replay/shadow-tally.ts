@@ -38,8 +38,8 @@ const noCounts = (): Counts => ({
 export class ShadowTally {
   readonly total = noCounts();
   /**
-   * The elements at which the replays of the report's example instances differed from their recordings, by process definition
-   * key.
+   * For each process definition key, the BPMN element at which a replayed instance differed from its recording. It covers only
+   * the instances that the report shows as examples.
    */
   readonly examplePlaces = new Map<Key, Place>();
   readonly #processes = new Map<string, ProcessTally>();

@@ -53,7 +53,7 @@ export interface EarlyMessage extends SentMessage {
 export type PathEnd =
   /** No instance is left, or the remaining instances wait for something that never comes on this path. */
   | 'over'
-  /** Nothing can happen any more. */
+  /** Nothing can happen on the simulated path any more. */
   | 'at-rest'
   | 'incident'
   /** The path has exceeded the step limit. */
@@ -206,7 +206,7 @@ export class SimulatedPath {
     return '';
   }
 
-  /** Returns the actions that workers and message senders could take now. */
+  /** Returns the actions that job workers and senders of messages or signals could take now. */
   #possibleEvents(): readonly (() => void)[] {
     const { jobs, processMessageSubscriptions, signalSubscriptions } = this.state;
     const works = [...jobs.entries()]
@@ -327,8 +327,9 @@ export class SimulatedPath {
         subProcess.elementType === 'AD_HOC_SUB_PROCESS' ? { result: this.#decision(subProcess) } : {};
       this.#play({ kind: 'complete', variables: this.sent.ofJob(job), ...place, ...result });
     } else {
-      // A task listener must not return variables. A start listener without a contract returns none either, because they would be
-      // local and shadow later results of the same name. Start listeners of gateways are the exception.
+      // Decide whether the job returns no variables. A task listener must not return any. A start listener gets none unless a
+      // contract declares them, because they would become local variables and shadow later results. That rule does not apply to
+      // the start listeners of gateways.
       const isSilent =
         job.jobKind === 'TASK_LISTENER' ||
         (declared === undefined &&
@@ -373,8 +374,9 @@ export class SimulatedPath {
         ([, { value }]) => value.messageName === name,
       );
       if (isOpen) {
-        // The message was meant to arrive before its subscription, but that is already open. This remains possible only if a
-        // timer can interrupt the wait and the process can wait here again later. Otherwise the message arrives normally.
+        // The simulation planned to send this message before its subscription opens, but the subscription is already open. Keep
+        // the plan only if a timer can interrupt the wait and the process can return to this element. Otherwise send the message
+        // normally.
         const mayWaitAgain =
           this.model.repeatedElements(this.process).has(element.id) && this.#nextDueMs() !== undefined;
         if (!mayWaitAgain) this.#arrivals.set(name, 'in-time');

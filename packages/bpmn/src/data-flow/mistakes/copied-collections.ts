@@ -38,8 +38,8 @@ function copiedCollectionOf(call: CallActivity): string | undefined {
 }
 
 /**
- * Whether a scope hides a multi-instance collection from a called instance, by an input mapping to a variable of the same name. A
- * mapping that reads the collection does not count, because its result may be just as large.
+ * Whether a scope has an input mapping that shadows the collection's variable, so that called processes get no copy of the
+ * collection. A mapping that reads the collection does not count, because its result may be just as large.
  */
 function hides(scope: ProcessElement, collection: string): boolean {
   const inputMappings = 'inputMappings' in scope ? scope.inputMappings : undefined;

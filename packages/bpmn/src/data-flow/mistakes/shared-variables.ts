@@ -57,7 +57,8 @@ function* readsOf(flow: DataFlow): Generator<VariableRead> {
   for (const { read, by, text } of flow.reads) {
     if (read.kind !== 'variable' || by === undefined || (read.found === undefined && read.mayBeField))
       continue;
-    // An output mapping from `room` or `room.id` to `room` reads the result of its own job, so it is not a shared read.
+    // Skip an output mapping that copies a variable to the same name, such as `room` or `room.id` to `room`. Its source is the
+    // result of the element's own job, and not a variable that other iterations share.
     const isOwnResult =
       text?.xml.localName === 'output' &&
       text.xml.attribute('target') === read.name &&
@@ -112,7 +113,8 @@ class ItemHistory {
     if (!this.budget.spend(allReads.length / 32 + (variable?.writes.length ?? 0))) return undefined;
     const isLate = text === undefined && waits(by);
     if (variable !== undefined) return this.#declaredRace(read, variable, position.point, isLate, allReads);
-    // An output mapping probably reads the result of its element's own job, which is no race with other iterations.
+    // An output mapping probably reads the result of its own element's job. Other iterations cannot overwrite that result, so
+    // there is no race.
     if (text?.xml.localName === 'output' && waits(by)) return undefined;
     const writers = [...this.#before(position.point, isLate)].flatMap(([point, hasWaited]) => {
       const writer = this.flow.dataOf(point.element);
@@ -142,8 +144,8 @@ class ItemHistory {
     for (const [point, hasWaited] of this.#before(from, isLate, (each) => writeAt(each) !== undefined)) {
       const writer = writeAt(point) && this.flow.dataOf(point.element);
       if (writer === undefined) continue;
-      // Until their first wait state, the parallel iterations advance in lockstep, one element at a time. All of them then write
-      // the variable before any of them reads it.
+      // Until their first wait state, parallel iterations advance in lockstep, one element at a time. If the write comes before
+      // that wait state, all iterations write the variable before any of them reads it.
       const isInStep = writer !== by && this.#isReachedAtOnce(point);
       if (hasWaited || isInStep) return { writer, isDeclared: true, isCertain: true };
     }
@@ -225,8 +227,8 @@ class ItemHistory {
 }
 
 /**
- * Whether an element is a wait state, at which other items can overtake an item. The engine runs the steps between two wait
- * states without a pause.
+ * Whether an element is a wait state. Only at a wait state can one iteration of a multi-instance activity overtake another,
+ * because the engine runs all other elements without a pause.
  */
 function waits({ element, job }: ElementData): boolean {
   const { elementType, eventType } = element;

@@ -115,8 +115,8 @@ export function* outdatedValues(comparison: Comparison): Generator<Hazard> {
     const [old] = before.needsByKey.get(need.key) ?? [];
     if (old === undefined || !(input || release.files.has(need.place.file))) continue;
     const matters = ({ name: path, option, isUnproven }: Misfit): boolean => {
-      // For a job worker's input, this check reports only string options that are no longer allowed. Missing fields and wrong
-      // types are found by another check, which uses the values that the instances have stored.
+      // The mismatch is a missing field or a wrong type, and not a removed enum option. For a job worker's input, another check
+      // finds such mismatches in the stored variables, so they are not reported here.
       if (option === undefined) return !input && !isUnproven && feel.includes(path);
       if (input) return misfits(name, need.shape, input.shape, true).next().done === true;
       const isTestedIn = ({ flow }: RunningFlow): boolean =>
@@ -173,8 +173,8 @@ function sourcesOf(
 ): readonly Write[] {
   const operand =
     read && ('owner' in read ? read.owner.name : 'operand' in read ? read.operand.name : undefined);
-  // The wrong value comes from one of the variables that the element reads. Each of these filters narrows the candidates down,
-  // and a filter that would leave none is skipped.
+  // Find out which of the element's input variables has the wrong value. Each of these filters narrows down the candidates. A
+  // filter is skipped if no candidate passes it.
   const tests: readonly ((need: Need) => boolean)[] = [
     (need) => need.place.xml === place.xml,
     ({ name, shape }) => name === operand || hasField(shape, operand),

@@ -12,7 +12,7 @@ import { contractOfRunning, type RunningFlow } from './running-flow.js';
 
 export class Release {
   readonly flow: ContractFlow;
-  /** The variables that the elements of the release's models need, by `Need.key`. */
+  /** The variables that the BPMN elements of the models about to be deployed need as input, by `Need.key`. */
   readonly needs: ReadonlyMap<string, Need>;
   readonly files: ReadonlySet<string>;
 

@@ -45,7 +45,8 @@ const readCompatibleSettings = input.object({
 export const readOpenAi: Input<LanguageModel> = (value, path) => {
   const settings = readOpenAiSettings(value, path);
   const headers = { ...accountHeaders(settings.authentication), ...settings.headers };
-  // OpenAI's reasoning models reject `max_tokens`, whereas many compatible servers support only that name for the limit.
+  // OpenAI's reasoning models reject `max_tokens`, so use `max_completion_tokens`. The provider for compatible servers keeps
+  // `max_tokens`, because many of them know only that name.
   return chatCompletions({ ...settings, headers }, 'max_completion_tokens');
 };
 

@@ -1,4 +1,7 @@
-/** The text of a parameter, for the type that the database expects at its place. A value that does not fit that type is rejected. */
+/**
+ * Converts the value of an SQL parameter to text for the PostgreSQL type that the query expects. A value that does not fit that
+ * type is rejected.
+ */
 import type { JsonValue } from '@grevy/client';
 import { ConnectorInputError } from '../../errors.js';
 import { isJsonList, isJsonObject, jsonText } from '../../json.js';
@@ -52,8 +55,8 @@ export function parameterOf(placeholder: Placeholder, type: ParameterType): Para
   if (isJsonList(value) && type.isArray) {
     return value.map((item) => {
       if (isJson && item !== null) return jsonText(item);
-      // The items of an array are converted like the items of `IN (…)`. They are used in comparisons, so a FEEL context is not
-      // accepted as JSON text here.
+      // Convert each item of an array like an item of `IN (…)`. A FEEL context is then rejected, instead of being sent as JSON
+      // text.
       return parameterOf(
         { ...placeholder, value: item, isInList: true },
         { ...type, isArray: isJsonList(item) },

@@ -1,6 +1,6 @@
 /**
- * The output collection of a multi-instance activity: a variable of the body with one place per item, in the order of
- * the input collection (spec 11 §11.8).
+ * Maintains the output collection of a multi-instance activity. It is a list variable of the body, with one entry for each item
+ * of the input collection, in the same order (spec 11 §11.8).
  */
 import type { LoopOutput, MultiInstanceBody } from '@grevy/bpmn';
 import {
@@ -112,8 +112,8 @@ export function withoutOutputCollections(
   let kept = result;
   for (let key: Key | undefined = callActivityKey; key !== undefined; key = state.parentScopeOf(key)) {
     const collection = protectedCollectionOf(state.modelElement(state.instanceOf(key).value));
-    // Remove the variable that would overwrite an enclosing loop's output collection. That is unnecessary if a scope inside the
-    // loop has a local variable of the same name, because propagation stops at that scope.
+    // Drop the returned variable that would overwrite an enclosing loop's output collection. Keep it if a scope inside the loop
+    // has a local variable of that name, because the propagation then stops before it reaches the collection.
     if (collection !== undefined && passedKeys.every((passed) => !state.localVariable(passed, collection))) {
       kept = documentFromEntries(documentEntries(kept).filter(([name]) => name !== collection));
     }

@@ -1,4 +1,7 @@
-/** The timers of a definition's start events, and how they pass from one latest version to the next (spec 12 §12.11.2). */
+/**
+ * Creates the timers of timer start events, and moves them to the new version when a process gets a new latest version (spec 12
+ * §12.11.2).
+ */
 import type { ExecutableProcess, TimerDefinition, TimerOccurrence } from '@grevy/bpmn';
 import type { Key, ProcessValue } from '@grevy/protocol';
 import { isFailure } from '../../failure.js';
@@ -17,7 +20,7 @@ export class StartTimerError extends Error {
 interface PlannedTimer {
   readonly elementId: string;
   readonly definition: TimerDefinition;
-  /** The predecessor's timer, if the new timer continues it. */
+  /** The pending timer of the previous process version, if the new version takes it over. */
   readonly kept?: Timer['value'];
 }
 

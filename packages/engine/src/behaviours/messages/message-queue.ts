@@ -112,8 +112,8 @@ function blockerOf(
   { messageSubscriptions, businessIdClaims }: EngineState,
   message: MessageValue,
 ): Blocker | undefined {
-  // A subscription that is still correlating an earlier message normally blocks this one. It does not if another instance of the
-  // same process is waiting, and can receive this message instead.
+  // A subscription that is still correlating an earlier message normally blocks the new message. It does not block if another
+  // instance of the same process is waiting and can receive the new message.
   const hasSuccessor = ({ value }: MessageSubscription) =>
     value.interrupting &&
     value.messageName === message.name &&

@@ -14,7 +14,8 @@ export function terminateChildren(processing: Processing, value: ValueOf<'PROCES
   for (const child of state.childrenOf(value.batchElementInstanceKey, fromKey)) {
     if (!canTerminate(child)) continue;
     const childBytes = VALUE_TYPES.PROCESS_INSTANCE.value.measureSize(child.value);
-    // An empty batch always takes one child, regardless of the reserve, because the next batch would have no more capacity.
+    // A record batch that is still empty always takes one child, however large. Postponing the child would not help, because the
+    // next batch has no more capacity.
     const isFull =
       batch.records.length > 0 && !batch.hasCapacityFor(childBytes + batchBytes + BATCH_RESERVE_BYTES);
     if (isFull || terminated === MAX_CHILDREN_PER_BATCH_COMMAND) {

@@ -45,7 +45,8 @@ export const completeJob = guarded<'JOB', Completed>({
   },
   needs: (subject, _command, granted) =>
     isUserTask(subject) ? toChangeUserTask('COMPLETE', subject, granted) : toUpdateInstance(subject),
-  // The task list roles need an extra check only for user tasks, because these roles may not complete ordinary jobs at all.
+  // A caller with only a task list role needs this extra check to complete a user task. Ordinary jobs need no such check, because
+  // those roles cannot complete them at all.
   checkForTaskList: (processing, subject, { value }, granted) =>
     isUserTask(subject) ? completionRejection(processing, subject, value, granted) : undefined,
   process(processing, subject, { value }) {

@@ -67,8 +67,8 @@ export const correlateMessageWithResult = guarded<'MESSAGE_CORRELATION', Deliver
 });
 
 /**
- * Returns the processes to which the sender is permitted to correlate a message. The list is stored with a queued message,
- * because the message may have other receivers by the time it is delivered.
+ * Returns the processes to which the sender is permitted to correlate a message. A queued message is stored with this list. Other
+ * processes may subscribe while the message waits, and the list restricts which of them can receive it.
  */
 function limitsOfSender(processing: Processing, checked: Receivers): MessageQueueValue['limits'] {
   return requiredPermissions(checked).flatMap(([permission, subscriptions]) => {

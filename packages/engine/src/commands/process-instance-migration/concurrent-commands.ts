@@ -16,8 +16,8 @@ export const CONCURRENT_COMMAND: Violation =
   'a concurrent command was executed on the process instance. Please retry the migration.';
 
 /**
- * Returns a violation if a command that was deferred during a suspension refers to the model of the source process. The commands
- * of timers and subscriptions can survive a migration, because they identify their targets only by key.
+ * Returns a violation if a suspension has deferred a command that depends on the old process model. Deferred commands of timers
+ * and subscriptions are allowed, because they use only keys, which a migration keeps.
  */
 export function deferredStep({
   processing: { state },

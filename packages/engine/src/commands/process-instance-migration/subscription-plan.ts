@@ -112,8 +112,8 @@ function changesIfKept(
   target: CatchEvent,
 ): readonly Difference[] | Violation | undefined {
   const event = catchEventsOf(source).find(({ id }) => id === subscription.eventId);
-  // Keep the subscription unchanged if its event type differs, which earlier releases allowed, or if the element no longer waits
-  // for events and so would open no replacement.
+  // Keep the subscription unchanged in two cases. Its event type may differ from the target's, which earlier releases allowed. Or
+  // the element may no longer wait for events, so that it would open no new subscription.
   if (event?.eventType !== target.eventType || !waitsForEvents(migration, instance)) return [];
   const changes = eventDifferences(instance, context, subscription, { source: event, target });
   if (!migration.resubscribedIds.has(target.id)) return changes;

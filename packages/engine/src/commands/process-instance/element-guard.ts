@@ -98,8 +98,9 @@ function liveChildren(instance: ElementInstance): string | undefined {
 }
 
 /**
- * Returns why the scope may not complete yet if one of its conditional events has been triggered, for example by a variable that
- * its last element set. The event's command is queued behind the scope's completion, and needs the scope to be still active.
+ * Returns a rejection reason if the scope is about to complete while one of its conditional events is triggered. This happens,
+ * for example, if the scope's last element sets the variable in the condition. The scope must stay active until the event's
+ * queued command has been processed.
  */
 function triggeredCondition(state: EngineState, instance: ElementInstance): string | undefined {
   const { eventScope, interruptingElementId, value } = instance;

@@ -72,13 +72,13 @@ export const deleteResource: CommandHandler<'RESOURCE_DELETION'> = {
 function deleteDistributed(processing: Processing, command: RecordOf<'RESOURCE_DELETION'>): void {
   const { resourceKey } = command.value;
   if (!processing.state.deletedResources.has(resourceKey)) {
-    // A new partition that is still receiving its definitions skips these checks. They would reject the deletion until the
-    // resource arrives, but a deleted resource that has not been copied here yet never will be.
+    // Skip these checks on a new partition that is still receiving its definitions. They would reject the deletion until the
+    // resource arrives. But a deleted resource is no longer copied to new partitions, so it would never arrive.
     if (!awaitsDefinitions(processing)) {
       const resource = findResource(processing.state, resourceKey);
       if (resource === undefined) return processing.rejectWith(noSuchResource(resourceKey));
-      // If the definition has running instances on this partition, it drains: it is deleted once they have ended. This
-      // distributed deletion cannot be rejected, because the client has already been told that it succeeded.
+      // The client has already been told that the deletion succeeded, so this partition must not reject it. A definition with
+      // running instances therefore drains, which means that it is deleted once they have ended.
       const alwaysDrains = processing.state.featureLevel.has('GREVY_1_1');
       if (!alwaysDrains && !checkUnused(processing, command.value)) return;
     }
@@ -88,8 +88,8 @@ function deleteDistributed(processing: Processing, command: RecordOf<'RESOURCE_D
 }
 
 /**
- * Returns the key of the oldest distribution that is still pending. Deletions with lower keys have reached all partitions, which
- * therefore need not remember them.
+ * Returns the key of the oldest command distribution that is still pending. Every resource deletion with a lower key has reached
+ * all partitions, so the partitions can forget those deletions.
  */
 function oldestPendingKeyOf(state: EngineState, deletionKey: Key): Key {
   if (!state.featureLevel.has('GREVY_1_1')) return NO_KEY;

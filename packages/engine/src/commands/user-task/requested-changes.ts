@@ -59,7 +59,9 @@ export function jobBasedUserTask(processing: Processing, jobKey: Key): UserTaskV
   return userTaskValue({ processing, key, value }, jobKey, properties, startedMs);
 }
 
-/** Assigns or updates a task. A job-based one has no listeners, so only the final event is written for it. */
+/**
+ * Assigns or updates a user task. A job-based user task has no listeners, so only its final ASSIGNED or UPDATED event is written.
+ */
 export function changeAttributes(
   processing: Processing,
   intent: 'ASSIGNING' | 'CLAIMING' | 'UPDATING',

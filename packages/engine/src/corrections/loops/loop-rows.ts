@@ -126,8 +126,8 @@ export function loopRowsOf(body: Body): LoopRows {
 }
 
 /**
- * Lists the items of a multi-instance loop with their places in the input lists. The lists may have changed since the loop took
- * an item, so each item is looked up in their current values.
+ * Lists the items of a multi-instance loop, each with its position in the list variable that it came from. That variable may have
+ * changed since the loop started, so each item is searched for in its current value.
  */
 function listRows(body: Body): LoopRows {
   const { processing, element, key } = body;

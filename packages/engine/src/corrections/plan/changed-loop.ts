@@ -185,16 +185,16 @@ export class ChangedLoop {
   }
 
   /**
-   * Returns the lists of items that the multi-instance body could store after the correction, the preferred one first. The
-   * correction is applied to the stored items, which keep their order unless it reorders them. The input collection is not simply
-   * evaluated again, because that would also pick up changes that workers have made to it.
+   * Returns the candidate item lists that the multi-instance body could store after the correction, the preferred one first.
+   * The correction is normally applied to the stored items in place. Evaluating the input collection again would also pick up the
+   * changes that workers have made to it.
    */
   #storable(): readonly Items[] {
     const [present, collection] = [this.#present, this.#collection];
     const { isSequential, inputCollection } = this.body.element.loop;
     const keepsLength = collection.length === present.length;
-    // A loop whose input collection was too large has not stored its items, but the variables from which it computes them (ADR
-    // 271). Its items therefore cannot be updated one by one.
+    // If the input collection was too large, the loop has stored only the variables from which it computes its items (ADR 271).
+    // There are then no stored items that could be updated one by one.
     if (this.#stored?.isTooLarge === true) return [keepsLength ? collection : present];
     const inPlace = present.map(({ row, text }) => ({ row, text: row.after?.text ?? text }));
     const isReordered = collection.some(({ row }, index) => row !== this.#selectedBefore[index]);

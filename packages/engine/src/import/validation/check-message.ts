@@ -48,8 +48,8 @@ export function checkMessage(
         'has an impossible deadline, time to live or publication time',
       );
   } else if (partitionOfKey(key) !== partitionId) {
-    // A lock on a message start event's correlation key must be on the same partition as the instance that holds it, because only
-    // the end of that instance removes the lock.
+    // A process instance that a message started holds a lock on the message's correlation key. Only the end of that instance
+    // removes the lock, so both must be on the same partition.
     findings.add(
       'routing-differs',
       subject,

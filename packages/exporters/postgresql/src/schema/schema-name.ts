@@ -8,7 +8,7 @@ import { MAX_NAME_BYTES } from '../limits.js';
  */
 export function checkSchemaName(name: string): void {
   const bytes = Buffer.byteLength(name);
-  // PostgreSQL reserves `pg_` for itself, and `$user` has a meaning of its own in a search path.
+  // PostgreSQL reserves the prefix `pg_` for system schemas, and treats `$user` in a search path as a placeholder.
   if (bytes > 0 && bytes <= MAX_NAME_BYTES && !/^pg_|^\$user$|\p{Cc}/u.test(name)) return;
   throw new SettingError(
     'schema',

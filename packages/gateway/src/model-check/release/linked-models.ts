@@ -90,7 +90,8 @@ export function modelsOfRelease(files: readonly ReadModel[]): readonly LinkedMod
 }
 
 /**
- * Follows the links of a deployed process transitively, preferring the release's models where a binding would select them.
+ * Collects the forms, decisions and processes that a deployed process links to, directly or indirectly. If a link would resolve
+ * to a model of `release` once that is deployed, the result has that model.
  * @param deployed the deployed models, with the process first
  */
 export function follow(

@@ -104,7 +104,8 @@ function activating(
     running.requestedElementIds = [element.startEvent.id];
   if (element.elementType === 'START_EVENT' && element.flowScope.elementType === 'EVENT_SUB_PROCESS') {
     const enclosing = state.instances.element(scope.instance?.value.flowScopeKey ?? NO_KEY);
-    // Exporters omit PROCESS_EVENT by default, so the interruption is also inferred from the activation of the start event.
+    // Mark the enclosing scope as interrupted when an interrupting start event is activated. The PROCESS_EVENT record would show
+    // the interruption too, but exporters omit that record by default.
     if (element.interrupting && !isRequested && scope.restored === undefined)
       changeElement(enclosing, { interruptingElementId: element.flowScope.id });
     adoptTrigger(enclosing, running, element.id);
@@ -159,8 +160,8 @@ function addTokens(scope: RunningElement | undefined, sequenceFlowId: string, ad
 
 /**
  * Drops the tokens that wait at the joining gateways of a scope.
- * @param model if it is given, tokens at parallel gateways are kept. That is for a scope that was interrupted by an event
- * sub-process which a client has activated, because these tokens can still move.
+ * @param model if given, the tokens at parallel gateways are kept. Pass it if a client has activated an interrupting event
+ * sub-process in the scope, because those tokens can then still move.
  */
 function dropTokens(scope: RunningElement, model?: ExecutableProcess): void {
   for (const { sequenceFlowId } of entriesOfType(scope, 'WAITING_TOKENS')) {
@@ -218,8 +219,8 @@ function storeResultOfCalledProcess({ instances, resources }: FoldedState, { key
   const activity = caller?.instance && resources.element(caller.instance.value);
   if (caller?.instance === undefined || activity?.elementType !== 'CALL_ACTIVITY') return;
   const { outputMappings, propagateAllChildVariables, listeners } = activity;
-  // The called process's result need not be stored if the call activity has no output mappings, does not propagate variables, and
-  // has no end listeners.
+  // Nothing reads the called process's result if the call activity has no output mappings, no variable propagation and no end
+  // listeners. The result then need not be stored.
   if (outputMappings === undefined && !propagateAllChildVariables && listeners.end.length === 0) return;
   const result = entriesOfType(instances.element(key), 'VARIABLE')
     .map((entry) => entry.value)
@@ -297,8 +298,8 @@ function renameTriggers(element: RunningElement, renamed: (id: string) => string
 }
 
 /**
- * Applies a migration record to the reconstructed state. It renames the ids that the process instance stores of elements that are
- * not active, because no ELEMENT_MIGRATED record covers those.
+ * Applies a migration record to the reconstructed state. The process instance stores the ids of some inactive elements, for
+ * example in runtime instructions. No ELEMENT_MIGRATED record covers those ids, so they are mapped here.
  */
 export function foldMigration(
   { instances }: FoldedState,

@@ -52,7 +52,7 @@ function activating(
     // A restart reruns multi-instance bodies and ad-hoc sub-processes from their beginning.
     const isRerun = scopeType === 'MULTI_INSTANCE_BODY' || scopeType === 'AD_HOC_SUB_PROCESS';
     if (scope.restored === undefined || isRerun) return;
-    // After a restart, a scope counts as interrupted if its only child is an interrupting event sub-process.
+    // In a restarted process instance, a scope counts as interrupted if its only child is an interrupting event sub-process.
     const child = state.resources.element(value);
     const interrupts = child?.elementType === 'EVENT_SUB_PROCESS' && child.startEvent.interrupting;
     changeElement(scope, { interruptingElementId: interrupts && !scope.restored.hasChild ? child.id : '' });

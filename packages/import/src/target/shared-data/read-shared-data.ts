@@ -63,8 +63,8 @@ export async function readIdentity(
     entities.push({ type: 'AUTHORIZATION', value });
   }
   const { items } = await server.json<Items<HeldReadyRole>>('GET', '/grevy/ready-roles');
-  // A predefined role from which permissions were revoked is skipped, because assigning it again would restore them. Its
-  // remaining authorizations were added above.
+  // Skip a predefined role if some of its permissions were revoked, because assigning the role again would restore those
+  // permissions. The permissions that remain were added above as single authorizations.
   for (const held of items.filter(({ isComplete }) => isComplete))
     for (const scope of held.scopes) entities.push(entityOfAssignment({ ...held, scope }));
   return entities;

@@ -55,7 +55,7 @@ export function DocumentsField(props: PreviewProps) {
 
 DocumentsField.config = DocumentPreview.config;
 
-/** A file picker that cannot be changed lists its documents in place of its button. */
+/** Renders a file picker. If the picker is read-only or disabled, it lists the uploaded documents. */
 export function FilePickerField(props: Parameters<typeof FilePicker>[0]) {
   const files = useFiles(props.value);
   const isListed = (props.readonly || props.disabled) && files.every(isUploaded);

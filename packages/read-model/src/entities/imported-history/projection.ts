@@ -125,8 +125,8 @@ class PastRows {
     const tables = this.#tables;
     const { key, value, startedMs, endedMs } = entry;
     if (key !== value.processInstanceKey || tables.processInstances.find(key) !== undefined) return;
-    // The instance is skipped if its definition has no file, because that definition was deleted together with its history (ADR
-    // 125).
+    // Skip the instance if the read model has no file for its process definition. Such a definition was deleted together with its
+    // history (ADR 125).
     const definition = tables.statements
       .prepared<{ process: number }>(
         'SELECT process FROM definitions JOIN resources USING (key) WHERE key = ?',
@@ -145,8 +145,8 @@ class PastRows {
   #addElement(entry: HistoryEntryOf<'ELEMENT_INSTANCE'>, instance: ProcessInstanceRow | undefined): void {
     const tables = this.#tables;
     if (instance === undefined || tables.elementInstances.find(entry.key) !== undefined) return;
-    // An element that ended together with its instance gets the instance's end position. Variable filters then still see the
-    // element's local variables (ADR 189).
+    // If the element ended together with its process instance, give it the log position of the instance's end. A search by the
+    // instance's final variables then still finds the element's local variables (ADR 189).
     const position = instance.endedMs === entry.endedMs ? (instance.until ?? 0) : 0;
     const row = addEndedElement(tables, { ...this.#endOf(entry), position });
     changeElement(tables, row, { startedMs: entry.startedMs, cardinality: entry.value.loopCardinality });
@@ -192,9 +192,9 @@ class PastRows {
   #importedInstance(key: Key, tenantId: string): ProcessInstanceRow | undefined {
     const row = this.#tables.processInstances.find(key);
     if (row?.since !== 0) return undefined;
-    // Mark the instance to be exported again, because rows are about to be added to it. The export's target removes such rows
-    // only together with their instance. If its retention had already removed the instance, the new rows would stay there for
-    // ever.
+    // Rows are about to be added to this instance, so mark it to be exported again. The export's target database deletes such
+    // rows only together with their instance. If that database had already deleted the instance, the new rows would stay there
+    // forever.
     this.#tables.noted.change('processInstances', key);
     const process = this.#tables.statements
       .prepared<{ tenantId: string }>('SELECT tenantId FROM processes WHERE id = ?')

@@ -38,8 +38,8 @@ export const JOB_RETENTION: TableRules<JobTables> = {
   jobs: { ...PART_OF_INSTANCE, trimmed: IS_TRIMMED },
   jobActivations: {
     partition: null,
-    // An old row expires once no job of its type is left. Its column `type` refers to a row of `names`, whose text is either a
-    // job type or the JSON list `[tenant, job type]`.
+    // An old row expires once no job of its type is left. The column `type` refers to a row of the table `names`. The text of
+    // that row is either a job type or the JSON list `[tenant, job type]`.
     expired: `activatedMs < ?1 AND NOT EXISTS (
       SELECT 1 FROM names own CROSS JOIN names n ON n.name IN (own.name, iif(json_valid(own.name), own.name ->> 1, NULL))
       CROSS JOIN jobs j ON j.type = n.id WHERE own.id = jobActivations.type)`,

@@ -40,7 +40,7 @@ export const MESSAGES_TABLE: TableDescription<MessageRow> = {
     'publisher',
   ],
   changing: ['receivers'],
-  // A row is dropped from the cache once it has receivers. Deleting an instance changes the receivers directly in the database,
-  // so a cached row would become stale.
+  // Drop a message's row from the cache once the message has receivers. Deleting a process instance updates the receivers
+  // directly in the database, which would make a cached row stale.
   isFinished: ({ receivers }) => receivers !== null,
 };

@@ -25,7 +25,7 @@ import {
   suspendedDateCondition,
 } from './suspension.js';
 
-/** SQL for the time since which the history of an instance's partition is complete. */
+/** An SQL expression for a point in time. From that time on, the history of the process instance's partition has no gaps. */
 const COMPLETE_SINCE = `(SELECT completeSinceMs FROM partitions WHERE id = processInstances.key / ${2 ** 45})`;
 
 /**

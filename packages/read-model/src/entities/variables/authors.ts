@@ -140,7 +140,7 @@ function authorOf(tables: Tables, command: AnyRecord): Author {
   switch (valueType) {
     case 'JOB': {
       const worker = tables.jobs.find(key)?.worker ?? '';
-      // A signed-in user who does the work of a worker does not count as a worker.
+      // If a signed-in user sent the job command, the author is that user, and not the worker that activated the job.
       const isWorker = worker !== '' && command.sender?.kind !== 'user';
       return { actor: isWorker ? actorOf(tables, 'WORKER', worker) : senderOf(tables, command), job: key };
     }

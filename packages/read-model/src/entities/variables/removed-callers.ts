@@ -49,8 +49,8 @@ export function callerStatements(
   type Row = Pick<RemovedCallerRow, 'parent' | 'root' | 'definition'> & { key: number; hasCalled: number };
   const rows = database.prepare<Row>(CALLERS_AND_CALLED).all(keys, Number(isErasure));
   if (rows.length === 0) return [];
-  // A removed calling instance normally leaves some values behind, so that masking still recognizes them in its called instances.
-  // An erasure leaves none, because it has already removed those called instances.
+  // When a parent process instance is removed, some of its variable values are normally kept, so that copies of them in its child
+  // instances can still be masked. An erasure keeps no values, because it removes the child instances too.
   const callers = isErasure ? [] : rows.filter(({ hasCalled }) => hasCalled === 1);
   const insertions = callers.map(({ key, parent, root, definition }) => ({
     sql: INSERT,

@@ -36,7 +36,7 @@ interface WritesOfEvent {
 
 /**
  * Reads the variables of each event.
- * @param events the events in the order of their priority, in case the values of the page exceed the length limit
+ * @param events the events, most important first. Once the values reach a total length limit, the later events get none.
  */
 export function variablesOf(database: Database, events: readonly WritesOfEvent[]): readonly EventVariables[] {
   let length = 0;

@@ -1,4 +1,4 @@
-/** How many items a batch operation would have, so that a dialog can say so before it starts one. */
+/** Endpoints that count the items that a batch operation would have. A dialog shows the count before it starts the operation. */
 import { int64, object, processInstanceBatchOperationRequest } from '@grevy/api';
 import { countItems, ITEM_PERMISSIONS } from '@grevy/read-model';
 import { perResource } from '@grevy/protocol';

@@ -105,8 +105,8 @@ async function* textWhileWanted(
   const ending = new AbortController();
   const reader = new HistoryReader(await call.readModel(), call.access, ending.signal);
   call.onGone(() => ending.abort());
-  // The export is aborted when the caller's access changes, except for UNAVAILABLE. That code means that the caller has gained a
-  // permission, so the export is still allowed.
+  // Abort the export if the caller loses access. The status UNAVAILABLE signals that the caller has gained a permission instead,
+  // so the export continues.
   const stopWatching = call.onAccessChange?.((reason) => {
     if (reason.code !== StatusCode.UNAVAILABLE) ending.abort(reason);
   });

@@ -15,7 +15,7 @@ export function readingOperations(type: IdentityValueType): readonly Operation[]
   const { plural, idName, resource } = IDENTITY_KINDS[type];
   const rowsFor = async (call: Call) => {
     const { authentication } = call.services.gateway.settings;
-    // In the 8.3 mode `identity`, a search for users returns nothing instead of failing.
+    // In the authentication mode `identity` of Zeebe 8.3, a search for users returns an empty result instead of an error.
     if (type === 'USER' && authentication.mode !== 'identity') requireStoredUsers(authentication);
     return readableRows(type, await identityDataFor(call), call.access);
   };

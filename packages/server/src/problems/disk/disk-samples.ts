@@ -35,7 +35,7 @@ export async function writeSamples(dataDirectory: string, samples: readonly Disk
     await writeFileAtomically(join(dataDirectory, FILE), JSON.stringify(samples));
 }
 
-/** Adds a sample. It replaces the sample of the same hour, and any later ones, which remain if the clock was moved backwards. */
+/** Adds a sample, and drops the samples of the same or a later hour. Later samples exist only if the clock was set back. */
 export function withSample(samples: readonly DiskSample[], sample: DiskSample): readonly DiskSample[] {
   return [...samples.filter(({ hour }) => hour < sample.hour), sample].slice(-MAX_DISK_SAMPLES);
 }

@@ -1,4 +1,7 @@
-/** Generates plausible values for request fields from their names. It covers the fields that no `Intention` sets. */
+/**
+ * Generates plausible values for request fields, based on their names. It covers the fields that a step's own generator
+ * (`Intention`) leaves unset.
+ */
 import type { KeyKind } from '../keys.js';
 import {
   BUSINESS_IDS,

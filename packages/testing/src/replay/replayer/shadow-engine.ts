@@ -21,7 +21,7 @@ import type { Probe } from './volatile-results.js';
 
 export interface ShadowEngineOptions {
   readonly zone: string;
-  /** Returns a random number for the command with the given number. */
+  /** Returns a random number for use in a command. `command` is the command's sequence number in the replay. */
   random(command: number): number;
   /**
    * A deliberate change of the clock or the random numbers, which reveals the values that depend on them. It applies only to

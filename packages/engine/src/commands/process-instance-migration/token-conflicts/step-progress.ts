@@ -24,8 +24,8 @@ export function stepProgress(marking: Marking): ReadonlyMap<string, Progress> {
   const tokens = marking.tokens.filter(isInFlow);
   const ahead = closure(tokens, 'later');
   for (const node of ahead) progress.set(node, 'pending');
-  // A step that runs in parallel to every token lies on a branch that has no token of its own. That branch must already have
-  // ended, so the step counts as passed.
+  // Find the steps that are concurrent with all tokens. Such a step lies on a parallel branch that has no token. That branch must
+  // already have ended, so the step counts as passed.
   const beside = [...(tokens[0]?.concurrent ?? [])].filter((node) =>
     tokens.every(({ concurrent }) => concurrent.has(node)),
   );

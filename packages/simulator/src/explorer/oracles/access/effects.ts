@@ -96,8 +96,8 @@ function checkTenants(caused: readonly AnyRecord[], rights: Rights, operation: s
 }
 
 /**
- * Whether the record is about deferring a step of a suspended instance, or about running that step after the resumption. Such
- * records identify only their instance, and always have the default tenant.
+ * Whether the record defers a command of a suspended process instance, or runs that command once the instance is resumed. Such a
+ * record always has the default tenant, whatever the tenant of its instance.
  */
 function isSuspendedStep({ valueType, intent }: AnyRecord): boolean {
   return valueType === 'PROCESS_INSTANCE_SUSPENSION' && intent !== 'SUSPENDED' && intent !== 'RESUMED';

@@ -15,7 +15,7 @@ export interface LoopOutcome {
   readonly isAccepted: boolean;
   /** The list items that the jobs have received, in the order in which the jobs were completed. */
   readonly processed: readonly Item[];
-  /** The list that the step after the loop gets. Undefined if that step is never reached. */
+  /** The list variable as the task after the multi-instance loop receives it. It is undefined if that task is never reached. */
   readonly list: Json | undefined;
   readonly kept: readonly Item[];
 }
@@ -138,7 +138,7 @@ class RunningLoop {
     };
   }
 
-  /** Sends the change and returns the reports, or undefined if the change is rejected. */
+  /** Sends the variable edits and returns the server's reports on them, or undefined if the edits are rejected. */
   async #correct(
     wording: Wording,
     incidents: readonly Item[],

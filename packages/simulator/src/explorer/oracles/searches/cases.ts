@@ -1,4 +1,7 @@
-/** Checks the display names of cases, and the search for words in them (docs/reference/search.md, "Cases"). */
+/**
+ * Checks the case names of process instances, which are their display names, and the search for words in these names
+ * (docs/reference/search.md, "Cases").
+ */
 import { PROCESS_INSTANCES } from './entities/process-instances.js';
 import { VARIABLES } from './entities/variables.js';
 import { type Entity, itemsOf } from './entity.js';
@@ -91,7 +94,8 @@ function rootNameOf({ processInstanceKey }: Item, history: History): string | nu
 
 function ownNameOf(subject: Item, history: History, rootName: string | null = null): string | null {
   const { processInstanceKey, elementInstanceKey, processDefinitionId } = subject;
-  // The business ID is taken from the instance, because a task lacks an ID that was assigned after the task was created.
+  // Take the business ID from the process instance. A task does not have the business ID if that was assigned after the task was
+  // created.
   const { businessId = null } =
     itemsOf(PROCESS_INSTANCES, history).find((each) => each['processInstanceKey'] === processInstanceKey) ??
     subject;
@@ -158,9 +162,8 @@ export function hasWords(names: readonly string[], text: string): boolean {
         spelling.replace(/[\u0300-\u036f]/g, ''),
       );
     };
-    // Builds the pattern for one dash-separated part of a word; generated words contain no other punctuation. The `e` of a
-    // spelled-out umlaut is lower case, as in `Ue`. A word's first letter matches only upper case, so a match cannot begin at
-    // that `e`.
+    // Builds the regular expression for one part of a hyphenated search word. The texts are upper case, except for the `e` of a
+    // spelled-out umlaut, as in `Ue`. The part's first letter matches only upper case, so a match cannot begin at that `e`.
     const patternOf = (piece: string) =>
       `(?:${spellingsOf(piece)
         .join('|')

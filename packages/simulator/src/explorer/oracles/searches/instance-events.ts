@@ -82,8 +82,8 @@ function isSupported(event: Item, history: History): boolean {
   const hasThrown = (eventType: string) => (scope: Scope) =>
     scope.value.bpmnEventType === eventType &&
     scope.events.some(({ intent }) => intent === 'ELEMENT_ACTIVATED');
-  // An error or escalation throw event is normally terminated by its own throw. Once it is completing (running its end
-  // listeners), the throw is over, so a termination then is a real cancellation.
+  // An error or escalation throw event normally ends as terminated, because catching its error or escalation interrupts it. That
+  // does not apply once the event is completing (running its end listeners): a termination is then a real cancellation.
   const isThrowing = (scope: Scope) =>
     !scope.events.some(({ intent }) => intent === 'ELEMENT_COMPLETING') &&
     /END_EVENT|THROW_EVENT/.test(scope.value.bpmnElementType) &&
@@ -205,7 +205,8 @@ function checkVariables(
       (/CREATED|UPDATED/.test(record.intent) && !removals.has(commandOf(record))),
   );
   const names = new Set(changes.map(({ value }) => value.name));
-  // Lists, objects and long values are compared by name only, because events truncate them or list them by their changed parts.
+  // For lists, objects and long values, only the variable's name is compared. The API's event list does not show such a value in
+  // full: it truncates the value, or shows only the changed parts.
   const isInexact = ({ intent, value }: RecordOf<'VARIABLE'>) =>
     intent.includes('_') || /^[{[]/.test(value.value) || value.value.length > WHOLE_VALUE_LENGTH;
   const inexact = new Set(changes.filter(isInexact).map(({ value }) => value.name));

@@ -68,7 +68,7 @@ export function drawFilter(situation: Situation, instance: ElementInstance): Fie
   ]);
 }
 
-/** Some of the elements that the ad-hoc sub-process can activate. */
+/** Picks a random subset of the elements that an ad-hoc sub-process can activate. */
 export function drawAdHocElements(situation: Situation, { value }: ElementInstance): readonly Fields[] {
   const found = situation.modelOf(value).elementsById.get(value.elementId);
   const element = found?.elementType === 'MULTI_INSTANCE_BODY' ? found.innerActivity : found;
