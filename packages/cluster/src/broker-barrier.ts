@@ -8,7 +8,7 @@ import { HEARTBEAT_MS, GONE_AFTER_MS } from './limits.js';
 import type { Cluster } from './open-cluster.js';
 
 export interface BrokerBarrierOptions {
-  /** Names the command and its arguments: letters, digits and hyphens. */
+  /** An identifier for the command and its arguments. It may contain only letters, digits and hyphens. */
   readonly command: string;
   readonly nodeId: number;
   readonly cluster: Pick<Cluster, 'channel' | 'configuration'>;

@@ -46,8 +46,8 @@ export interface ExistingNats {
   /** Replicas of each stream; the replication factor by default. */
   readonly replicas?: number | undefined;
   /**
-   * How the broker learns that the NATS servers sync to disk before they acknowledge: it queries them with a login of the system
-   * account, or relies on the operator's promise.
+   * How the broker makes sure that the NATS servers sync to disk before they acknowledge a write. With `asked`, it queries them
+   * through the system account. With `promised`, it trusts the operator.
    */
   readonly syncs: { readonly kind: 'asked'; readonly login: NatsLogin } | { readonly kind: 'promised' };
 }

@@ -19,7 +19,7 @@ export const STEPS = {
   entry: 2,
   /** The cost of parsing, formatting or hashing one value. */
   convertedValue: 3,
-  /** The cost of one lookup in the host's state. */
+  /** The cost of one lookup in the state of the program that evaluates the expression. */
   storedValue: 16,
   /** The cost of creating, measuring or printing a decimal of ordinary length. */
   decimal: 3,

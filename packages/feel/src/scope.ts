@@ -103,8 +103,8 @@ export class RootScope extends Scope {
   protected override own(name: string): FeelValue | undefined {
     if (this.#known?.has(name) === true) return this.#known.get(name);
     const value = this.lookup(name);
-    // The value is cached because the caller may parse it on every read. The first few scalar reads are not worth allocating a
-    // map.
+    // Cache the value, because `lookup` may parse it again on every read. The first few reads of scalars are not cached, because
+    // they are cheaper than allocating the map.
     if (typeof value === 'object' || ++this.#reads > UNCACHED_READS)
       (this.#known ??= new Map()).set(name, value);
     return value;

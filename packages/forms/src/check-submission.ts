@@ -25,7 +25,10 @@ export interface Submission {
   readonly shown: (name: string) => string | undefined;
   /** The submitted variables, as a JSON object without white space. */
   readonly submitted: string;
-  /** A JSON object that maps the JSON Pointer of each placeholder in `submitted` to the pointer of a masked value in `shown`. */
+  /**
+   * A JSON object that says which masked value each placeholder stands for. Its keys are JSON Pointers into `submitted`, and its
+   * values are JSON Pointers into the variables of `shown`.
+   */
   readonly keptValues?: string;
   readonly runtime: FeelRuntime;
   /** Returns whether a variable or property of this name is masked in the pages. It is undefined if no masks are configured. */
@@ -33,7 +36,8 @@ export interface Submission {
 }
 
 /**
- * The zones in which a submission is checked. The browser's zone is unknown, but one of these has the same date as the browser.
+ * The time zones in which a submission is checked. The browser's zone is unknown, but the current date in one of these zones is
+ * always the browser's date.
  */
 const ZONES = ['UTC', '-12:00', '+14:00'];
 

@@ -24,7 +24,10 @@ export const MAX_WHOLE_DESCRIPTION_BYTES = 1024 * 1024;
  */
 export const MAX_WARNING_TRAILER_BYTES = 6 * 1024;
 
-/** The maximum bytes of a status or of warnings behind a proxy. By default, nginx responds with a 502 if headers exceed 4 KB. */
+/**
+ * The maximum bytes of an error status or of deployment warnings in the gRPC trailers if the client is behind a proxy. By
+ * default, nginx responds with a 502 if headers exceed 4 KB.
+ */
 export const MAX_PROXIED_TRAILER_BYTES = 3.5 * 1024;
 
 /** The maximum number of warnings for one deployment. An additional warning says that there are more. */
@@ -117,8 +120,8 @@ export const MAX_CALLS_PER_CONNECTION = 10_000;
 export const MAX_UNREAD_PUSH_BYTES = 32 * 1024;
 
 /**
- * The lower and upper limit of a fast client's buffer for pushed jobs, in bytes. Within these limits, the buffer is as large as
- * the amount that the client has recently read, so that it absorbs bursts.
+ * The lower and upper limit on the bytes of pushed jobs that a fast client may leave unread. Between these limits, a client may
+ * leave as many bytes unread as it has recently read, which absorbs bursts of jobs.
  */
 export const MIN_BURST_PUSH_BYTES = 128 * 1024;
 export const MAX_BURST_PUSH_BYTES = 2 * 1024 * 1024;
@@ -133,7 +136,9 @@ export const MAX_READING_PAUSE_MS = 250;
 export const MAX_PUSH_WAIT_MS = 500;
 export const MAX_PUSH_WAIT_SHARE = 0.1;
 
-/** How often the deadlines and clients of waiting pushed jobs are checked, in ms. */
+/**
+ * How often the gateway checks the pushed jobs that wait for buffer space, in ms. It checks their deadlines and their clients.
+ */
 export const PUSH_QUEUE_CHECK_MS = 25;
 
 /** If a client has not read a pushed job within this time, in ms, it gets no more jobs until it has. */
@@ -169,12 +174,15 @@ export const STREAM_WINDOW_LEASE_SHARE = 0.5;
  */
 export const SILENT_STREAM = { silenceMs: 1_000, maxJobs: 4 } as const;
 
-/** How long a gateway waits for the next poll of a worker before it polls for the worker's stream, in ms. */
+/**
+ * How long a gateway waits for a streaming worker's next poll, in ms. After that, the gateway itself fetches jobs for the
+ * worker's stream.
+ */
 export const NEXT_POLL_WAIT_MS = 500;
 
 /**
- * A poll request and jobs on a stream can pass each other in the network. Jobs that were sent within this time before a poll
- * arrived, in ms, are assumed not to have reached the worker when it polled.
+ * A worker's poll and the jobs pushed to that worker can cross in the network. If a job was pushed less than this many ms before
+ * the poll arrived, the gateway assumes that the worker did not have it yet.
  */
 export const CROSSING_POLL_MS = 100;
 
@@ -266,8 +274,8 @@ export const OPEN_CALLS_HEAP_SHARE = 1 / 4;
 export const DECODED_REQUESTS_HEAP_SHARE = 1 / 8;
 
 /**
- * The maximum total size of all requests that are being served at once, in bytes. One caller may use half of it. That half must
- * stay below each port's limit of 256 MB for request bodies.
+ * The maximum total size of all requests that are being served at once, in bytes. One caller may use half of it. Keep that half
+ * below 256 MB, which is each port's own limit for request bodies.
  */
 export const MAX_DECODED_REQUEST_BYTES = 384 * 1024 * 1024;
 
@@ -302,13 +310,14 @@ export const MAX_LOGGED_CLAIM_LENGTH = 500;
 /** The period to which the following limits on audit entries for refused changes apply. */
 export const REFUSAL_PERIOD_MS = 60_000;
 /**
- * The maximum audit entries per period for one caller's refusals of the same operation on the same entity. It keeps a client's
- * retries from crowding out its other attempts.
+ * The maximum number of audit entries per period for one caller's refused repeats of the same operation on the same entity. It
+ * keeps such retries from using up the caller's whole allowance, `REFUSALS_PER_CALLER`.
  */
 export const REFUSALS_OF_ONE_CHANGE = 30;
 export const REFUSALS_PER_CALLER = 150;
 /**
- * The maximum audit entries per period for the refusals of all callers. Beyond it, only each caller's first refusal is written.
+ * The maximum number of audit entries for refused requests per period, across all callers. Beyond it, only the first refused
+ * request of each caller gets an entry.
  */
 export const REFUSALS_IN_TOTAL = 1_000;
 /**
@@ -317,8 +326,8 @@ export const REFUSALS_IN_TOTAL = 1_000;
  */
 export const MAX_REFUSED_CALLERS = 1_000;
 /**
- * Audit entries for refused requests are rate-limited. This long after the first entry is omitted, in ms, an entry with the
- * number of omitted ones is written.
+ * Audit entries for refused requests are rate-limited, and a summary entry counts the dropped ones. The summary is written this
+ * many ms after the first entry was dropped.
  */
 export const OMITTED_REFUSALS_DELAY_MS = 10_000;
 /**
@@ -351,8 +360,8 @@ export const ISSUER_COOLDOWN_MS = 5_000;
 export const ISSUER_KEYS_REFRESH_MS = 30_000;
 
 /**
- * The age of an issuer's keys at which a call waits for them to be refetched, in ms. A withdrawn key is therefore refused within
- * a minute.
+ * If the cached signing keys of a token issuer are older than this many ms, a call waits until they are fetched again. A revoked
+ * key is therefore rejected within a minute.
  */
 export const ISSUER_KEYS_MAX_AGE_MS = 45_000;
 

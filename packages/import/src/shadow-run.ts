@@ -35,8 +35,8 @@ export async function shadowRun(source: RecordSource, options: ShadowRunOptions 
   for await (const hierarchy of hierarchies) {
     const { events, start } = hierarchy;
     const first = start ?? events.find((event) => event.valueType === 'PROCESS_INSTANCE');
-    // If the records lack an instance's start, it is assumed to have started before `sinceMs`. So the instance is skipped if that
-    // option is set.
+    // An instance whose start is missing from the records is assumed to be older than `sinceMs`. It is therefore skipped if
+    // `sinceMs` is set.
     if (
       first === undefined ||
       (start === undefined && (sinceMs > -Infinity || !isWanted(first.value.bpmnProcessId, first)))

@@ -9,9 +9,7 @@ export interface OutdatedCopy extends CorrectionScope {
   readonly name: string;
   /** Whether the sender may request that the outdated copy of the variable is recomputed. */
   readonly isRefreshable: boolean;
-  /**
-   * Whether the outdated copy is the input element of a multi-instance iteration whose item is no longer in the input collection.
-   */
+  /** Whether the outdated variable is a multi-instance iteration's input element, and its item has left the input collection. */
   readonly isMovedItem?: boolean;
 }
 

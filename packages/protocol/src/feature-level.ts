@@ -9,13 +9,16 @@ export const FEATURE_LEVELS = {
   INITIAL: 1,
   /** Records have attachments, and commands between partitions have sequence numbers (ADR 106). */
   EXACTLY_ONCE_DELIVERY: 2,
-  /** The value types, intents and fields that are marked with `SINCE_8_9`, and definitions of semantics level 2. */
+  /**
+   * Adds the value types, intents and fields that are marked with `SINCE_8_9`. It also allows process definitions with semantics
+   * level 2.
+   */
   ENGINE_OF_8_9: 3,
-  /** The value types, intents and fields that are marked with `SINCE_HARDENING` or `STORED_ONLY_SINCE_HARDENING`. */
+  /** Adds the value types, intents and fields that are marked with `SINCE_HARDENING` or `STORED_ONLY_SINCE_HARDENING`. */
   HARDENING: 4,
   /**
-   * Adds everything that is marked with `SINCE_8_10` or `STORED_ONLY_SINCE_8_10`, which includes the import of running instances, and references to
-   * values that the log has already (ADR 244).
+   * Adds everything that is marked with `SINCE_8_10` or `STORED_ONLY_SINCE_8_10`. This includes the import of running instances,
+   * and records that refer to an earlier value in the log instead of repeating it (ADR 244).
    */
   ENGINE_OF_8_10: 5,
   /** Adds the records and fields that are marked with `STORED_ONLY_SINCE_1_1`. */

@@ -32,8 +32,8 @@ export interface ServerState {
   readonly retention?: Retention | undefined;
   readonly connectors: ConnectorReportStore;
   /**
-   * If the installation was restored as a copy, which has no effects outside its data directories, releases it for normal
-   * operation.
+   * Switches a restored copy of an installation to normal operation. Until then, the copy has no effects outside its data
+   * directories.
    */
   releaseCopy?(): Promise<void>;
   /** The id of the last purge or change of the cluster; absent, or -1, if there was none. */

@@ -39,7 +39,7 @@ function zoneOfPlatform(): SystemZone {
 }
 
 function isKnown(id: string | undefined): id is string {
-  // Offsets such as `GMT-02:00` are rejected, because their POSIX sign is the opposite of what people expect.
+  // A zone such as `GMT-02:00` is not accepted, because POSIX reads its sign the opposite way from what people expect.
   if (id === undefined || /[+-]\d\d:/.test(id)) return false;
   try {
     return Intl.DateTimeFormat('en', { timeZone: id }).resolvedOptions().timeZone !== 'Etc/Unknown';

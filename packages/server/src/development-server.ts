@@ -1,4 +1,7 @@
-/** The server of `grevy dev`. The command calls it within the process, so it needs no account under any kind of sign-in (ADR 305). */
+/**
+ * The server that `grevy dev` runs. The command calls this class directly and not over the network, so it needs no credentials
+ * even if authentication is on (ADR 305).
+ */
 import type { Job, ProblemList } from '@grevy/api';
 import type { Caller } from '@grevy/gateway';
 import { deployResources, type DeployResources } from '@grevy/gateway/commands/deploy-resources';

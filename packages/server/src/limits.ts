@@ -118,12 +118,15 @@ export const DOCUMENT_SWEEP_PERIOD_MS = 60_000;
 export const CONTROLLED_DOCUMENT_SWEEP_PERIOD_MS = 2_000;
 
 /**
- * The sweep that deletes the documents of removed process instances looks back this far into the period of the previous sweep.
- * The overlap is needed because replicas remove an instance at different times.
+ * How far two consecutive sweeps overlap in time. A sweep deletes the documents of the process instances that were removed since
+ * the previous sweep. The overlap is needed because replicas remove an instance at different times.
  */
 export const CASE_SWEEP_OVERLAP_MS = 5 * 60_000;
 
-/** How long a document may name a process instance that does not exist yet, as it does during an import. */
+/**
+ * How long a document is kept although its process instance does not exist. During an import, a document may arrive before its
+ * instance.
+ */
 export const MISSING_INSTANCE_GRACE_MS = 86_400_000;
 
 /**
@@ -138,7 +141,7 @@ export const SCRUB_SAVE_PERIOD_MS = 15_000;
 /** The maximum number of damaged documents that the server's log lists after a scrub. Further ones are only counted. */
 export const MAX_NAMED_DAMAGED_DOCUMENTS = 20;
 
-/** The age at which chunks without a document are removed, and also the interval of the search for them. */
+/** The chunks of an unfinished document upload are deleted at this age. The check for such chunks runs at the same interval. */
 export const ABANDONED_UPLOAD_MS = 3_600_000;
 
 /** A backup reads and writes in slices of this size, because each wait on a busy thread takes tens of milliseconds. */
@@ -289,8 +292,8 @@ export const MAX_NOTIFICATION_EXPORTER_LAG = 100_000_000;
 export const MIN_MANAGEMENT_TOKEN_LENGTH = 16;
 
 /**
- * If the restore command is run again on a broker that has already finished it, the broker waits this long for others that may
- * have missed its completion. The wait is limited, because they may have exited already.
+ * How long a broker that has already finished a restore keeps confirming that to the other brokers when the restore command is
+ * run again. The wait is limited, because the other brokers may have exited already.
  */
 export const RESTORE_CONFIRMATION_TIMEOUT_MS = 30_000;
 

@@ -22,8 +22,8 @@ interface ClientPort {
 }
 
 /**
- * When the renewal of a certificate counts as overdue: when `shareLeft` of its lifetime is left, but no earlier than `maxLeftMs`
- * before it expires. Automatic renewal usually begins sooner, when a third or 30 days are left.
+ * Defines when a certificate's renewal is overdue. The remaining validity must be below both `shareLeft` of the certificate's
+ * lifetime and `maxLeftMs`. Automatic renewal usually happens earlier, with a third of the lifetime or 30 days left.
  */
 const OVERDUE = { shareLeft: 1 / 5, maxLeftMs: 14 * 24 * 3_600_000 };
 
@@ -74,8 +74,8 @@ function chainOf(port: ServedCertificate['port'], pem: string): readonly ServedC
     return { expiresMs: Date.parse(validTo), lifeMs: Date.parse(validTo) - Date.parse(validFrom) };
   });
   return chain.map(({ expiresMs, lifeMs }, index) => {
-    // A certificate is overdue when only a certain fraction of its lifetime is left. The whole chain is renewed together with the
-    // leaf certificate. So if an issuer's lifetime is shorter than the leaf's, the leaf's lifetime is used.
+    // A certificate is overdue when only a certain fraction of its lifetime is left. The chain is renewed only together with the
+    // leaf certificate, so an issuer certificate is judged by at least the leaf's lifetime.
     const leftMs = Math.max(lifeMs, chain[0]?.lifeMs ?? 0) * OVERDUE.shareLeft;
     return {
       port,

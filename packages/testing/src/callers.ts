@@ -23,7 +23,10 @@ export function callsOf(caller: TestCaller, calls: GatewayCalls): GatewayCalls {
   };
 }
 
-/** Reads the caller from the authorization header. The credentials of an application's own client are ignored. */
+/**
+ * Reads the test caller's identity from the authorization header. Ordinary credentials, such as an application's own client
+ * sends, are ignored.
+ */
 export function callerOf(authorization: string | undefined): TestCaller {
   if (authorization?.startsWith(PREFIX) !== true) return {};
   return JSON.parse(authorization.slice(PREFIX.length)) as TestCaller;

@@ -90,8 +90,8 @@ export const MAX_DRAWS_PER_CONDITION = 64;
 export const MAX_DRAWS_PER_INSTANCE = 1_000;
 
 /**
- * If a replay differs from its recording, other time zones are tried. After that has failed to explain the same difference for
- * this many instances, it is no longer tried.
+ * If a replay differs from its recording, it is repeated in other time zones. That search is given up for a kind of difference
+ * once it has failed for this many instances.
  */
 export const MAX_ZONE_SEARCHES = 2;
 

@@ -31,9 +31,8 @@ class NotWellFormed extends Error {
 }
 
 /**
- * This subclass exists for speed. saxes adds a property for each handler, and from the seventh on, V8 turns a direct
- * `SaxesParser` instance into a hash table, which parses several times slower. An instance of a subclass has enough in-object
- * slots.
+ * This empty subclass makes parsing several times faster. saxes stores each event handler as a property, and with seven or more,
+ * V8 turns a plain `SaxesParser` into a slow hash table. An instance of a subclass has room for more properties.
  */
 class Parser extends SaxesParser<{ xmlns: true; position: true }> {}
 

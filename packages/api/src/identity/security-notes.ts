@@ -1,4 +1,4 @@
-/** What a person must know before relying on the identity data of a server. */
+/** Warnings for administrators about a server that does not enforce its stored users and permissions. */
 import type { SecuritySettings } from '../grevy/identity.js';
 
 /** Returns the reason why this server does not check permissions, or undefined if it checks them. */

@@ -21,8 +21,8 @@ export function messageAttemptOf(record: AnyRecord): MessageAttempt | undefined 
   if (rejection === null && record.intent !== 'PUBLISHED') return undefined;
   const { name: messageName, correlationKey, tenantId, businessId } = record.value;
   const { messageId = '', timeToLive = 0, deadline = 0 } = record.valueType === 'MESSAGE' ? record.value : {};
-  // A message without a time to live is dated by its command, because its event may have been written later. The command's time
-  // is the deadline minus the time to live.
+  // A message without a time to live is dated by its PUBLISH command, because the event may have been written later. The deadline
+  // was computed from the command's time, so subtracting the time to live recovers that time.
   const publishedMs = rejection === null && timeToLive <= 0 ? deadline - timeToLive : record.timestamp;
   const expiryMs = rejection === null ? Math.min(Math.max(deadline, publishedMs), LAST_DATE_MS) : publishedMs;
   const attempt = { messageName, correlationKey, tenantId, messageId, rejection, publishedMs, expiryMs };

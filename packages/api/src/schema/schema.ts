@@ -1,8 +1,6 @@
 /**
- * The schemas of the contract's values. One schema reads a value from requests and shows it in the OpenAPI document.
- *
- * Values are read from canonical JSON text and not from parsed JSON, because numbers there lose digits: keys exceed 2^53,
- * and variables go to the engine exactly as they came.
+ * The schemas of the REST API's values. A schema both parses a value in requests and describes it in the OpenAPI document.
+ * Values are read from JSON text, because parsing to JavaScript numbers would lose digits of keys and variables.
  */
 import type { JsonText } from '@grevy/protocol';
 import { MAX_REQUEST_ITEMS, MAX_VALIDATION_ERRORS } from '../limits.js';
@@ -13,7 +11,10 @@ import { MAX_REQUEST_ITEMS, MAX_VALIDATION_ERRORS } from '../limits.js';
  */
 export const REQUEST_MAXIMUM = Symbol('request maximum');
 
-/** A JSON Schema, as OpenAPI 3.1 has them. A string or a list without a maximum does not compile (ADR 273). */
+/**
+ * A JSON Schema in the dialect of OpenAPI 3.1. The type makes it a compile error to omit the maximum length of a string or a list
+ * (ADR 273).
+ */
 export type Shape = { readonly [keyword: string]: unknown } & Readonly<
   | { type?: 'object' | 'integer' | 'number' | 'boolean' | 'null' }
   | { type: 'string'; maxLength: number }

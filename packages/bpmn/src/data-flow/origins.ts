@@ -81,8 +81,8 @@ export function together(branches: readonly Origins[], areAllTaken: boolean): Or
 }
 
 /**
- * Where the variable may not have been written (`unwritten`), substitutes the origins that its value has at an earlier point or
- * in an outer scope.
+ * Replaces the origin `unwritten` with the origins from `earlier`. If a path does not write the variable, the variable keeps the
+ * value that it had earlier or in an outer scope.
  */
 export function orEarlier(origins: Origins, earlier: () => Origins): Origins {
   const facts = origins.get('unwritten');
@@ -159,8 +159,8 @@ export function valueFrom(name: string, origins: Origins, budget: Budget, trusts
 }
 
 /**
- * Returns the variable's shape with or without null, depending on whether the writes that reach this point can leave it null. The
- * rest of the shape is not narrowed to these writes, because without a contract a worker may write any value of that shape.
+ * Adds null to the variable's shape (its inferred type) or removes it, depending on whether the variable can be null at this
+ * point. The rest of the shape stays as it is, because a worker without a contract may write any value of that shape.
  */
 export function withNullFrom(name: string, shape: Shape, origins: Origins, budget: Budget): Shape {
   const [first = [], ...others] = origins.values();

@@ -67,8 +67,8 @@ export function placeNodes(
   const insert = (first: XmlElement, size: Size, sources: readonly Shape[]): Box | undefined => {
     const [before, after] = [cheapest(sources, ({ box }) => -endOf(box, 'x')), drawnAfter.get(first)];
     if (before === undefined || after === undefined) return undefined;
-    // Choose whether the new node is aligned with its predecessor or its successor. If the predecessor is a fork and the
-    // successor is not a join, the successor is preferred.
+    // Choose whether to align the new node with its predecessor or with its successor. The successor is preferred if the flow
+    // branches before the node and the successor has only one incoming flow.
     const isAtBoundary = graph.hosts.has(before.element);
     const isBranching = sources.length > 1 || successorsOf(graph, before.element).length > 1;
     const prefersAfter = isBranching && inflows.get(after.element)?.length === 1;
@@ -129,7 +129,10 @@ export function placeNodes(
     placeArtifact(plane, scope, artifact);
 }
 
-/** For each node, the drawn shape that its flows lead to, directly or through missing nodes. */
+/**
+ * Maps each node to the leftmost existing shape that follows it. The search follows sequence flows, and passes through nodes that
+ * have no shape yet.
+ */
 function firstDrawnAfter(
   plane: Plane,
   order: readonly XmlElement[],
@@ -195,8 +198,8 @@ function besideNeighbours(
 }
 
 /**
- * Returns where to place a row of new nodes that is not connected to any placed node: at its container shape if it has one, or
- * else below the other nodes of its scope.
+ * Returns where to place a row of new nodes that has no connection to any placed node. The row starts at its container's shape,
+ * or below the other nodes of its scope if there is no container.
  */
 function startOfRow(plane: Plane, siblings: readonly XmlElement[], container: Shape | undefined): Point {
   if (container !== undefined) return container.box;

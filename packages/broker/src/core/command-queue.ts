@@ -1,4 +1,6 @@
-/** Commands on their way to the engine: first those that are not yet on the log, then those that wait on it. */
+/**
+ * The commands on their way to the engine. A command is first queued to be written to the log, and then queued to be processed.
+ */
 import type { AnyRecord, CommandSequence, Delivery, Sender } from '@grevy/protocol';
 import type { Chain, DueCommand, RequestId } from '@grevy/engine';
 

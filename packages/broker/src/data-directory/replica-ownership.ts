@@ -53,8 +53,8 @@ export class ReplicaOwnership {
   }
 
   /**
-   * Whether the replica has been removed from this broker: the configuration belongs to the same cluster, is newer than the one
-   * in `owner.json`, and does not list the replica. The initial configuration from the settings is never newer.
+   * Whether the replica has been removed from this broker. That requires a configuration of the same cluster that is newer than
+   * the version in `owner.json` and no longer lists the replica.
    */
   async isReleased(partitionId: number, configuration: ClusterConfiguration): Promise<boolean> {
     const owner = await this.#ownerOf(partitionId);

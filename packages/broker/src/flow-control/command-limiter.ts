@@ -195,9 +195,8 @@ export class CommandLimiter {
   }
 
   /**
-   * The number of queued follow-up commands that count against the limit, which is 0 except during a bulk load. They count then
-   * because a process start is no longer in flight once it is answered, while its multi-instance items still delay every later
-   * command.
+   * The number of queued follow-up commands that count against the limit of commands in flight. They count only during a bulk
+   * load. A process start stops being in flight once it is answered, but its follow-up commands still delay all later commands.
    */
   get #countedFollowUps(): number {
     const isBulkLoad = this.#history.isCongested || this.#congestion.outlastsBurst;

@@ -22,8 +22,8 @@ export class ReplicaErasure {
   }
 
   /**
-   * Erases deleted values from the log: it fills up the current log files, so that writing moves on to new ones, and then
-   * compacts the old files away.
+   * Erases deleted values from the log. It fills the current log files with filler commands, so that writing moves on to new
+   * files. It then compacts the log, which deletes the old files.
    * @throws an error with the reason if the log cannot be compacted at present
    */
   async eraseLog(leader: Partition | undefined, pass: number, reservedBytes: number): Promise<void> {

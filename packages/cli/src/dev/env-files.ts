@@ -8,9 +8,9 @@ import { statSync } from 'node:fs';
 export const ENV_FILES = ['.env', '.env.development', '.env.local', '.env.development.local'];
 
 /**
- * The characters that are escaped before dotenv-expand sees them, wherever they are meant literally. That library takes every `$`
- * for a reference, even in single quotes, which cuts passwords short. It also overlooks a reference whose default has braces. The
- * escape is a character that no environment variable can contain, followed by the index in this string.
+ * The characters that are hidden from dotenv-expand wherever they are meant literally. The library reads every `$` as a
+ * reference, even in single quotes, and fails on braces in a default value. Each hidden character is replaced by a marker
+ * character, followed by its index in this string.
  */
 const HIDDEN = '${}';
 const LITERAL_DOLLAR = asLiteral('$');

@@ -14,7 +14,7 @@ export function addHelp(command: Command): void {
       subcommandTerm: (each) => each.name(),
       subcommandDescription: (each) => withPreferred(each, each.summary() || each.description()),
       commandDescription: (each) => withPreferred(each, each.description()),
-      // These flags take a value only after an equals sign.
+      // Show the options as they must be typed. A boolean or list option takes a value only after `=`.
       optionTerm: ({ flags }) => flags.replace(' [bool]', '').replace(' [strings]', '[=strings]'),
       formatHelp: (each, helper) => {
         // The options are filtered only while the help is formatted, because the suggestions for a mistyped flag need the full

@@ -47,7 +47,8 @@ export class TokenCache {
    */
   async read(audience: string): Promise<AccessToken | undefined> {
     const credentials = member(member(member(await this.#entries(), audience), 'auth'), 'credentials');
-    // A token of another grant is ignored. An entry without an owner is accepted, because other tools do not record one.
+    // Ignore a token that was cached for a different token request. An entry without `grevyowner` is accepted, because other
+    // tools do not write that field.
     if ((member(credentials, 'grevyowner') ?? this.#owner) !== this.#owner) return undefined;
     const accessToken = member(credentials, 'accesstoken');
     const tokenType = member(credentials, 'tokentype');

@@ -76,7 +76,7 @@ export interface KeptValue {
   readonly isRefreshable: boolean;
   /** The affected items of a multi-instance activity, and their problem. It is set only for such an activity. */
   readonly rows?: { readonly problem: string; readonly names: readonly string[]; readonly count: number };
-  /** True if the value may be old, but that is not certain. */
+  /** True if it is not certain that this place still has the old value. */
   readonly isUncertain?: boolean;
 }
 

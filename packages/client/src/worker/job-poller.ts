@@ -1,8 +1,8 @@
 /**
  * Polls for jobs of one type, with at most one poll open (spec 02 §3.3).
- *
- * Without a stream, a poll waits at the gateway for jobs. With a stream, polls only collect the jobs that were not pushed. They
- * then return immediately, which frees their reserved capacity, and back off while they find nothing.
+ * Without a job stream, each poll waits at the gateway for jobs.
+ * With a stream, polls only collect the jobs that were not pushed. Such a poll returns at once, so that it does not tie up the
+ * worker's capacity. The poller backs off while polls find nothing.
  */
 import { sleep } from '@grevy/runtime/sleep';
 import { GatewayError } from '../gateway-error.js';

@@ -132,8 +132,9 @@ function verdictOnDuplicate(own: Candidate, duplicate: Peer): Verdict {
 }
 
 /**
- * Returns the cluster dimensions of a group of peers that agree with each other and outvote this broker, or undefined. Such a
- * group is a majority by its own cluster size, and is larger than the group `alike`, which shares this broker's settings.
+ * Looks for a group of peers whose cluster settings outvote this broker's, and returns their settings or undefined. The group
+ * must be a majority of the cluster size that it has configured. It must also be larger than `alike`, the brokers that agree with
+ * this broker.
  */
 function outvotingConfiguration(
   alike: readonly Candidate[],

@@ -52,8 +52,8 @@ export class MemberChannels {
   }
 
   /**
-   * The processes with which this process can communicate in both directions (see `Fitness.links`). Receiving a frame from a
-   * process proves both directions, because that process keeps its channel open only while it receives this broker's heartbeats.
+   * The processes with which this process can communicate in both directions (see `Fitness.links`). A received frame proves both
+   * directions, because a peer sends frames only while it receives this broker's heartbeats.
    */
   get links(): readonly string[] {
     const { member, runtime } = this.options;

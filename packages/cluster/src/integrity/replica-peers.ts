@@ -21,7 +21,7 @@ export interface VerifyResult {
 export interface PeerReport {
   readonly nodeId: number;
   readonly states: ReplicaStates;
-  /** Whether the broker's server runs with streams, and has caught up with all of them. */
+  /** Whether the broker's NATS server has JetStream running, and has caught up with all of its streams. */
   readonly isHealthy: boolean;
   readonly hasPendingRepairs: boolean;
   /** The result of a `VerifyRequest`; undefined if the broker has no such replica. */

@@ -20,7 +20,10 @@ export interface VerifyOptions {
   readonly directory: string;
   /** Whether the server has opened the files, and so has removed the torn tails of an earlier crash. */
   readonly isRecovered: boolean;
-  /** Once this returns true, only the two newest blocks of the stream and of its Raft log are read. */
+  /**
+   * Returns whether the verification has used up its time budget. From then on, only the two newest blocks of the stream and of
+   * its Raft log are read.
+   */
   readonly isOverBudget: () => boolean;
   readonly pace: Pace;
   readonly verifiedBlocks: VerifiedBlocks;

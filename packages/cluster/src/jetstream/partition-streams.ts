@@ -11,7 +11,7 @@ export function areStreamsBesideBrokers({ existingNats, clusterSize }: StreamSet
   return existingNats === undefined && clusterSize > 1;
 }
 
-/** The documents of the cluster are kept with partition 1. */
+/** Returns the kinds of NATS streams that a partition has. Only partition 1 has the stream for the cluster's documents. */
 export function streamKindsOf(partitionId: number): readonly StreamKind[] {
   return partitionId === 1 ? ['log', 'snapshot', 'documents'] : ['log', 'snapshot'];
 }
@@ -33,7 +33,7 @@ export function streamDefinition(
     replicas: existingNats?.replicas ?? placement.brokerIds.length,
     hasFixedReplicas: existingNats?.replicas !== undefined,
     tag: areStreamsBesideBrokers(settings) ? placement.tag : undefined,
-    // The documents' stream may always be created, because a cluster may predate that stream.
+    // The NATS stream for documents may always be created, because an older cluster does not have it yet.
     mayCreate: kind === 'documents' || !hasEverMoved(partition),
   };
 }

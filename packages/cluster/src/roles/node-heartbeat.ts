@@ -64,7 +64,7 @@ export interface NodeHeartbeat extends AnnouncedCluster {
   readonly nodeId: number;
   /** A unique ID for this start of the broker. */
   readonly member: string;
-  /** Whether the broker was started as part of a restored copy. */
+  /** Whether the broker belongs to a copy of a cluster that was restored from a backup. */
   readonly isCopy?: true;
   readonly version: string;
   /** The address that is advertised to clients. */

@@ -419,8 +419,8 @@ export class ReplicatedPartition {
     // leader may be cut.
     if (heartbeat.epoch > this.#epoch) {
       this.#outrun();
-      // Read the log at once, to see the new leader's initial entry while it is fresh. Reading a new entry counts as a sign that
-      // the leader is alive, which would be misleading if it happened only after that leader had died.
+      // Read the new leader's initial entry from the log at once. Reading a new entry counts as a sign that the leader is alive.
+      // A late read could therefore make a leader that has died since look alive.
       void this.catchUp();
     }
     this.#ranking.heard({ nodeId, fitness }, heartbeat, nowMs);

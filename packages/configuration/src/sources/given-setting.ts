@@ -42,7 +42,7 @@ export function nameOf(setting: GivenSetting): string {
   return origin.kind === 'environment' ? origin.variable : `${writtenName(setting)} (${originText(origin)})`;
 }
 
-/** The items of a list, or of a text with commas. */
+/** Returns the items of a setting, which may be given as a list or as a comma-separated string. */
 export function itemsOf({ raw }: GivenSetting): readonly string[] {
   const items = typeof raw === 'string' ? raw.split(',') : raw;
   return items.map((item) => item.trim()).filter((item) => item !== '');

@@ -1,6 +1,6 @@
 /**
- * The places where Spring finds settings and Grevy does not: Java options, `SPRING_APPLICATION_JSON` and further files.
- * Their settings never apply. They are collected only to tell the user so, or to stop the start.
+ * Finds settings in places that Spring reads but Grevy does not: Java options, `SPRING_APPLICATION_JSON` and additional files.
+ * Grevy never applies these settings. It only warns about them, or refuses to start.
  */
 import { existsSync, statSync } from 'node:fs';
 import { join, parse, resolve } from 'node:path';

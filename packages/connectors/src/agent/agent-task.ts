@@ -24,8 +24,8 @@ export const AGENT_TASK = defineConnector({
     const toolbox =
       containerElementId === undefined ? EMPTY_TOOLBOX : toolboxOf(context.element.model, containerElementId);
     const memory = await loadMemory(data.context, 'data.context', context.documents);
-    // Entries without an id (events) are dropped, because the list stays in the process variable, and they would be repeated in
-    // every later round.
+    // Drop the events, which are the entries without a tool call id. The list of results stays in a process variable, so the
+    // events would be sent to the language model again in every later round.
     const results = { ...readToolResults(toolCallResults, RESULTS_INPUT), events: [] };
     const missing = missingResults(memory, results);
     if (missing.length > 0) {

@@ -20,11 +20,11 @@ export interface ActiveElements {
 }
 
 export interface Seniority {
-  /** The key of the earliest version of the process since which every version has had the element. */
+  /** The key of the process version that introduced the inbound element. All later versions have the element too. */
   readonly key: bigint;
   /**
-   * Whether `key` is certain. It is not if the preceding version was deleted, because the process may have had the element for
-   * longer.
+   * Whether `key` is certain. It is false if the preceding version was deleted, because that version may have had the element
+   * too.
    */
   readonly isExact: boolean;
 }
@@ -52,8 +52,8 @@ export class DeployedElements {
    * @throws GatewayError
    */
   async active(): Promise<ActiveElements> {
-    // The caches are emptied here and refilled only if this call succeeds. A failure may mean that the server was restarted
-    // without its data, and it would then give the cached keys to other models.
+    // Empty the caches now, and refill them only if this call succeeds. A failure may mean that the server was restarted without
+    // its data. It would then reuse the cached definition keys for other models.
     const known = this.#known;
     const knownRunning = this.#rounds++ % OLDER_VERSIONS_ROUNDS === 0 ? undefined : this.#running;
     this.#known = new Map();

@@ -1,4 +1,7 @@
-/** Keeps one listener for each group of active inbound elements. The listeners follow from what is deployed (ADR 160). */
+/**
+ * Runs the inbound connectors. It starts and stops their listeners to match the deployed inbound elements, with one listener for
+ * each group of elements (ADR 160).
+ */
 import { setTimeout as pause } from 'node:timers/promises';
 import { DEFAULT_DISCOVERY_INTERVAL_MS } from '../limits.js';
 import type { Endpoint } from '@grevy/runtime/outgoing/host-pattern';

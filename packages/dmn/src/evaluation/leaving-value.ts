@@ -1,7 +1,6 @@
 /**
- * Cleans the result of a decision by removing the context entries whose value is a function. Functions in other places stay, and
- * become null in JSON. It also limits the value's nesting depth. FEEL limits that only within one expression, but each decision
- * can wrap the result of another.
+ * Cleans the result of a decision by removing the context entries whose value is a function. Other functions become null in JSON.
+ * It also limits the result's nesting depth, which could otherwise grow with each decision that wraps another's result.
  */
 import { deeper, FeelFunction, isList, MapContext, type FeelValue, spend } from '@grevy/feel';
 

@@ -1,4 +1,4 @@
-/** A command of the engine for one partition, which may be its own. */
+/** Sends an engine command to a given partition, which may be the sender's own partition. */
 import { type CommandIntentOf, NO_KEY, type ValueOf } from '@grevy/protocol';
 import { DEFAULT_AUTHORIZED_TENANTS, type Processing } from '../kernel/processing.js';
 

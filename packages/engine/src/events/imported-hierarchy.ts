@@ -111,9 +111,9 @@ function change(state: EngineState, key: Key, changeCopy: (instance: ChangedInst
 }
 
 /**
- * Sets the number of active sequence flows of an imported scope, normally to the number of tokens that wait at its joins. If the
- * source system reports a lower count, that count is kept, because it decides when the scope completes. In a process with an
- * inclusive join, the reported count is ignored.
+ * Sets the number of active sequence flows of an imported scope. That is normally the number of tokens waiting at its joins. A
+ * lower count from the source system is kept, because the count decides when the scope completes. It is ignored if the process
+ * has an inclusive join.
  */
 function countActiveFlows(
   state: EngineState,
@@ -157,8 +157,8 @@ const WRITERS: { readonly [T in InstanceEntry['type']]: (target: Target, entry: 
     const hasIncident = jobsWithIncident.has(key);
     const waitingState = hasIncident ? 'FAILED' : waitingStateOf(state, value);
     state.jobs.insert(key, {
-      // Zeebe leaves a job activatable even if it has an incident because it was too large to activate. Grevy stores such a job
-      // as FAILED.
+      // If a job was too large to activate, Zeebe raises an incident but leaves the job activatable. Grevy stores such a job as
+      // FAILED.
       state: given === 'ACTIVATABLE' ? waitingState : given,
       backingOff: given === 'FAILED' && !hasIncident,
       value: VALUE_TYPES.JOB.value.with(value, { variables: EMPTY_DOCUMENT }),
@@ -236,8 +236,8 @@ const WRITERS: { readonly [T in InstanceEntry['type']]: (target: Target, entry: 
     if (element.elementType === 'PROCESS' && element.startEvents.some(({ id }) => id === targetElementId))
       return state.processStartTriggers.table.insert(key, { processDefinitionKey, trigger });
 
-    // The model may not tell whether an event sub-process has interrupted its scope, because a migration may have changed the
-    // start event since it was triggered. So this is taken from the scope's own import entry.
+    // For the trigger of an event sub-process, the scope's own import entry says whether the scope was interrupted. The model
+    // cannot be trusted for that, because a migration may have changed the start event after it was triggered.
     const isDecidedByScope =
       state.featureLevel.has('GREVY_1_1') &&
       'eventSubProcesses' in element &&

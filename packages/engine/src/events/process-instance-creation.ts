@@ -26,8 +26,8 @@ export const processInstanceCreated: Applier<'PROCESS_INSTANCE_CREATION'> = (sta
 };
 
 /**
- * Finds the scope instance that the start instructions have activated for `scopeId`. Each scope exists once in a new process
- * instance, except for the inner instances of an ad-hoc sub-process, which are taken in the order of the instructions.
+ * Finds the instance of the scope `scopeId` in a newly created process instance. There is normally only one. An ad-hoc
+ * sub-process may have several inner instances, so the first one that is not in `taken` is returned.
  */
 function findScope(
   state: EngineState,

@@ -1,6 +1,6 @@
 /**
- * A point-in-time view of a job queue, from which reports to the coordinator are built (spec 38 §3, §4). It is derived from the
- * current jobs, so no command that ends, suspends or migrates a job has to return a permit.
+ * A point-in-time view of a job queue, used to build the reports to a job policy's coordinator (spec 38 §3, §4). The view counts
+ * the current jobs each time, so commands that end, suspend or migrate a job need no bookkeeping for the policy.
  */
 import type { JobPolicyValue, PermitBalance } from '@grevy/protocol';
 import { MAX_UNUSED_PERMITS } from '../limits.js';
@@ -78,9 +78,9 @@ export class QueueView {
   }
 
   /**
-   * Counts the waiting jobs that need a permit of this policy, and for which the permits of all policies with a narrower scope
-   * are already available. Every partition acquires permits from the narrowest policy to the widest, so two partitions cannot
-   * deadlock.
+   * Counts the waiting jobs for which this partition should request activation permits from the policy. A job counts only if it
+   * can already get its permits from all narrower policies. Acquiring permits in this fixed order keeps two partitions from
+   * deadlocking.
    */
   #demandFor(policy: JobPolicyValue, waiting: readonly JobCount[]): number {
     const budget = new PermitBudget(this.#state.jobPolicies);

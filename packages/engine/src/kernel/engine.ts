@@ -53,8 +53,8 @@ export interface BatchResult {
    */
   readonly exceptions: readonly unknown[];
   /**
-   * The chain, which is all the work caused by one external command, to which this batch belongs. `steps` is the amount of work
-   * that the batch has added to it.
+   * The chain that this batch belongs to. A chain is all the work that one external command causes. `steps` is the amount of work
+   * that this batch has added to the chain.
    */
   readonly chain: Chain;
   readonly steps: number;
@@ -80,8 +80,8 @@ export class Engine {
   ) {
     checkedLimits(environment.limits);
     this.chains = new Chains(environment);
-    // Apply the configured lower bound for keys at once. The event LOWEST_KEY RAISED records it too, but can be written only
-    // after all brokers of the cluster have been heard from.
+    // Apply the configured lower bound for keys immediately. The event LOWEST_KEY RAISED stores the same bound, but that event
+    // has to wait until all brokers of the cluster have been heard from.
     state.keys.setLowestCounter(environment.lowestKeyCounter ?? 0);
   }
 
@@ -203,9 +203,8 @@ export class Engine {
         'INVALID_STATE',
         'Expected the scopes around the element to be active, but one is terminating.',
       );
-    // If the command belongs to a loop or to costly work, the scheduler must be able to postpone that work. It can postpone only
-    // commands for BPMN elements. Any other command therefore gets a batch to itself, so that its follow-up commands go through
-    // the scheduler.
+    // The scheduler must be able to postpone loops and costly work, but it can postpone only commands for BPMN elements. Any
+    // other command of such work therefore gets a batch to itself. Its follow-up commands then pass through the scheduler.
     const runsAlone = isDoomed || (chain.isDemanding && !isElementCommand(initialCommand));
     for (
       let next: AnyRecord | undefined = processing.initialCommand;

@@ -1,6 +1,6 @@
 /**
- * The executable models of deployed processes. They are parsed from the stored resource when first needed and kept until
- * their version is deleted, or is outdated and has no instances; a cache, not state.
+ * A cache of the executable models of deployed processes. A model is parsed from its stored resource when first needed. It is
+ * dropped when its version is deleted, or when that version is outdated and has no instances.
  */
 import type { ExecutableProcess, FlowNode } from '@grevy/bpmn';
 import { type Key, NO_BYTES, NO_KEY, VALUE_TYPES, type ValueOf } from '@grevy/protocol';

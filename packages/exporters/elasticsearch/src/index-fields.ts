@@ -1,4 +1,4 @@
-/** The fields of an index, and how they become the properties of a mapping. */
+/** Describes the fields of a search index, and converts them to the `properties` of an Elasticsearch mapping. */
 
 /**
  * How a field is indexed. A `disabled` field is stored but not searchable. `longKeyword` is for free text: a value above 8,191

@@ -42,8 +42,8 @@ export class StartTimes {
   add(key: Key, timeMs: number): void {
     const counter = counterOfKey(key);
     if (counter <= this.#highestCounter) return;
-    // The new range also covers the keys between the previous highest key and this one. Keys are generated in order, so they
-    // already exist, even if they first appear in a later record.
+    // The new range also covers the keys between the previous highest key and this one. Keys are generated in ascending order, so
+    // those keys already exist, even if no record has shown them yet.
     let firstCounter = this.#ranges.length === 0 ? counter : this.#highestCounter + 1;
     this.#highestCounter = counter;
     // The new range replaces the ranges whose time is not earlier than its own, so that the times keep ascending. There are

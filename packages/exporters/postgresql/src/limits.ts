@@ -13,8 +13,8 @@ export const POLL_PERIOD_MS = 500;
 export const HEARTBEAT_PERIOD_MS = 3_000;
 
 /**
- * How long the schema must go without a leader's heartbeat before an installation that was restored from a backup may take it
- * over.
+ * An installation that was restored from a backup may take over the PostgreSQL schema only after the previous exporter has sent
+ * no heartbeat for this long.
  */
 export const LEASE_MS = 10_000;
 

@@ -53,7 +53,7 @@ export function compileBetween(node: BetweenNode, compile: Compile): Evaluator {
   const atLeast = compileOrder('>=', value, compile(node.low));
   const atMost = compileOrder('<=', value, compile(node.high));
   return (scope) => {
-    // The value is evaluated twice, so nesting doubles the work each time.
+    // Charge the evaluation budget. The value is evaluated twice, so each level of nested `between` doubles the work.
     scope.state.spend(1);
     const reachesLow = atLeast(scope);
     if (reachesLow === false) return false;

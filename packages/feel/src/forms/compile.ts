@@ -26,8 +26,8 @@ export function compileFormExpression(text: string): CompileResult {
 }
 
 /**
- * Compiles a "hide if" or "read-only" condition, which form-js evaluates as unary tests of the input null. The result is true or
- * false.
+ * Compiles a form's "hide if" or "read-only" condition. Like form-js, it treats the condition as FEEL unary tests whose input
+ * value is null. The result is true or false.
  */
 export function compileFormUnaryTests(text: string): CompileResult<FeelUnaryTests> {
   return build(text, readFormUnaryTests(text), (tests: UnaryTests) => {

@@ -19,7 +19,9 @@ import {
 import { isList, type FeelValue } from '../values/value.js';
 import { fromJson, JsonReader, type JsonContext } from './read-json.js';
 
-/** A variable whose JSON text never changes. The cache knows it by its identity, because comparing texts would scan them. */
+/**
+ * A variable whose JSON text never changes. The cache looks it up by object identity, because comparing long texts would be slow.
+ */
 export interface JsonVariable {
   readonly value: string;
 }
@@ -73,8 +75,8 @@ class CachingReader extends JsonReader {
     // A second read of the variable in the same evaluation gets a fresh copy, as it would without the cache. Sharing the objects
     // would change results, because list functions compare contexts by identity.
     if (this.#isInUse) return fromJson(this.text);
-    // The cached contexts are reset first, because the caller may have accessed their entries while it read the previous
-    // evaluation's result.
+    // Reset the cached contexts before they are reused. The caller may have accessed their entries after the previous evaluation,
+    // while reading its result.
     this.#resetContexts();
     this.#isInUse = true;
     afterEvaluation(() => {

@@ -30,8 +30,8 @@ type LoopTest = Extract<Instruction, { op: 'loop test' }>;
 
 const FAIL = -1;
 /**
- * Marks an entry of the backtracking stack as an ordinary alternative. The marker takes the entry's fourth number, in which a
- * repetition of a character set would store its progress.
+ * Marks an entry of the backtracking stack as an ordinary alternative. Each entry has four numbers. The last one is either this
+ * marker or the progress of a repetition.
  */
 const PLAIN = -1;
 const CHOICE_SIZE = 4;

@@ -70,8 +70,8 @@ export const createProcessInstance: UnaryCommand<
     const created = commands.create('PROCESS_INSTANCE_CREATION', creation, caller);
     if (scopedKey === undefined) return (await created).value;
     const { key, value } = await created.catch(nameKeyDuringUpgrade);
-    // Detect a repeated request with the same idempotency key. The engine writes no event for it, so the response carries the
-    // instance's key instead of an event key.
+    // Detect a repeated request with the same idempotency key. The engine writes no event for such a request, so the key of its
+    // response is the process instance key instead of an event key.
     return key === value.processInstanceKey ? markRepetition({ ...value }) : value;
   },
 };

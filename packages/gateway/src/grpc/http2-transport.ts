@@ -101,8 +101,8 @@ export async function startHttp2Transport(
 }
 
 /**
- * Whether the headers are too large while `node:http2` does not enforce the limit yet, which it does only after the client
- * acknowledges the settings.
+ * Whether a request's headers exceed the size limit before `node:http2` enforces it. `node:http2` enforces the limit only after
+ * the client has acknowledged the server's settings.
  */
 function exceedsNewLimit({ session }: ServerHttp2Stream, headerBytes: number): boolean {
   return session?.pendingSettingsAck === true && headerBytes > MAX_REQUEST_HEADER_BYTES;

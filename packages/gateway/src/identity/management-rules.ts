@@ -18,8 +18,8 @@ export function requireStoredUsers(authentication: AuthenticationSettings): void
 }
 
 /**
- * Whether a caller is barred from managing identity data, which affects all tenants. If authorizations are disabled, managing it
- * requires access to the default tenant.
+ * Whether a caller must not manage identity data because the caller is limited to some tenants. Identity data affects all
+ * tenants, so a server without authorizations requires access to the default tenant for that.
  */
 export function isConfinedToOwnTenants(access: Access): boolean {
   return access.permissions.kind === 'all' && !hasAccessToTenant(access, DEFAULT_TENANT_ID);

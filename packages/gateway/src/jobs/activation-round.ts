@@ -45,8 +45,9 @@ interface Round {
   readonly poll: Poll;
   readonly locations: JobLocations;
   /**
-   * Is called when the worker gets a job on its last attempt, whose next timeout raises an incident. Such a job must be delivered
-   * alone, so this is undefined once the round has delivered other jobs, or if the worker may not get such a job at all.
+   * Is called when the worker gets a job whose next timeout would raise an incident. Such a job must be delivered alone. The
+   * field is therefore cleared once the round has delivered other jobs. It is also undefined if the worker must not get such a
+   * job at all.
    */
   holdAlone: HoldAlone | undefined;
   remaining: number;

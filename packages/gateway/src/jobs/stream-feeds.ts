@@ -11,8 +11,8 @@ import { type FedStream, type FeedDependencies, StreamFeed } from './stream-feed
 export class StreamFeeds {
   readonly #feeds = new ScopeMap<StreamFeed>();
   /**
-   * The number of open polls for each job scope (`scopeIdOf`) and for each worker (`workerIdOf`). It is not kept in the per-scope
-   * feeds, because a feed exists only once a stream has opened, and a poll may open earlier.
+   * The number of open polls, both by the jobs that they ask for (`scopeIdOf`) and by worker (`workerIdOf`). It is not kept in
+   * the `StreamFeed`s, because a poll may open before any stream, when there is no feed yet.
    */
   readonly #openPolls = new Map<string, number>();
 

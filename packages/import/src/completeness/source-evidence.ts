@@ -14,8 +14,8 @@ import type { SourceSummary } from '../bundle/bundle-item.js';
 import type { Evidence } from '../bundle/evidence.js';
 
 /**
- * Returns the evidence of completeness for a source that shows its current state. Such a source is complete from the first key
- * on, whereas exported records may have lost their oldest part to retention.
+ * Returns the evidence of completeness for an import source that exposes its current state. Such a source is complete from the
+ * first key on, unlike exported records, whose oldest part may have expired.
  */
 export function evidenceOfState(
   partitionCount: number,
@@ -42,7 +42,10 @@ const READS_ENGINE_STATE: Readonly<Record<SourceSummary['reader'], boolean>> = {
 };
 
 export class SourceEvidence {
-  /** Whether the bundle has evidence. It is false for bundles that Grevy 1.0.0 read from records or searches. */
+  /**
+   * Whether the import bundle says which of the source's data it has in full. Bundles that Grevy 1.0.0 built from exported
+   * records or REST searches do not say that.
+   */
   readonly exists: boolean;
   readonly #valueTypes: ReadonlySet<string>;
   readonly #completeFrom: ReadonlyMap<number, Key>;

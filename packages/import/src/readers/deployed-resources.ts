@@ -222,8 +222,8 @@ export class DeployedResources {
   }
 
   /**
-   * Adds a resource. Every partition of the source has a copy of it, so a second copy is ignored. The exception is that a copy
-   * from the source replaces a file that the user supplied and that no checksum has confirmed.
+   * Adds a resource, unless it is already known. Duplicates occur because every partition of the source has a copy. An unverified
+   * file from the user is the exception: the source's copy replaces it.
    */
   #add(key: Key, entry: DeployedEntry): void {
     if (this.data.entries.has(key) && !this.data.unverified.delete(key)) return;

@@ -1,4 +1,7 @@
-/** `--models`: adds the files that the source names or that its models refer to, but that it does not show (ADR 217). */
+/**
+ * Adds the model files that the user supplies with `--models`. They stand in for resources that the import source refers to, but
+ * whose content it does not provide (ADR 217).
+ */
 import { type Reference, referencesOfElement } from '@grevy/bpmn';
 import type { DeployedResource } from '@grevy/engine/deployment';
 import { type Key, NO_BYTES, NO_KEY, VALUE_TYPES, type ValueOf } from '@grevy/protocol';
@@ -58,7 +61,10 @@ export class SuppliedModels {
       });
   }
 
-  /** Adds the files that models refer to, under new keys. A file never replaces a version that the source shows. */
+  /**
+   * Adds the user-supplied files that the imported models refer to, and gives them new keys. A supplied file never replaces a
+   * version that the source system provides.
+   */
   addReferenced(): void {
     if (this.files.isEmpty) return;
     const { data } = this.resources;

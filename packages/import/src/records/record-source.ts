@@ -13,7 +13,7 @@ export interface RecordSource {
   read(partitionId: number, selection?: RecordSelection): AsyncIterable<AnyRecord>;
   /** Returns the findings about missing or unknown records so far. Call it after reading all partitions. */
   findings(): readonly Finding[];
-  /** Returns the end of the last day that lacks records according to the findings, or 0 if no day does. */
+  /** Returns the time at which the last day with missing records ends, or 0 if no records are known to be missing. */
   lastGapMs?(): number;
   close(): void;
 }
@@ -57,7 +57,7 @@ export interface RecordText {
   readonly json: string;
 }
 
-/** One place that keeps records: the files together, or a search server. */
+/** A store of exported records, which is either a set of files or a search server. */
 export interface RecordStore {
   readonly partitions: readonly RecordedPartition[];
   readonly findings: readonly Finding[];

@@ -22,7 +22,7 @@ export type FailoverOutcome =
 
 type LoneAppend =
   | { readonly kind: 'stored'; readonly cursor: LogCursor }
-  /** Another broker has already written a valid batch at that entry number. */
+  /** Another broker has won the race: it has already written a valid batch at the same place in the log. */
   | { readonly kind: 'outrun'; readonly entry: number; readonly epoch: number; readonly last: number }
   | { readonly kind: 'given-up'; readonly reason: string };
 
@@ -33,8 +33,8 @@ interface Attempt {
 
 export class StreamLeadership {
   /**
-   * The last attempt to become the leader, whose initial entry may still reach the log. The next attempt from the same cursor
-   * resends the same bytes, so that it recognizes such a late entry as its own.
+   * The last attempt to become the leader. Its initial entry may still reach the log late. A retry from the same cursor therefore
+   * resends the same bytes, so that it can recognize that entry as its own.
    */
   #attempt: Attempt | undefined;
 

@@ -1,4 +1,7 @@
-/** `/actuator/banning/{processInstanceKey}`: drops a process instance that does harm (spec 15 §11). */
+/**
+ * `/actuator/banning/{processInstanceKey}`: bans a harmful process instance, so that the engine stops processing it (spec 15
+ * §11).
+ */
 import { keyFromText, NO_KEY, partitionOfKey, type Key } from '@grevy/protocol';
 import type { ManagedBroker } from '../managed-broker.js';
 import type { ManagedCluster } from '../managed-cluster.js';

@@ -94,8 +94,8 @@ export function MoveInstances({ scope, selection }: { scope: ProcessScope; selec
 }
 
 /**
- * Narrows a filter to the instances that have a token at the element. If the filter already has a condition on elements, the new
- * condition is added under `$or`. If `$or` has such a condition too, the filter is returned unchanged.
+ * Narrows a filter to the instances that have a token at the element. A filter has room for only one element condition at its top
+ * level, so a second one goes into each alternative of `$or`. If `$or` already has one too, the filter is returned unchanged.
  */
 function atElement(filter: Selection['filter'], elementId: string | undefined): object {
   const condition = { elementId, elementInstanceState: 'ACTIVE' };

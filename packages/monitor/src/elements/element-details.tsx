@@ -1,4 +1,7 @@
-/** The selected element of an instance: how it is modelled, and what happened in each of its runs. */
+/**
+ * The details panel for the selected element of a process instance. It shows the element's definition and each of its element
+ * instances.
+ */
 import type { HistoryEntry, Job, SearchPage, UserTask, Variable } from '@grevy/api';
 import { summaryOf } from '@grevy/api/error-messages';
 import { useState } from 'preact/hooks';

@@ -2,9 +2,9 @@
 import type { WaitState } from '@grevy/api';
 
 /**
- * Whether the instance can continue without the event that it waits for here. That is so for a message, signal or condition of a
- * boundary event or an event sub-process. Events after an event-based gateway are not optional, because one of them must occur,
- * and timers are not, because they always fire.
+ * Whether a wait state is optional, meaning that the instance can continue even if its event never occurs. That applies to a
+ * message, signal or condition of a boundary event or an event sub-process. Timers always fire, and one event after an
+ * event-based gateway must occur, so neither is optional.
  */
 export function isOptional({ elementId, elementType, reason }: WaitState): boolean {
   if (reason.kind !== 'MESSAGE' && reason.kind !== 'SIGNAL' && reason.kind !== 'CONDITION') return false;

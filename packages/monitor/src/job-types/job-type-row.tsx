@@ -37,7 +37,7 @@ export function JobTypeRow({ type, status, activity, problems, policies, onChang
   const backingOff = backlog.find(({ reason }) => reason === 'BACKOFF')?.count ?? 0;
   const own = policies.filter(({ jobType }) => jobType === type);
   const isOffered = useOffer();
-  // A user who operates only one process may add a policy only for that process, so that scope is proposed.
+  // If the user may operate only one process, propose a job policy for just that process, because a broader one would be denied.
   const mayChangeAll = isOffered(NEEDS.suspendInstance('*'));
   const mayChangeProcess = isOffered(NEEDS.suspendInstance(status?.processDefinitionId));
   const proposedTenant = useProposedTenant();

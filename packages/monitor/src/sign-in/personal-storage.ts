@@ -22,7 +22,10 @@ const OWNER_KEY = `grevy-owner${BASE_PATH}`;
 /** Returns the storage key of a user's saved filters. It includes the username, because saved filters outlast a sign-out. */
 export const savedFiltersKey = (name: string) => `grevy-filters${BASE_PATH}:${name}` as const;
 
-/** The storage keys of personal data. `removePersonalData` removes all of them except the saved filters and the requests. */
+/**
+ * The browser storage keys of personal data. `removePersonalData` removes all of them, except the saved filters and the lists of
+ * started process instances.
+ */
 export type PersonalKey =
   | `grevy-draft${string}`
   | `grevy.monitor.views${string}`

@@ -3,7 +3,10 @@ import type { TaskEvent } from '../tasks/task-event.js';
 import type { DuePlace } from '../tasks/task-source.js';
 import type { OutboxEntry } from './outbox.js';
 
-/** Identifies the records from before notifications were enabled: those up to `position` that are also older than `beforeMs`. */
+/**
+ * Identifies the log records from before notifications were enabled. Such a record is at or before `position`, and is older than
+ * `beforeMs`.
+ */
 export interface History {
   readonly position: number;
   readonly beforeMs: number;

@@ -33,7 +33,7 @@ export interface CommandSequence {
    * earlier commands.
    */
   readonly previousSequence: number;
-  /** The trace of the work that caused the command. A retransmission does not have it. */
+  /** The chain of process starts that led to the command. It is left out when the command is resent. */
   readonly chain?: ChainTrace | undefined;
 }
 

@@ -100,7 +100,8 @@ export function entryDifferences(imported: readonly ImportEntry[], stored: reado
     else if (paths.length > 0) differences.push(`${name} differs in ${[...new Set(paths)].join(', ')}`);
   }
   for (const [name, { type }] of unmatched) {
-    // An extra input collection is no difference, because the import computes one if the source had not stored it.
+    // An input collection that only the engine has is not reported, because the import computes it if the source system had not
+    // stored it.
     if (type !== 'INPUT_COLLECTION') differences.push(`${name} is unexpected`);
   }
   return differences;

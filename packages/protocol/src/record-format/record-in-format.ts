@@ -32,8 +32,8 @@ export function isIntentShownIn(format: RecordFormat, valueType: ValueType, inte
 }
 
 /**
- * Whether converting a record to the format may omit it or parts of it, depending on its value. If not, the JSON can be produced
- * from the stored bytes without decoding them.
+ * Whether a record's value must be decoded to convert the record to this format, because the format may omit the record or parts
+ * of it. Otherwise the JSON can be produced directly from the stored bytes.
  * @param hasNewerFields whether the record may set a field that format 8.3 lacks
  */
 export function dependsOnValue(format: RecordFormat, valueType: ValueType, hasNewerFields: boolean): boolean {
@@ -49,7 +49,7 @@ export function recordInFormat(format: RecordFormat, record: AnyRecord): AnyReco
 
 /** Converts a record to a format. The caller must already have checked that the format does not omit the record. */
 export function shownRecordInFormat(format: RecordFormat, record: AnyRecord): AnyRecord {
-  // The password hash is cleared in the value itself, because an exporter may serialize the value in its own way.
+  // Clear the password hash in the record's value, and not only in its JSON, because an exporter may serialize the value itself.
   if (record.valueType === 'USER') return { ...record, value: { ...record.value, passwordHash: '' } };
   if (format === LATEST_RECORD_FORMAT) return record;
   const value = valueInFormat(format, record.valueType, withoutNewerItems(format, record));

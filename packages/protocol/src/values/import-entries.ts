@@ -75,8 +75,8 @@ const elementInstance = object((field) => ({
   /** How often the conditional events of the process instance have been triggered. Only a Grevy source has this information. */
   conditionalTriggers: field.long(0),
   /**
-   * Whether the scope's event sub-processes can no longer be triggered. This normally follows from an interruption of the scope.
-   * The field is needed only if a modification has cleared that interruption.
+   * Whether the scope's event sub-processes can no longer be triggered. Normally `interruptingElementId` already implies that.
+   * This field is needed if a modification has cleared that ID.
    */
   acceptsOnlyBoundaryEvents: field.boolean(false),
   /** The time at which the process instance was suspended, in epoch milliseconds; 0 if it is not suspended. */
@@ -144,7 +144,7 @@ const NO_CHANGED_TASK = userTask.create({});
 
 const importedUserTask = object((field) => ({
   ...entityFields(field),
-  /** The task as it is stored, without a pending change that waits for a listener. */
+  /** The user task as it is stored. It does not include a pending change that is still waiting for a listener. */
   value: field.object(userTask),
   state: field.enumeration(
     ['CREATING', 'CREATED', 'ASSIGNING', 'UPDATING', 'COMPLETING', 'CANCELING'],

@@ -36,8 +36,8 @@ export const jobQueue = object((field) => ({
    */
   jobKeys: field.keys(),
   /**
-   * A new queue takes over the existing activated jobs in pages. In FILLED, `lastDeadline` and `lastJobKey` identify the last job
-   * of the page, and `isFilled` says whether it was the last page.
+   * When a job queue is created, the existing activated jobs are added to it page by page. In FILLED, `lastDeadline` and
+   * `lastJobKey` identify the last job of the page, and `isFilled` says whether it was the last page.
    */
   lastDeadline: field.long(-1),
   lastJobKey: field.key(NO_KEY),

@@ -41,8 +41,8 @@ export const restoredElement = object((field) => ({
   completedListeners: field.int(0),
   variables: field.document(EMPTY_DOCUMENT),
   /**
-   * The names of the start variables that the original instance no longer had when it was canceled. It is only set for the
-   * process itself.
+   * The names of the variables that the original instance was started with, but that were removed before it was canceled. It is
+   * only set for the process element.
    */
   removedVariables: field.identifiers(),
   /** One entry for each token that waits at a join in this scope. */
@@ -152,7 +152,10 @@ export const processInstanceRestartIntents = {
    * The instance was restarted. This event is written after the records of all variables that were copied to the new instance.
    */
   RESTARTED: event(0),
-  /** Restores the state of an element instance that no other event carries. The record has the element instance's key. */
+  /**
+   * Restores those parts of an element instance's state that the other events do not set. The record has the element instance's
+   * key.
+   */
   ELEMENT_RESTORED: event(1),
   /** A dry run has succeeded. */
   CHECKED: event(2),

@@ -6,7 +6,9 @@ import { object } from '../schema/object.js';
 export const signOut = object((field) => ({
   /** The ID of the session. It is not secret, because a cookie cannot be forged from it. */
   sessionId: field.string(''),
-  /** The time at which all cookies of the session have expired anyway. In QUERIED, it is 0 if the session has not signed out. */
+  /**
+   * The time by which all cookies of the session will have expired. In QUERIED, it is 0 if the session has not been signed out.
+   */
   expiresAt: field.long(0),
 }));
 export type SignOutValue = Infer<typeof signOut>;

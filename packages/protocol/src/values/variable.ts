@@ -23,8 +23,8 @@ export const variable = object((field) => ({
   /** In LIST_UPDATED and ITEM_UPDATED, the log position of the variable's last LIST_UPDATED event. */
   basePosition: field.long(0, STORED_ONLY_SINCE_8_9),
   /**
-   * The strings in the value into which an input mapping has put references to secrets. Later updates of the variable keep this
-   * list, so a comparison shows whether such a string has been overwritten.
+   * The strings within the value that contain secret references from an input mapping, with their paths. The list survives later
+   * updates of the variable, so comparing it with the value shows which of these strings have been overwritten.
    */
   secretPlaces: field.listOf(secretPlace, STORED_ONLY_SINCE_8_10),
 }));

@@ -1,4 +1,6 @@
-/** Says how the rows of an entity become the rows of a table for analysts, and has the SQL that several entities share for it. */
+/**
+ * The types that describe how an entity of the read model is exported to an analytics table, and SQL helpers for these exports.
+ */
 import type { MaskedNames } from '../masking/masked-names.js';
 import type { MaskedValues } from '../masking/masked-values.js';
 import { KEYS_PER_PARTITION } from '../storage/column-values.js';
@@ -62,7 +64,7 @@ export function tableExport<Column extends string>(description: TableExport<Colu
   return description;
 }
 
-/** Returns SQL that converts a stored key to the text that clients see, in which the partition id is above the lowest 51 bits. */
+/** Returns SQL that converts a key from its stored form to the decimal 64-bit form that clients see. */
 export function keyText(key: string): string {
   return `CAST(${key} + ${key} / ${KEYS_PER_PARTITION} * ${2 ** 51 - KEYS_PER_PARTITION} AS TEXT)`;
 }
@@ -78,7 +80,7 @@ export function time(epochMs: string): string {
   return `min(max(${epochMs}, ${FIRST_MS}), ${LAST_MS})`;
 }
 
-/** Like `time`, but yields null for 0, which is stored for a start that lies before the kept history. */
+/** Like `time`, but converts 0 to null. The read model stores 0 for an unknown start time that lies before the kept history. */
 export function knownTime(epochMs: string): string {
   return time(`nullif(${epochMs}, 0)`);
 }

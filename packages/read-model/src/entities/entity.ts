@@ -18,7 +18,10 @@ export interface Entity<Rows, Types extends ProjectedType> {
   readonly export: EntityExport;
 }
 
-/** An entity that is a resource of the API. Other entities are read only by queries, and each query has its own masking. */
+/**
+ * An entity that the REST API can search directly, and that therefore defines its own masking. Other entities are read only
+ * through queries, which do the masking themselves.
+ */
 export interface SearchableEntity<Kind extends EntityKind, Rows, Types extends ProjectedType>
   extends Entity<Rows, Types>, Searchable {
   readonly masking: MaskingOf<Kind>;

@@ -1,8 +1,7 @@
 /**
- * Keeps error messages readable although they lie in a masked field. A service may report an error under a field's name, as in
- * `{"errors":{"iban":["is not valid"]}}`.
- * In a connector's variable `error`, such a message (a "sentence") is shown even if `iban` is masked. Any known masked value that
- * it quotes is hidden, whatever its spacing.
+ * Keeps a connector's error messages readable although they are in a masked field.
+ * For example, a service may respond with `{"errors":{"iban":["is not valid"]}}`. The message is shown even if `iban` is masked.
+ * Masked values that such a message quotes are still hidden. The code calls these messages "sentences".
  */
 import {
   MAX_COMPARED_SENTENCE_VALUES,
@@ -94,8 +93,8 @@ function isSentence(text: string, { isInBody, isMasked, isBelowErrors, isInList 
 /**
  * Finds the places where error messages quote known variable values.
  * @param knownValues the values as JSON text
- * @returns for each message, the quoted parts as they are spelled there and the message without them; undefined if there are too
- * many messages and values to compare
+ * @returns for each message, the quoted parts and the message with those parts hidden. It is undefined if there are too many
+ * messages and values to compare.
  */
 export function repetitionsIn(
   sentences: readonly string[],

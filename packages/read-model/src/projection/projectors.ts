@@ -7,7 +7,10 @@ import type { Tables } from './tables.js';
 
 type Handler = (record: AnyRecord) => void;
 
-/** This stops compiling when a value type names the read model as a consumer, and no entity projects it. */
+/**
+ * A compile-time check. Compilation fails if a value type declares the read model as a consumer, but no entity has a projection
+ * for it.
+ */
 type EventsOfAllEntities = Projector<UnprojectedType>;
 
 export class Projectors {

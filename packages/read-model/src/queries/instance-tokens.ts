@@ -31,7 +31,10 @@ interface InstanceToken {
   /** The id of an active element, or of a sequence flow on which a token waits. */
   readonly elementId: string;
   readonly isMultiInstanceBody: boolean;
-  /** Whether a retry would run the element again. That is so if the element itself has an incident, rather than its job. */
+  /**
+   * Whether resolving the element's incident would run the element again. That is the case if the incident belongs to the element
+   * itself, and not to its job.
+   */
   readonly isRepeated: boolean;
   readonly locals: readonly { readonly name: string; readonly elementId: string }[];
 }

@@ -43,7 +43,7 @@ export interface QueryShards<Query, Result> {
   askAll(query: Query): Promise<readonly Result[]>;
   /** Queries the shard of the partition that the key belongs to. */
   askOwner(key: string, query: Query): Promise<Result>;
-  /** Queries each shard that owns some of the keys, with only the keys that it owns. */
+  /** Groups the keys by the shard that owns them, and sends each of those shards a query for its own keys. */
   askOwners(
     keys: readonly string[],
     queryOf: (ownKeys: readonly string[]) => Query,

@@ -62,7 +62,7 @@ export function search(database: Database, current: Searchable, query: Query, ac
   };
 }
 
-/** The keys of the first matching rows, which may be more than a page has. */
+/** Returns the keys of the first `limit` matching rows. `limit` may exceed the maximum page size. */
 export function firstKeys(
   database: Database,
   entity: Searchable,

@@ -101,7 +101,10 @@ export function beginsWith(begin: string): Condition {
   return { sql: `${INDEXED_VALUE} >= ? AND ${INDEXED_VALUE} < ?`, parameters: [begin, `${begin}\u{10ffff}`] };
 }
 
-/** The literal prefix of a pattern that the index can look up, and whether the pattern allows any text after that prefix. */
+/**
+ * Returns the literal prefix of a wildcard pattern, which can be looked up in the index. `isAll` is true if every value with that
+ * prefix matches the pattern.
+ */
 function beginningOf(pattern: string): { readonly begin: string; readonly isAll: boolean } {
   const [text = ''] = /^[^*?\\\ud800-\udfff]*/.exec(pattern) ?? [];
   return {

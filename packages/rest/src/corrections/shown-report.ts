@@ -1,4 +1,7 @@
-/** Turns the engine's report into the response for one caller, who must learn nothing about a masked value from it (spec 13 §9.7). */
+/**
+ * Turns the engine's report on a variable correction into a REST response. The response must reveal nothing about masked values
+ * (spec 13 §9.7).
+ */
 import type { CorrectedVariable, CorrectionPreview, VariableEditsResult } from '@grevy/api';
 import { keyToText, type VariableChange } from '@grevy/protocol';
 import type { CorrectionReport, ReportedChange } from '@grevy/protocol/correction-report';

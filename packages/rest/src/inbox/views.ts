@@ -1,4 +1,4 @@
-/** Which user tasks each view and each filter of an inbox has. */
+/** The search filters that select the user tasks for each view of the inbox, and for the user's own filter criteria. */
 import type { Comparison, Filter, InboxFilter, InboxRequest, InboxView } from '@grevy/api';
 import { WORKABLE_STATES } from '@grevy/read-model';
 

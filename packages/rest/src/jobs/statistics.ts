@@ -1,4 +1,4 @@
-/** Adds up what the read model has counted of jobs, group by group. */
+/** Sums up the read model's counts of created, completed and failed jobs by group. */
 import type { JobEventCount, JobStatisticsQuery, JobStatus } from '@grevy/read-model';
 import type { Call } from '../call.js';
 

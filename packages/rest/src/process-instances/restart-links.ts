@@ -12,7 +12,8 @@ export function haveAllBrokers(level: keyof typeof FEATURE_LEVELS, { services }:
 export async function linksOf(key: string, call: Call): Promise<RestartLinks> {
   const { processInstanceKey, endDate } = await entity('process-instances', key, call);
   const readModel = await call.readModel();
-  // An older broker does not know the query, and has no restarts.
+  // Skip the query while a broker is older than 1.6. Such a broker does not support the query, and cannot restart instances
+  // either.
   const found = haveAllBrokers('GREVY_1_6', call)
     ? await readModel.ask('restart-links', { processInstanceKey, hasEnded: endDate !== null }, FULL_ACCESS)
     : [];

@@ -20,8 +20,8 @@ export interface TokenSession {
   readonly proof: 'access' | 'id';
   readonly renewals: number;
   /**
-   * The claims that were added from the session's other token or the UserInfo endpoint. Undefined if an older version wrote the
-   * cookie, or if they did not fit into it.
+   * Additional claims about the user, from the token that is not `proof` or from the UserInfo endpoint. The field is undefined if
+   * the claims did not fit into the cookie, or if an older release wrote the cookie.
    */
   readonly supplement?: Supplement | undefined;
 }

@@ -5,7 +5,7 @@ import type { ConnectionOptions } from 'node:tls';
 import type { Endpoint } from './host-pattern.js';
 import type { Proxies } from './proxies.js';
 
-/** Decides where each new connection may lead. A method rejects to forbid the target. */
+/** Decides which targets a new connection may go to. A method forbids a target by rejecting its promise. */
 export interface RouteGuard {
   /** Resolves the host for a direct connection. */
   lookupFor(target: Endpoint): Promise<LookupFunction>;

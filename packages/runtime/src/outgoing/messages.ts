@@ -18,7 +18,7 @@ export interface OutgoingRequest {
   readonly silenceTimeoutMs?: number | undefined;
   /** The timeout for connecting, including the DNS lookup, the proxy and TLS. It defaults to `silenceTimeoutMs`. */
   readonly connectTimeoutMs?: number | undefined;
-  /** Whether the request is sent again if the server closes an idle connection just when the request takes it. */
+  /** Whether the request is sent again if the server closes a pooled connection just as the request starts to use it. */
   readonly isRepeatable?: boolean | undefined;
   /** Is called once the connection is established, after which the server may have received the request. */
   readonly onConnected?: () => void;

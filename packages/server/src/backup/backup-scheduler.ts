@@ -194,7 +194,8 @@ export class BackupScheduler {
 
   async #readStore(): Promise<void> {
     const { list, runtime, logger } = this.options;
-    // This is set before the store is read, so that a change during the read still marks the resulting list as outdated.
+    // Set the cache's expiry before reading the store. If the store changes during the read, that change resets the expiry, and
+    // the list is read again.
     this.#freshUntilMs = runtime.now() + BACKUP_LIST_MAX_AGE_MS;
     try {
       this.#backups = await list();

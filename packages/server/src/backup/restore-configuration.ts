@@ -29,8 +29,8 @@ export async function restoreConfigurationOfBroker(
 }
 
 /**
- * Stores the inherited configuration in a cluster. Every broker calls this, one of them writes, and all have the result in their
- * data directory afterwards.
+ * Stores the cluster configuration from a backup in the restored cluster. Every broker calls this, but only one writes the
+ * configuration. Afterwards each broker has it in its data directory.
  */
 export async function restoreConfigurationOfCluster(
   store: ConfigurationStore,

@@ -12,8 +12,8 @@ import { diskWatermarks } from './disk-options.js';
 import { configuredGlobalListeners } from './global-listeners.js';
 
 /**
- * The broker's options from the configuration. They are spelled out, because picking from `BrokerOptions` would make all of the
- * broker's types public.
+ * The broker's options that come from the configuration. The fields are declared again instead of being picked from
+ * `BrokerOptions`, which would pull all of the broker's types into the public API.
  */
 export interface ConfiguredBroker {
   readonly partitions?: CommonPartitionSettings;

@@ -23,7 +23,7 @@ export function existingNatsOptions(configuration: Configuration): Pick<MemberSe
     existingNats: {
       ...existingNats,
       login: loginOf(configuration),
-      // A gateway writes nothing to the streams, so it needs no check of how NATS syncs them.
+      // A gateway writes nothing to the NATS streams, so it skips the check that NATS syncs them to disk.
       syncs: isGateway ? { kind: 'promised' } : syncsOf(configuration),
     },
   };

@@ -123,7 +123,8 @@ function entriesOf(
     }
     const entry = entries.get(relaxed(place.label)) ?? new Entry(place.label);
     entries.set(relaxed(place.label), entry);
-    // A text for a whole list is split at commas. A single item is not, because an LDAP name contains commas.
+    // If one string is given for a whole list, split it at commas. A single list item is not split, because it may be an LDAP
+    // name, which contains commas.
     const isJoined = typeof raw === 'string' && place.field.endsWith('s') && !place.isItem;
     entry.add(place.field, origin.kind, isJoined ? raw.split(',') : [raw].flat());
   }

@@ -34,8 +34,8 @@ export async function copyIntoStreams(
   const transfers = new Transfers(SYSTEM_RUNTIME, logger);
   for (let partitionId = 1; partitionId <= settings.partitionsCount; partitionId++) {
     logger.info({ partitionId }, `Partition ${partitionId} is being copied into the cluster`);
-    // The exporter positions are written first. Their presence marks a copy that has begun, which the cluster checks at its start
-    // (see cluster/src/cluster-bootstrap.ts).
+    // Write the exporter positions first. At its start, the cluster takes their presence as the sign that a copy has begun (see
+    // cluster/src/cluster-bootstrap.ts).
     const metadata = await cluster.metadata(partitionId);
     const positions = await new FilePositionStore(
       join(directory.rootOf(partitionId), 'exporters.json'),

@@ -70,8 +70,8 @@ export class RefusedRecordsTransfer {
   }
 
   /**
-   * Reserves the refused records in a file, and sends them to the broker `receiver`.
-   * @returns true if it has only finished an earlier, interrupted transfer, so that the file may have more records
+   * Claims the refused records of a file for a transfer, and sends them to the broker `receiver`.
+   * @returns true if this call only finished an interrupted earlier transfer. The file may then still have newer records.
    */
   async #transferClaimed(file: FileId, receiver: number): Promise<boolean> {
     const { send, own, brokerId } = this.options;

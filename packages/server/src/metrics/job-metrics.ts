@@ -10,8 +10,8 @@ import { MAX_MEASURED_JOB_TYPES } from '../limits.js';
 import { registerScrapedMetrics, resultInTime, type Sample, type ScrapedMetric } from './scraped-metrics.js';
 
 /**
- * The label value under which all job types that have no series of their own are summed. This series is always reported, even if
- * it is 0. If it is present, a missing series for a job type means that there are no jobs, and not that the scrape failed.
+ * The label value of the series that sums up all job types without a series of their own. This series is reported even if it is
+ * 0. A monitor can thus tell a job type without jobs from a failed scrape.
  */
 const OTHER_TYPES = '(other)';
 

@@ -52,8 +52,8 @@ export function completenessOf({ completeSinceMs = 0, gaps = [] }: Progress): Co
 }
 
 /**
- * Compares two read models, and returns a negative number if the first is more complete. The number of missing records decides
- * first, and the end of the last gap only breaks ties. That end alone would not show that a backup has partly filled a gap.
+ * Compares two read models, and returns a negative number if the first is more complete. The one with fewer missing records wins.
+ * On a tie, the one whose last gap ended earlier wins.
  */
 export function compareCompleteness(one: Completeness, other: Completeness): number {
   return one.missingRecords - other.missingRecords || one.completeSinceMs - other.completeSinceMs;

@@ -33,7 +33,8 @@ export class ScalingClient implements ManagedScaling {
     const status = await this.#query({ operation: 'status' });
     if (isRefusal(status)) return status;
     const topology = this.options.bus.topology();
-    // Without a topology, the broker receives no heartbeats, not even its own. It has lost NATS, so none of its partitions works.
+    // A missing topology means that the broker receives no heartbeats, not even its own. It has then lost its connection to NATS,
+    // so all its partitions are reported as down.
     const outage = topology === undefined ? totalOutageOf(status) : outageOf(topology);
     return formatOutage(outage).length === 0 ? status : { ...status, outage };
   }

@@ -45,8 +45,8 @@ export class Condition {
 
   #evaluate(lookup: Lookup, { nowMs, zone, random }: FeelRuntime, budget: Budget): boolean | null {
     if (budget.isExhausted) return null;
-    // The expression may use as many steps as the whole analysis. If it runs out of them, the analysis therefore stops too, and
-    // does not mistake the failed evaluation for a real result.
+    // Give the expression as many steps as the whole analysis has. An expression that runs out of steps then also ends the
+    // analysis, so its failure is never mistaken for a real result.
     const left = { steps: DATA_FLOW_LIMITS.maxSteps };
     const evaluation = this.expression.compiled.evaluate(lookup, { nowMs, zone, random, budget: left });
     budget.spend(DATA_FLOW_LIMITS.maxSteps - left.steps + this.text.length / CHARACTERS_PER_STEP);

@@ -156,7 +156,10 @@ function outputOf({ cells }: Column, { number }: RuleRegion): FeelValue | undefi
   return cells.get(number)?.nodes.map(constantOf)[0];
 }
 
-/** Returns the axes that depend on others. Inputs such as `age` and `age >= 18` cannot have every combination of values. */
+/**
+ * Returns the inputs (axes) of a decision table that depend on each other. For example, `age` and `age >= 18` cannot have every
+ * combination of values.
+ */
 function dependentAxes(axes: readonly Axis[]): ReadonlySet<Axis> {
   const reads = axes.flatMap((axis) => {
     const compiled = compile(axis.name);

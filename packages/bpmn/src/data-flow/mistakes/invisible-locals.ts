@@ -13,8 +13,8 @@ import { isMappingOfUnknownResult } from './unknown-writers.js';
 interface InvisibleLocal {
   readonly message: string;
   /**
-   * Whether the local variable belongs to a multi-instance activity. Otherwise it is the target of an input mapping, and the read
-   * may be correct after all, because clients often send a process variable of the same name.
+   * Whether the local variable belongs to a multi-instance activity. If false, an input mapping creates it. The read may then be
+   * correct after all, because a client may set a process variable of the same name.
    */
   readonly isOfLoop: boolean;
 }

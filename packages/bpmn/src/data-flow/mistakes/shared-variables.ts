@@ -33,7 +33,7 @@ interface Race {
 }
 
 export function* sharedVariables(flow: DataFlow): Generator<Mistake> {
-  // This search has its own limit on analysis work. If it exhausted the limit that the other analyses share, a strict check would
+  // This analysis gets its own work budget. Using up the budget that the other analyses share would make a strict model check
   // fail.
   const budget = new Budget();
   const reads = [...readsOf(flow)];
@@ -153,9 +153,9 @@ class ItemHistory {
   }
 
   /**
-   * Looks for a race between parallel iterations on a variable that no model writes. If workers return that variable, the
-   * iterations overwrite each other's value; if it was set before the loop, there is no race. It is assumed to come from a worker
-   * if an element is named after it, or if a condition or the output element reads it.
+   * Looks for a race between parallel iterations on a variable whose writer is unknown. There is a race only if a job worker
+   * writes the variable. That is assumed if an element is named after the variable, or if a condition or the output element reads
+   * it.
    */
   #suspectedRace(
     { name, text }: VariableRead,

@@ -18,8 +18,8 @@ export function behindUnknownWriters(elements: readonly ElementData[]): Readonly
 }
 
 /**
- * Whether an expression reads a variable after its own element has written variables that the model does not name. An example is
- * the output mapping of a service task: a name in it may refer to the worker's result, and not to an outer variable.
+ * Whether a variable read may refer to its own element's result, whose variables the model does not name. For example, a name in
+ * a service task's output mapping may refer to the worker's result instead of an outer variable.
  */
 export function isMappingOfUnknownResult({ by, text }: Pick<PlacedRead, 'by' | 'text'>): boolean {
   const isAfterwards =

@@ -1,4 +1,7 @@
-/** Finds the fields, types and options that no longer fit between a running version and a release. */
+/**
+ * Finds mismatches in variable fields, types and enum values between a running process version and the models about to be
+ * deployed.
+ */
 import type { ContractFlow } from '../contract-flow.js';
 import type { PlacedRead } from '../data-flow.js';
 import type { ElementData } from '../element-data.js';
@@ -33,8 +36,8 @@ export function* changedValues({ release, before, after }: Comparison): Generato
     const sources = sourcesOf(wrong, before, after);
     const input = after.needs.find((need) => need.input && need.by === by && need.name === variable);
     const isOld = wrongValuesOf(before.flow).has(key);
-    // Usually, skip a wrong value that the running version had even before this release. It is reported only if it involves a
-    // variable of the contract, and the newly released version does not have the same wrong value.
+    // A wrong value that the running version already had is usually skipped. It is reported only if the contract file declares
+    // the variable and the new version does not have the same mistake.
     if (isOld && (wrongValuesOf(release.flow).has(key) || !(input || sources.some(isDeclared)))) continue;
     if (
       read?.kind === 'comparison' &&
@@ -63,13 +66,13 @@ export function* changedValues({ release, before, after }: Comparison): Generato
 }
 
 /**
- * Finds expressions that read a field of an object variable which the new version of a form no longer writes. The other checks
- * miss this, because they assume that the object may have more fields than the form writes.
+ * Finds expressions that read an object's field although the new version of a form no longer writes that field. The other checks
+ * miss this, because they assume that an object may have more fields than the form writes.
  */
 export function* droppedFields({ release, before, after }: Comparison): Generator<Hazard> {
   if (after === before) return;
-  // Skip a read of an undeclared field if the same read also occurs in the old or the new version on its own. In the old version,
-  // the release is not the cause. In the new version, the read is deliberate, and is meant to get the field's earlier value.
+  // Collect the reads of undeclared fields that are not reported. A read that the running version already had is not caused by
+  // the new deployment. A read that the new version has too is deliberate.
   const expected = new Set([before.flow, release.flow].flatMap((flow) => [...unlistedFieldsOf(flow).keys()]));
   for (const [key, placed] of unlistedFieldsOf(after.flow)) {
     const { by, place, read } = placed;
@@ -201,7 +204,7 @@ function hasField({ object, item }: Shape, wanted: string | undefined): boolean 
   );
 }
 
-/** The comparisons with literals in an element's process. */
+/** Returns the comparisons with literals that occur anywhere in the process of the given element. */
 function testsOf({ reads }: ContractFlow, { process }: ElementData) {
   return reads.flatMap(({ read, by }) =>
     read.kind === 'comparison' && by?.process.id === process.id ? read : [],
@@ -209,9 +212,9 @@ function testsOf({ reads }: ContractFlow, { process }: ElementData) {
 }
 
 /**
- * Whether a release that renames a string option can send running instances the wrong way. For example, a form now writes
- * "accepted" but a condition still tests for "approved". An option that was merely removed does no harm.
- * @param other the version that already tests for the new option, or that does not have it yet
+ * Whether renaming a string value in a new deployment can make running instances take the wrong flow. For example, a form now
+ * writes "accepted", but a condition still tests for "approved". A value that was merely removed does no harm.
+ * @param other the other process version, whose conditions are compared with those of `flow`
  */
 function divertsOption({ by, read }: WrongValue, other: ContractFlow, flow: ContractFlow): boolean {
   if (read?.kind !== 'comparison') return false;

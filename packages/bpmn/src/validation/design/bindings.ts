@@ -1,4 +1,4 @@
-/** Version tags, bindings and linked resources (spec 30 §6.1, §6.4). */
+/** Validates version tags, binding types and linked resources (spec 30 §6.1, §6.4). */
 import type { XmlElement } from '@grevy/xml';
 import { extensionsOf } from '../../document/bpmn-document.js';
 import { BINDING_TYPES } from '../../model/binding.js';

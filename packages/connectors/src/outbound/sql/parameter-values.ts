@@ -96,7 +96,8 @@ function scalarOf(text: string, placeholder: Placeholder, type: ParameterType): 
     );
   if ((name === 'time' || name === 'timestamp') && hasOffset(text))
     throw mismatch(placeholder, type, 'has an offset, which would be lost');
-  // FEEL names a zone as `+02:00[Europe/Berlin]`, where the offset suffices, or as `@Europe/Berlin`.
+  // Convert FEEL's time zone notation for PostgreSQL. `+02:00[Europe/Berlin]` becomes `+02:00`, and in `@Europe/Berlin` the `@`
+  // becomes a space.
   return text.replace(/(?<=Z|[+-]\d\d:\d\d)\[[\w/+:-]+\]$/, '').replace(/@(?=[a-z]+(\/[\w/+-]+)?$)/i, ' ');
 }
 

@@ -110,7 +110,10 @@ function isWaiting(state: EngineState, { value }: ConditionalSubscription): bool
   return !isEnding && acceptsTrigger(state, scope, value.catchEventId);
 }
 
-/** Returns the condition from the model, unless the subscription has kept a different one in a migration (spec 30 §8.2). */
+/**
+ * Returns the condition of a conditional subscription. That is the condition in the model, unless the subscription has kept its
+ * old condition through a migration (spec 30 §8.2).
+ */
 function conditionOf(state: EngineState, { value }: ConditionalSubscription): FeelExpression {
   const element = state.processModel(value.processDefinitionKey).elementsById.get(value.catchEventId);
   const definition = element !== undefined && 'event' in element ? element.event : undefined;

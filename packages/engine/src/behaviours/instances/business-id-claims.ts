@@ -53,7 +53,7 @@ export function requestClaim(
   sendAfterBatch(processing, claimCommand('ACQUIRE', claim));
 }
 
-/** Drops a claim, and notifies the owning partition that the claim no longer holds or awaits the id. */
+/** Drops a claim on a business id, and tells the partition that owns the id to release it. */
 export function dropClaim(processing: Processing, claim: BusinessIdClaimValue): void {
   const release = claimCommand('RELEASE', claim);
   processing.event('BUSINESS_ID_CLAIM', 'DROPPED', claim.processInstanceKey, release.value);
@@ -84,8 +84,8 @@ export function grantBusinessId(processing: Processing, claim: BusinessIdClaimVa
 }
 
 /**
- * Checks that the holder of a business id still exists, by resending GRANT to its partition. That partition releases the id if
- * the instance was lost together with its log.
+ * Checks that the process instance that holds a business id still exists, by resending GRANT to the instance's partition. If the
+ * instance was lost with that partition's log, the partition releases the id.
  */
 export function verifyHolder(
   processing: Processing,
@@ -105,8 +105,8 @@ export function verifyHolder(
 }
 
 /**
- * Yields the commands for business id claims that are resent periodically. Unanswered claims get ACQUIRE again. A banned instance
- * gets GRANT again, because banning does not release its business id, but its response to GRANT does.
+ * Yields the commands for business id claims that must be resent periodically. An unanswered claim gets ACQUIRE again. The claim
+ * of a banned instance gets GRANT again: a ban does not release the business id, but processing GRANT for a banned instance does.
  */
 export function* pendingClaimCommands({
   businessIdClaims,

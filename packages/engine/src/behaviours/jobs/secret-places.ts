@@ -46,12 +46,12 @@ export class MappingWithSecrets {
   readonly #mapping: VariableMapping;
   readonly #variables: EvaluationContext;
   readonly #storedInputs: StoredInputs | undefined;
-  /** The random numbers of the first evaluation. The second evaluation reuses them, so that `uuid()` gives the same result. */
-  readonly #randomNumbers: number[] = [];
   /**
-   * The names of the secrets that the mappings refer to, directly or through cluster variables that the first evaluation has
-   * read.
+   * The random numbers that were drawn when the input mappings were evaluated. A second evaluation, which locates the secrets,
+   * reuses them so that `uuid()` gives the same result.
    */
+  readonly #randomNumbers: number[] = [];
+  /** The names of the secrets that the input mappings have read, either directly or through cluster variables. */
   readonly #names = new Set<string>();
 
   constructor(
@@ -98,8 +98,8 @@ export class MappingWithSecrets {
     const marked = evaluation.ok
       ? resultText(this.#context, evaluation.value, 'IO_MAPPING_ERROR')
       : undefined;
-    // `spend(0)` throws if the evaluation budget is used up. Without it, an aborted evaluation would look like a result without
-    // secrets.
+    // `spend(0)` throws if the evaluation budget is used up. Without this check, an evaluation that ran out of budget would be
+    // mistaken for a result that contains no secrets.
     spend(0);
     if (marked === undefined || isFailure(marked)) return [];
     const places: SecretPlace[] = [];

@@ -36,9 +36,7 @@ export function sendTo(
   processing.afterCommit({ kind: 'send-command', command });
 }
 
-/**
- * Returns the number of partitions that take part. Partitions that were added later have no instance from before the operation.
- */
+/** Returns the number of partitions that take part in a batch operation. */
 export function partitionCountOf({ environment }: Processing, operation: BatchOperation): number {
   return Math.max(environment.partitionCount, operation.partitionCount);
 }

@@ -61,8 +61,8 @@ function messageToStart({ state, now }: Processing, claim: BusinessIdClaimValue)
 }
 
 /**
- * A start message locks its correlation key while its business id is being claimed. If no instance was started in the end, this
- * lets the next buffered message with that key start one.
+ * Lets the next buffered message with the same correlation key start a process instance. It is called if a start message has
+ * locked that key while claiming its business id, but has started no instance in the end.
  */
 function passCorrelationKeyOn(processing: Processing, value: BusinessIdClaimValue): void {
   const correlationKey = value.message?.value.correlationKey ?? '';

@@ -50,8 +50,9 @@ export function findDuplicates(
         duplicates.resources.set(resource, findDuplicateResource(processing, resource, tenantId));
     }
   }
-  // A `deployment` binding finds only versions from the same deployment. If a resource has such a binding, existing versions are
-  // reused only if all of them come from one deployment. Otherwise every resource gets a new version.
+  // A link with the binding type `deployment` finds only versions from the same deployment. If a resource has such a link,
+  // existing versions are therefore reused only if they all come from one earlier deployment. Otherwise every resource gets a new
+  // version.
   const isBound = processing.state.featureLevel.has('ENGINE_OF_8_9') && resources.some(hasDeploymentBinding);
   return isBound && !areOfOneDeployment(duplicates) ? new Duplicates() : duplicates;
 }

@@ -20,8 +20,8 @@ export const publishGroupNames: CommandHandler<'GROUP_NAMES'> = {
       page.push(group);
       freeBytes -= groupNamesValue.measureSize({ ...value, groups: [group] });
     }
-    // Distribute nothing if there are no groups left and the upgrade has already been completed. That happens when a new leader
-    // repeats the command, and the group names in open tasks must be replaced by IDs only once.
+    // A new leader may repeat this command after all groups have been published. Distribute nothing in that case, because the
+    // final page makes the partitions replace the group names in open tasks with IDs, which must happen only once.
     if (page.length > 0 || state.groupNames.status.isIncomplete)
       distributeGroupNames(processing, processing.newKey(), hasMore ? 'UPGRADE' : 'END_OF_UPGRADE', page);
     const progress = { ...value, lastKey: page.at(-1)?.key ?? value.lastKey };

@@ -1,7 +1,7 @@
 /**
- * Detects follow-up commands of the instance that still wait in the log (spec 30 §8.3). They refer to the source process, so the
- * client must retry the migration. The engine cannot see the log, so it infers such a command from a state that is not a wait
- * state.
+ * Detects whether a process instance has unprocessed follow-up commands in the log (spec 30 §8.3). They would refer to the old
+ * process model, so the migration is rejected and must be retried. The engine cannot see the log, so it checks whether any
+ * element is between two wait states.
  */
 import { waitsForCancelListener } from '../../behaviours/jobs/execution-listeners.js';
 import { inclusiveJoinViolation } from '../../behaviours/tokens/inclusive-join.js';

@@ -37,8 +37,8 @@ export function mapInstance(
 }
 
 /**
- * Returns the target of an inner instance, which has no element of its own in the diagram and so follows the mapping of its
- * scope.
+ * Returns the target element for the inner instance of a multi-instance activity or an ad-hoc sub-process. An inner instance is
+ * not drawn in the diagram, so its target follows from the mapping of its scope.
  */
 function impliedTarget(source: ExecutableElement, { target }: MappedScope): FlowNode | undefined {
   if (target.elementType === 'MULTI_INSTANCE_BODY') return target.innerActivity;

@@ -1,4 +1,7 @@
-/** Compares a job with its definition in the target, and the listeners that have run before it (spec 30 §8.7). */
+/**
+ * Finds the differences between an existing job and its definition in the migration's target process. It also compares the
+ * listeners that ran before the job (spec 30 §8.7).
+ */
 import { RESERVED_HEADER_PREFIX, type ExecutableProcess, type JobDefinition } from '@grevy/bpmn';
 import { documentEntries, type JobValue, type JsonDocument, type TaskListenerEvent } from '@grevy/protocol';
 import { LINKED_RESOURCES_HEADER } from '../../behaviours/jobs/linked-resources.js';
@@ -22,7 +25,10 @@ export function inheritedPriority(
   return job === undefined ? [] : one('JOB_PRIORITY', textOf(jobPriority));
 }
 
-/** Returns the type and headers that a job stores. A computed type is left out, because it is compared by its expression. */
+/**
+ * Returns the type and headers that a job stores. A type that came from an expression is left out, because a migration compares
+ * the expressions instead.
+ */
 export function storedOfJob(
   job: JobValue,
   source: JobDefinition | undefined,
@@ -66,8 +72,8 @@ export function targetDefinitionOf(
   const { sources, targets, position } = running;
   const target = targets[position];
   if (sources[position] === undefined || givesType(context, target, job)) return sources[position] && target;
-  // The target has another listener at this index. If the running listener appears elsewhere in the target's list, that
-  // definition is used. Otherwise the one at this index is used, unless it has already run, because it must not run twice.
+  // The target process has a different listener at this index. Prefer the running listener's own definition, if it has moved to
+  // another index. Otherwise use the listener at this index, unless that one has already run.
   const moved = targets.find((each) => givesType(context, each, job));
   const hasRun = sources
     .slice(0, position)

@@ -159,7 +159,7 @@ function waitsForEvents({ processing, isUpgraded }: Migration, instance: Element
 
 /**
  * Returns a violation if the element already has a subscription with this name, because it can have only one per name. A message
- * subscription lasts until its partition has confirmed the closing.
+ * subscription that is being closed still counts until the message's partition confirms that.
  */
 function nameConflict(
   state: EngineState,

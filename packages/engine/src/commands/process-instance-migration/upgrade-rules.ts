@@ -14,7 +14,10 @@ const EARLIER_TYPES: ReadonlySet<string> = new Set([
   'CALL_ACTIVITY',
 ]);
 
-/** Names the part of the migration that must wait for the end of the upgrade, or returns undefined if there is none. */
+/**
+ * Returns a description of the part of the migration that is not possible during a rolling upgrade, or undefined if there is
+ * none.
+ */
 export function partThatNeedsUpgrade(
   migration: Migration,
   elements: readonly ElementPlan[],

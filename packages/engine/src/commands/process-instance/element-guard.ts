@@ -39,8 +39,8 @@ export function continuationViolation(state: EngineState, key: Key): string | un
   const instance = state.elementInstances.get(key);
   if (instance === undefined) return noInstance(key);
   if (instance.state === 'ELEMENT_TERMINATING' && instance.value.bpmnElementType === 'PROCESS') {
-    // A terminating process instance continues only after its `cancel` listener has ended. A command to continue can arrive
-    // earlier: a start or end listener may have written it just before the termination began. Such a command is rejected.
+    // A terminating process instance must wait for its `cancel` listener, so reject the command while that listener is open. Such
+    // an early command can come from a start or end listener that finished just before the termination began.
     return waitsForCancelListener(state, instance)
       ? "Expected process instance to have no open 'cancel' listener, but it had one."
       : liveChildren(instance);

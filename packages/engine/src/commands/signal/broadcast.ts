@@ -111,9 +111,9 @@ function startBySignal(processing: Processing, { value }: SignalSubscription, si
 }
 
 /**
- * Distributes a signal to the other partitions, together with the processes that the sender is permitted to update. The client
- * already has its response, so those partitions cannot reject the signal for a missing permission. Instead, they do not deliver
- * it to instances of any other process.
+ * Distributes a signal to the other partitions, with the list of processes that the sender is permitted to update. Those
+ * partitions deliver the signal only to the listed processes. They cannot reject it instead, because the client already has its
+ * response.
  */
 function distributeSignal(processing: Processing, signalKey: Key, signal: Signal): void {
   const permittedProcessIds = processing.permittedProcessIds('UPDATE_PROCESS_INSTANCE');

@@ -1,4 +1,7 @@
-/** The checks with which the commands for user tasks begin (spec 31 §4), and the start of a change of either kind of task. */
+/**
+ * The checks that all user task commands share (spec 31 §4), and the functions that begin a change of a native or job-based user
+ * task.
+ */
 import { USER_TASK_JOB_TYPE } from '@grevy/bpmn';
 import {
   keyToText,

@@ -31,7 +31,7 @@ export interface Row {
 
 export interface Listing {
   /**
-   * The items of each list variable from which the input collection takes items. A last, extra entry holds the items that the
+   * The items of each list variable that the input collection draws from. An extra list at the end holds the items that the
    * collection's expression creates itself.
    */
   readonly lists: readonly (readonly Row[])[];

@@ -32,7 +32,9 @@ export interface ChangedItem {
   readonly before: JsonText | undefined;
   /** The item after the change, or undefined if its entry was removed from the collection. */
   readonly after: JsonText | undefined;
-  /** Whether the inner instance gets a different entry of the collection, so that no part of its current item may be kept. */
+  /**
+   * Whether the iteration switches to a different item of the collection. If so, nothing of its current item's value may be kept.
+   */
   readonly isOtherRow?: boolean;
 }
 
@@ -93,8 +95,8 @@ export class ChangedLoop {
   get itemsToStore(): readonly JsonText[] | undefined {
     const { items, instances } = this.course;
     if (this.#stored === undefined || items === this.#present) return undefined;
-    // For iterations that have already started, store the item that each was actually given, even if the collection has been
-    // reordered. A later correction looks up an iteration's item by its index.
+    // An iteration that has already started keeps its item at its own index, even if the collection has been reordered. A later
+    // correction finds the iteration's item by that index.
     const started = this.#present
       .slice(0, this.#positionOf(this.body.key))
       .map(({ row, text }) => row.after?.text ?? text);
@@ -103,7 +105,10 @@ export class ChangedLoop {
     return this.#present.some(({ text }, index) => text !== texts[index]) ? texts : undefined;
   }
 
-  /** The items that the multi-instance activity will still process from a collection that it has stored and does not refresh. */
+  /**
+   * The remaining items that the multi-instance activity will take from its stored copy of the input collection. The list is
+   * empty if the correction replaces that copy.
+   */
   get storedRows(): Items {
     return this.course.items === this.#present && this.#stored ? this.#future(this.#present) : [];
   }
@@ -117,8 +122,8 @@ export class ChangedLoop {
   }
 
   /**
-   * The items of the changed input collection whose results end up at a different index in the output collection. For example,
-   * inserting an item at the front shifts the finished items, but not their results.
+   * The items whose index in the changed input collection differs from the index of their result in the output collection. For
+   * example, inserting an item at the front shifts the finished items, but not their results.
    */
   get movedResults(): readonly ChangedRow[] {
     const { items, instances } = this.course;
@@ -166,8 +171,8 @@ export class ChangedLoop {
 
   /**
    * Chooses how a multi-instance activity continues after its input collection was edited. Each running iteration normally keeps
-   * its item, even if that has moved. If an item would then be skipped or processed wrongly, and the collection's length is
-   * unchanged, iterations may instead take the item that is now at their index.
+   * its item, even if the item has moved. That may cause an item to be skipped or processed wrongly. In that case, each iteration
+   * may instead take the item that is now at its index, provided that the collection's length is unchanged.
    */
   #bestCourse(): Course {
     const { body, request, influence } = this;

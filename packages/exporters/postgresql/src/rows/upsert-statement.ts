@@ -31,8 +31,8 @@ const FROM_JSON: Readonly<Record<ColumnType, (index: number) => string>> = {
 };
 
 /**
- * The columns that an upsert never overwrites with null. The read model may lack start times after a gap, and erases the
- * descriptions of an expired instance's audit entries.
+ * The columns that an upsert never overwrites with null, because the read model may lose their values. It may lack start times
+ * after a gap in the history, and it erases the audit descriptions of expired instances.
  */
 const NEVER_CLEARED: readonly string[] = ['started_at', 'created_at', 'description'];
 const KEEPS_REAL_END =

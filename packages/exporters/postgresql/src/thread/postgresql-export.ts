@@ -107,7 +107,7 @@ export class PostgresqlExport {
       case 'closed':
         return this.#closing.get('')?.();
       case 'needsInstallation':
-        // The first partition may have no leader. The thread asks again with its next attempt.
+        // A failure is ignored, because partition 1 may just have no leader. The export thread asks again on its next attempt.
         this.host.installation().then(
           (installation) => this.#send({ kind: 'installation', installation }),
           () => undefined,

@@ -125,9 +125,9 @@ function takeRequest({ instances }: FoldedState, scope: RunningElement, elementI
 }
 
 /**
- * Removes the tokens that an activated element consumes (spec 10 §2.5). A joining gateway takes one from each incoming flow, and
- * any other element takes one in total. An element that a client activates takes none. The scope's count of active flows is
- * decremented even then, as in the source system.
+ * Removes the tokens that an activated element consumes (spec 10 §2.5). A joining gateway takes one token from each incoming
+ * flow, and any other element takes a single token. An element that a client activates takes no token, but still lowers the
+ * scope's count of active flows, as in the source system.
  */
 function consumeTokens(scope: RunningElement, element: FlowNode, isRequested: boolean): void {
   const arrived = isRequested
@@ -250,8 +250,8 @@ function migrated(
   const [from, to] = [resources.element(element.instance.value), resources.element(value)];
   const { businessIdAssignmentKey } = element.instance.value;
   changeElement(element, { value: { ...withoutPaths(value), businessIdAssignmentKey } });
-  // If an event sub-process has been triggered but has not started yet, its trigger is stored in the enclosing scope. So the
-  // start event's id is updated there.
+  // A triggered event sub-process that has not started yet keeps its trigger in the enclosing scope. Update the start event's id
+  // in that trigger.
   if (
     scope !== undefined &&
     from?.elementType === 'EVENT_SUB_PROCESS' &&

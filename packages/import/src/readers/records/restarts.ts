@@ -10,8 +10,8 @@ import type { EventOf, FoldedState } from './folded-state.js';
 type ElementEvent = EventOf<'PROCESS_INSTANCE'>;
 
 /**
- * The number of records that lie between the activation of a restarted process and the job of its listener, but are not exported:
- * ELEMENT_RESTORED and RESTARTED.
+ * The number of unexported records between the activation of a restarted process and the creation of its listener's job. These
+ * records are ELEMENT_RESTORED and RESTARTED.
  */
 const HIDDEN_RECORDS = 2;
 

@@ -1,4 +1,4 @@
-/** The identity data, cluster variables and global listeners that the searches of a source show. */
+/** Reads the identity data, cluster variables and global listeners of an import source through its REST searches. */
 import type {
   AuthorizationResult,
   ClusterVariable,
@@ -27,8 +27,8 @@ import { keyOf, type SourceApi, unless } from './source-api.js';
 import { jsonOf } from './work-entries.js';
 
 /**
- * The statuses of a search that is not available. A source with an identity provider has no users, and responds to their search
- * as if a permission were missing.
+ * The HTTP statuses which mean that the source does not offer a search. 403 is included because a source with an identity
+ * provider stores no users, and answers a user search with that status.
  */
 const CLOSED_STATUSES = [403, 404];
 

@@ -5,8 +5,8 @@ import { listed } from '../../records/listed.js';
 import { finding } from '../findings.js';
 
 /**
- * The type number of tenants. The numbers of tenants and roles were seen in recorded dumps; the others are guessed from the order
- * of the types in the API.
+ * The number that a state dump uses for the entity type "tenant". The numbers for tenants and roles were observed in real dumps.
+ * The other numbers are guessed from the order of the types in the API.
  */
 const TENANT = '-126';
 const MEMBER_TYPES: Readonly<Partial<Record<string, OwnerType>>> = {
@@ -46,7 +46,10 @@ export class DumpedIdentities {
     });
   }
 
-  /** Yields the identity data. A membership grants rights, so it is omitted if its container is ambiguous. */
+  /**
+   * Yields the identity data. A membership is omitted if it is unclear whether it refers to a group or a role, because a wrong
+   * guess would grant rights.
+   */
   *items(): Generator<BundleItem, readonly Finding[]> {
     const has = (type: string, id: string) => this.#entities.has(qualifiedId(type, id));
     const [guessed, omitted]: [string[], string[]] = [[], []];

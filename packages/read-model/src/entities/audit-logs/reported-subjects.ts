@@ -46,7 +46,8 @@ export function subjectOfReport(tables: Tables, report: Report): Subject {
 }
 
 /**
- * Returns the process and the instance of the reported entity, unless they belong to a tenant that the sender has no access to.
+ * Looks up the process and the process instance that an audited entity belongs to. It returns nothing if the sender has no access
+ * to their tenant.
  */
 function placeOfEntity(tables: Tables, report: Report, entityKey: number | string): Subject {
   const { entityType, operationType, description, tenantId } = report.value;

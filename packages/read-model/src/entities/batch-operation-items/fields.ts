@@ -8,9 +8,9 @@ function ofOperation(source: Source): Source {
 }
 
 /**
- * SQL for sorting item keys, which are stored as text. From partition 5 on, keys have more than 16 digits, so their text order is
- * not their numeric order. Each extra digit therefore adds a leading tilde, which sorts after all digits. Keys of 16 digits stay
- * unchanged, so that older brokers still understand page cursors with such keys.
+ * An SQL expression that sorts item keys numerically, although they are stored as text. From partition 5 on, keys have more than
+ * 16 digits. Each extra digit adds a leading tilde, which sorts after all digits. Keys of 16 digits stay unchanged, so that older
+ * brokers still understand their page cursors.
  */
 const ITEM_KEY_ORDER = "(substr('~~~', 1, length(CAST(itemKey AS INTEGER)) - 16) || itemKey)";
 

@@ -1,4 +1,4 @@
-/** Restores the decision requirements graphs that were deployed in a gap. */
+/** Restores the decision requirements graphs that were deployed during a gap in the read model's history. */
 import { HISTORY, type Restoring } from '../../restoring/restoring.js';
 import { applyDecisionRequirements } from './projection.js';
 import type { DecisionRequirementsTables } from './row.js';

@@ -1,8 +1,9 @@
 /**
  * Projects HISTORY events, which carry imported history, into the tables of the other entities (ADR 213).
  * Invariants:
- * 1. An existing row only gains the times that it lacks. So an entry may be repeated, and never overwrites data from the engine.
- * 2. Only a process instance that began in another installation gets rows. They are dated before the first log position.
+ * 1. An import only fills in missing timestamps of an existing row. It can therefore be repeated, and never overwrites data
+ *    from the engine.
+ * 2. Rows are added only for process instances that began in another installation. They count as older than this log.
  * 3. Usage metrics, hourly incident counts and the server's log skip imported entries, which the source has already counted.
  */
 import {

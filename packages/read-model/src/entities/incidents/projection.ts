@@ -120,8 +120,8 @@ function elementOf(tables: Tables, { value }: ProjectedEvent<'INCIDENT'>): numbe
 }
 
 /**
- * Writes an incident, and links it to its row in the table `causes`. That row's id is not cached but looked up by SQL, because
- * retention deletes the causes that no incident refers to.
+ * Writes an incident, and links it to its row in the table `causes`. The cause's id is looked up each time, because retention
+ * deletes unused causes and a cached id could be stale.
  */
 function putWithCause(tables: Tables, incident: IncidentRow, { value }: ProjectedEvent<'INCIDENT'>): void {
   const { key, element, errorType, message } = incident;

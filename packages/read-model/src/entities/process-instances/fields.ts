@@ -29,9 +29,9 @@ import {
 const COMPLETE_SINCE = `(SELECT completeSinceMs FROM partitions WHERE id = processInstances.key / ${2 ** 45})`;
 
 /**
- * If the filters ask for active elements of one process definition, this returns a faster search field for the element ID, which
- * looks only at that definition's elements. Ended elements are excluded, because they may belong to an earlier definition from
- * before a migration.
+ * Returns a faster search field for the element ID, which looks only at the elements of one process definition. It applies only
+ * if the filters select that definition and active elements. Ended elements may belong to another definition from before a
+ * migration.
  */
 function elementIdWithinDefinition(filters: readonly Filter[]): Field | undefined {
   const valueOf = (name: string) =>

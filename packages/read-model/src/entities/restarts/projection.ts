@@ -1,4 +1,4 @@
-/** Projects PROCESS_INSTANCE_RESTART events, and the beginnings of terminations. */
+/** Projects PROCESS_INSTANCE_RESTART events, and the ELEMENT_TERMINATING events with which terminations begin. */
 import { RESTART_POINTS, type RecordOf } from '@grevy/protocol';
 import type { Projector } from '../../projection/projector.js';
 import type { Tables } from '../../projection/tables.js';

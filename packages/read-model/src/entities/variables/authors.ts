@@ -40,7 +40,8 @@ export class Authors {
 
   /**
    * Creates the tracker of variable authors.
-   * @param position the position of the last record in the tables. The commands up to that position are unknown.
+   * @param position the log position of the last record that is already in the tables. The tracker has not seen the commands up
+   * to that position.
    */
   constructor(
     private readonly tables: Tables,
@@ -82,8 +83,8 @@ export class Authors {
   }
 
   /**
-   * Remembers the variables that were submitted with a user task, as its COMPLETED event lists them. If the task has listeners,
-   * these variables are written while the last listener's command is processed, and that command does not contain them.
+   * Remembers the variables that were submitted with a user task, taking them from its COMPLETED event. This is needed if the
+   * task has listeners: the variables are then written during the last listener's command, which does not contain them.
    */
   #noteCompletion({ key, value, sourceRecordPosition: position }: RecordOf<'USER_TASK'>): void {
     if (this.#commands.has(position)) return;

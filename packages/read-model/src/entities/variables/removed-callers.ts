@@ -1,7 +1,7 @@
 /**
- * A called instance may contain a copy of a masked value of its caller, and masking recognizes the copy only by comparing it with
- * the original. So when a calling instance is removed from the history, this keeps those original values (ADR 149). It does so
- * for all variables, because which ones are masked can change later.
+ * Keeps variable values of a parent process instance when that instance is removed from the history (ADR 149).
+ * A child instance may contain a copy of a masked value, and masking recognizes the copy only by comparing it with the original.
+ * This covers unmasked variables too, because they may be masked later.
  */
 import { keepScalars, scalarsIn } from '../../masking/json-tokens.js';
 import { prefixOf, TextFinder } from '../../masking/text-finder.js';
@@ -37,8 +37,8 @@ const DELETE_UNUSED = `DELETE FROM removedCallers WHERE root IN (
   WHERE NOT EXISTS (SELECT 1 FROM processInstances WHERE root = listed.value AND key NOT ${IN_INSTANCES}))`;
 
 /**
- * Returns the statements that have to run when process instances are removed. The file must still have the rows of these
- * instances.
+ * Returns the SQL statements that update the table `removedCallers` when process instances are removed. Call it before the rows
+ * of these instances are deleted.
  * @param keys the keys of the instances as a JSON list
  */
 export function callerStatements(

@@ -117,9 +117,9 @@ export function cases(database: Database, query: CasesQuery, access: Access): Ca
 }
 
 /**
- * Returns a function that reads the root process instance of each row, from which the row's case name is taken. For a called
- * instance, the caller must be permitted to read the root. For a user task that is not required, because people who work on tasks
- * usually have no permissions on instances.
+ * Returns a function that reads the root process instances of the given search results. A result's case name comes from its root.
+ * For a called instance, the caller must be permitted to read the root. For a user task that is not required, because task
+ * workers usually have no permissions on instances.
  */
 function rootReader(
   database: Database,

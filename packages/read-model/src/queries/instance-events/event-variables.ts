@@ -1,4 +1,4 @@
-/** Reads the variable values of each event of a page. A value that a command has left unchanged is not in the history. */
+/** Reads the variable changes of each event on a page of a process instance's event list. */
 import type { EventVariable } from '@grevy/api';
 import { JSON_NULL, type JsonText, MAX_PATH_STEPS } from '@grevy/protocol';
 import { JsonTree } from '@grevy/protocol/json-tree';
@@ -11,8 +11,8 @@ type Path = readonly PathStep[];
 
 export interface FoundVariable extends EventVariable {
   /**
-   * The parts in which an overwritten object or list differs. They are found before masking, which makes two hidden values look
-   * equal.
+   * The paths at which the new value of an object or list differs from the old value. They are computed before masking, because
+   * two masked values would look equal.
    */
   readonly changedPaths?: readonly Path[];
 }

@@ -133,8 +133,8 @@ function explained(pages: Pages, found: Candidates): MessageOverview {
   const unreceived = pages.messages.filter(isUnreceived);
   const missesOf = (messages: readonly ListedMessage[], subscriptions: readonly Subscription[]) =>
     nearMisses(messages, subscriptions)
-      // A near miss pairs a message with a subscription that it almost matched. This leaves out messages that were received, but
-      // only by instances that the caller may not see.
+      // A near miss pairs a message with a subscription that it almost matched. Drop it if the message was received, but the
+      // caller may see none of the receivers.
       .filter(({ message }) => isUnreceived(message) || message.receivers.length > 0)
       .slice(0, MAX_NEAR_MISSES);
   return {

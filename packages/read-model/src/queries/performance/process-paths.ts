@@ -1,6 +1,6 @@
 /**
- * The paths that completed instances have taken. A path is a set of sequence flows, so neither the order of parallel branches
- * nor the number of rounds in a loop makes another one.
+ * Finds the paths that completed process instances have taken. A path is a set of sequence flows, so it does not depend on the
+ * order of parallel branches or on the number of loop iterations.
  */
 import { type Access, type Key, keyToText } from '@grevy/protocol';
 import { MAX_SAMPLED_ROWS } from '../../limits.js';

@@ -18,7 +18,8 @@ export interface LateJobsQuery extends Pick<ProblemGroupsQuery, 'limit'> {
 export interface LateJobs extends JobGroup {
   readonly newestMs: number;
   /**
-   * An upper bound for the job timeout that the worker requests, derived from the jobs that were activated again after a timeout.
+   * An upper estimate of the job timeout that the worker requests. It is derived from jobs that timed out and were then activated
+   * again.
    */
   readonly timeoutMs: number | null;
   /** When the last of the late jobs was completed. */

@@ -81,8 +81,8 @@ const END_OF_EVENT_VARIABLES = `
   WHERE changedMs = ?`;
 
 /**
- * Selects a running instance that was started by a message with the same correlation key as the instance to restart. Only one
- * such instance can run at a time, so the search is limited to instances that started after that instance ended.
+ * Selects a running instance that was started by a message with the same correlation key as the instance to restart. Two such
+ * instances never run at the same time, so only instances that started after the original ended are searched.
  */
 const MESSAGE_LOCK = `
   SELECT (

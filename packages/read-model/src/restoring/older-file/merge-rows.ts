@@ -1,7 +1,7 @@
 /**
- * Merges the rows of an older read model file, which is attached as `older`, into the current file. If both files have a row for
- * an entity, the current row stays, and takes the entity's start from the older row if it lacks that.
- * The older row wins only if the current file has merely guessed how the entity ended, and the older file has its real end.
+ * Merges the rows of an older read model file, which is attached as `older`, into the current file.
+ * If both files have a row for an entity, the current row stays, and only a missing start is copied from the older row.
+ * The older row wins only if it has the entity's real end, while the current file has merely guessed that end.
  */
 import { ALL_ENTITIES } from '../../entities/entities.js';
 import { MERGE_RULES } from '../../entities/table-rules.js';
@@ -68,8 +68,8 @@ function valueOf(table: string, column: string): string {
 }
 
 /**
- * Updates the stored sums after a merge. Each sum is raised to the highest value that it is known to have reached. The sums of
- * the two files are not added, because both may have counted the same record.
+ * Updates the statistics counters after a merge, by raising each to its highest known value. The counters of the two files are
+ * not added up, because both may have counted the same record.
  */
 function raiseSums(database: Database): void {
   for (const [table, rule] of Object.entries(MERGE_RULES)) {

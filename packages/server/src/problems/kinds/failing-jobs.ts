@@ -1,7 +1,8 @@
 /**
- * Finds jobs that keep failing or timing out, but still have retries. Only consecutive failures count, because they indicate an
- * outage. The problem stays listed until the failed jobs have been retried, even if newer jobs succeed. Jobs whose timeout is too
- * short still complete in the end, so that problem is detected from jobs that were completed after a timeout.
+ * Finds two kinds of problems with jobs that still have retries:
+ * - Jobs that fail or time out consecutively, which indicates an outage. This stays listed until the failed jobs have been
+ *   retried.
+ * - Jobs whose timeout is too short, which shows in completions that arrive after a timeout.
  */
 import { FEATURE_LEVELS } from '@grevy/protocol';
 import { groupBy } from '@grevy/protocol/group-by';
@@ -10,8 +11,8 @@ import type { Finding, ProblemCheck } from '../problem-check.js';
 import { findingOfJobs, maxBy, searchOf, summed, sumOf } from '../summed-groups.js';
 
 /**
- * The minimum number of failures to report: either of one job, or summed over the jobs that belong to a run of consecutive
- * failures.
+ * The minimum number of failures for a problem to be reported. They may be the failures of one job, or of several jobs that
+ * failed one after the other.
  */
 const MIN_FAILURES = 5;
 /**

@@ -25,8 +25,8 @@ export function requireRecords(
 }
 
 /**
- * Checks whether an event that only the replay has is a real difference.
- * @throws NotRepeatable if the source merely does not export such events
+ * Checks an event that the replay has produced but the recording lacks.
+ * @throws NotRepeatable if the source system does not export such events, so that the event's absence proves nothing
  */
 export function checkSurplus(facts: SourceFacts, event: AnyRecord, { elementId }: Place): void {
   if (event.valueType === 'JOB' && event.value.jobKind !== 'BPMN_ELEMENT' && !facts.hasJobKinds) {

@@ -1,4 +1,7 @@
-/** Sample variables for a form: valid values for its fields, and values for all that its texts and expressions read. */
+/**
+ * Generates sample variables for a form. They include a valid value for each field, and a value for each variable that the form's
+ * texts and expressions read.
+ */
 import type { JsonObject, JsonValue } from '@grevy/client';
 import { fromJson, type FeelRuntime } from '@grevy/feel';
 import { compileFormExpression } from '@grevy/feel/forms';
@@ -72,8 +75,8 @@ class FormReader {
     this.#allow(this.#placeOf(field, 'readonly'), [false]);
     this.#allow(this.#optionsVariableOf(field), [OPTIONS]);
     const rows = this.#placeOf(field, 'dataSource');
-    // Apart from tables, only document previews have a data source. It stays empty, because an invented document could not be
-    // loaded.
+    // A field other than a table has a data source only if it is a document preview. Leave that data source empty, because an
+    // invented document could not be loaded.
     if (field.type !== 'table') return this.#allow(rows, [[]]);
     this.#expressions.read(expressionOf(field, 'dataSource') ?? '', 'list');
     const columns = propertyOf(field, 'columns');

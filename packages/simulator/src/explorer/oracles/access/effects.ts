@@ -6,7 +6,7 @@ import type { Entities } from './entities.js';
 import { fieldsOf, isDenial } from './exchange.js';
 import type { Rights } from './rights.js';
 
-/** The commands of a caller whose events need no rule of their own, with the reason. */
+/** The commands whose events are exempt from the permission check of this oracle, each with the reason. */
 const EXCUSED_COMMANDS: Readonly<Partial<Record<ValueType, string>>> = {
   AUDIT_ENTRY: 'The gateway records a denied change, an export, or the change of a document.',
   BATCH_OPERATION_CHUNK: 'The items are judged with the creation of their operation.',
@@ -75,8 +75,8 @@ export function commandsOfCaller({ caller, records }: Exchange): readonly AnyRec
  */
 function eventThatStandsFor(command: AnyRecord, caused: readonly AnyRecord[]): AnyRecord | undefined {
   const ruled = caused.filter((each) => ruleOf(each) !== undefined);
-  // For a job-based user task, the command's own change is a job event, which comes first. Any user task event after it belongs
-  // to the next task, so the search by value type below would find the wrong event.
+  // Take the first event for a user task command. For a job-based task, that is a job event. A later USER_TASK event would belong
+  // to the next task, so searching by value type would find the wrong event.
   if (command.valueType === 'USER_TASK') return ruled[0];
   return ruled.find(({ valueType }) => valueType === command.valueType) ?? ruled[0];
 }

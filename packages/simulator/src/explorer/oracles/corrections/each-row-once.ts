@@ -65,8 +65,8 @@ export function faultIn(
     if (length > 1) return 'no row is processed twice';
     if (length === 0 && (present.some((row) => row.id === id) || !isNamed)) return 'no row is skipped';
   }
-  // A loop item may be processed with its old values if the correction's report has announced that. This happens if the item's
-  // local copy was not recomputed, or if its rank in the sorted list was changed both before the correction and by it.
+  // A loop item may be processed with its old values if the correction's report says so. The report says so if a local copy was
+  // not recomputed, or if the correction re-sorts a list whose order had already changed.
   const keepsValues = kept.some(
     ({ kind, isRefreshable }) =>
       isRefreshable === true || (kind === 'COPY' && drawn.rerankedRows !== undefined),

@@ -249,8 +249,8 @@ function checkCounts(query: Query, events: readonly Item[], instance: string, hi
   const steps = recordsOf(history, 'PROCESS_INSTANCE', instance);
   const caught = steps.filter(({ key, intent, value, position }) => {
     if (intent !== 'ELEMENT_COMPLETED' || value.bpmnEventType !== 'SIGNAL') return false;
-    // Only a trigger that came in time can belong to this element instance. An intermediate catch event is triggered while it
-    // waits, so before it completes. A start or boundary event is triggered before it is activated.
+    // A trigger can belong to this element instance only if it came early enough. For an intermediate catch event, that means
+    // before the event completed. For a start or boundary event, it means before the event was activated.
     const waits = value.bpmnElementType === 'INTERMEDIATE_CATCH_EVENT';
     const before = waits ? position : (steps.find((each) => each.key === key)?.position ?? position);
     return (

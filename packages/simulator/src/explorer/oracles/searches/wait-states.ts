@@ -12,7 +12,7 @@ import { type Check, expectItems, type Inspection, pick, readItems } from './ins
 import { groupsOf, type Item, textIn, withFields } from './item.js';
 import { checkSearch, pathOf } from './search-check.js';
 
-/** The key of the element instance that waits, and the details. */
+/** A wait state: the key of the waiting element instance, and the details of what it waits for. */
 type Wait = readonly [string, Item];
 
 export const waitStates: Check = async (operation, inspection) => {
