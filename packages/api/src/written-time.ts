@@ -80,7 +80,10 @@ export function positionIn(period: WrittenTime, timeZone: string | undefined): (
       : position(time.start - time.offset, from, until);
 }
 
-/** Returns a range of ISO days that contains the written date of every time within the period, whatever its offset. */
+/**
+ * Returns the first and last ISO day of a period, widened by two days on each side. A timestamp within the period then has its
+ * date in this range, whatever its UTC offset.
+ */
 export function daysAround({ start, end }: WrittenTime): readonly [first: string, last: string] {
   const dayOf = (time: bigint) => new Date(Number(time / MILLISECOND)).toISOString().slice(0, 10);
   const last = dayOf(end + 2n * DAY);

@@ -1,8 +1,8 @@
 /** All limits of the broker, in one place. */
 
 /**
- * The follow-up commands of a long-running loop are postponed in favour of other commands. Those may take this many steps for
- * each postponed step, so the loop still gets a quarter of a busy partition's capacity (ADR 266).
+ * The follow-up commands of a long-running loop are postponed in favour of other commands. This many other commands may run for
+ * each postponed one, so the loop still gets a quarter of a busy partition's capacity (ADR 266).
  */
 export const STEPS_PER_POSTPONED_STEP = 3;
 
@@ -14,14 +14,14 @@ export const POSTPONED_REST_SHARE = 1 / 2;
 export const MAX_POSTPONED_REST_MS = 250;
 
 /**
- * The commands of long-running loops are postponed so that other commands can overtake them. If more than this many are waiting,
- * the partition stops each loop that keeps multiplying its tokens, even before its step limit.
+ * The commands of long-running loops are postponed, so that other commands can overtake them. If more than this many are waiting,
+ * the partition stops every loop whose number of tokens keeps growing. It does not wait for the loop to reach `maxLoopSteps`.
  */
 export const MAX_POSTPONED_COMMANDS = 100_000;
 
 /**
- * The bytes that a partition may still write for cancellations and suspensions while its disk is short of space. Beyond this
- * limit, these commands are refused too.
+ * While its disk is short of space, a partition accepts only cancellations and suspensions. It refuses those too once they have
+ * written this many bytes.
  */
 export const MAX_REMEDY_BYTES = 128 * 1024 * 1024;
 
@@ -64,8 +64,8 @@ export const DEFINITION_SCAN_PAUSE_MS = 40;
 export const MAX_NAMED_OUTDATED_DEFINITIONS = 200;
 
 /**
- * A partition offers new jobs to waiting polls, and delays its append so that their activations can join it (ADR 28). These are
- * the limits of that delay.
+ * The limits of job offers (ADR 28). A partition offers new jobs to the workers' waiting long polls. It then briefly delays
+ * writing its batch to the log, so that the job activations can go into the same batch.
  */
 export const JOB_OFFERS = {
   /** The longest time that a batch waits for activations. It allows for several round trips between the zones of a region. */
@@ -96,7 +96,7 @@ export const LEADERSHIP_TIMEOUT_MS = 10_000;
 
 /**
  * A partition counts as congested once commands are waiting for this share of the time. The threshold is low because processing
- * is only about a third of a command's cost: decoding, responding and exporting take twice as long again.
+ * is only about a third of a command's cost. The rest goes into decoding, responding and exporting.
  */
 export const CONGESTED_SHARE = 0.3;
 
@@ -106,7 +106,7 @@ export const CONGESTED_SHARE = 0.3;
  */
 export const RELIEVED_SHARE = 0.1;
 
-/** A job counts as quick if its worker completes it within this multiple of a command's latency. */
+/** For back-pressure, a job counts as quick if its worker completes it within this many times the latency of a command. */
 export const QUICK_JOB_LATENCIES = 4;
 
 /**
@@ -156,9 +156,9 @@ export const HISTORY_LAG = {
 } as const;
 
 /**
- * However far the read model lags, the processes that cause heavy load may still be started `perSecond` times per second in the
- * whole cluster. A start that writes more than `records` records counts as proportionally more starts. A long-running loop counts
- * as one more start per `loopRecords` records.
+ * The rate of process starts that back-pressure always admits, even for processes with heavy load and a lagging read model. The
+ * whole cluster admits `perSecond` starts per second. A start that writes more than `records` records counts as several starts,
+ * in proportion. Every `loopRecords` records of a long-running loop count as one start.
  */
 export const GUARANTEED_STARTS = { perSecond: 30, records: 250, loopRecords: 50 } as const;
 
@@ -257,8 +257,8 @@ export const STATE_BUDGET_BYTES = 32 * 1024 * 1024;
 export const EVICTION_SLICE_ENTITIES = 5_000;
 
 /**
- * Commands, and their bytes, that may be on their way to one other partition without an acknowledgement; further ones wait in
- * the outbox.
+ * The maximum number and total size of the unacknowledged commands that a partition may have sent to one other partition. Further
+ * commands wait in the outbox.
  */
 export const DELIVERY_WINDOW_COMMANDS = 4096;
 export const DELIVERY_WINDOW_BYTES = 8 * 1024 * 1024;
@@ -310,7 +310,7 @@ export const MESSAGE_EXPIRY_CHECK_MS = 60_000;
 /** The interval at which unanswered commands of message subscriptions are resent (spec 12 §12.6). */
 export const PENDING_SUBSCRIPTION_CHECK_MS = 30_000;
 
-/** A command of a message subscription that was sent longer ago than this is sent again. */
+/** A command for a message subscription is sent again if it has had no answer for this many milliseconds. */
 export const PENDING_SUBSCRIPTION_RESEND_MS = 10_000;
 
 /** The interval between scans for unanswered subscription commands. It determines how precisely their send times are known. */
@@ -343,12 +343,15 @@ export const BATCH_OPERATION_ITEMS_PER_STEP = 25;
 export const BATCH_OPERATION_STEP_MS = 25;
 
 /**
- * The milliseconds before a new leader continues batch operations. By then, the coordinator has retransmitted the commands that
- * the partition missed.
+ * How long a new leader waits before it continues batch operations. In this time, the partition that coordinates an operation
+ * retransmits any commands that were missed during the failover.
  */
 export const BATCH_OPERATION_FAILOVER_PAUSE_MS = MAX_RETRANSMISSION_TIMEOUT_MS + 1_000;
 
-/** Milliseconds without a further chunk of its selection after which a batch operation fails, and how often that is checked. */
+/**
+ * A batch operation receives its selected items in chunks. It fails if no further chunk arrives for `SELECTION_TIMEOUT_MS`. That
+ * is checked every `SELECTION_CHECK_MS`.
+ */
 export const SELECTION_TIMEOUT_MS = 30_000;
 export const SELECTION_CHECK_MS = 1_000;
 
@@ -442,14 +445,15 @@ export const APPENDS_OF_RESTORE = 64;
 export const APPENDED_BYTES_OF_RESTORE = 16 * 1024 * 1024;
 
 /**
- * After a restore, a partition's key counter and log position jump ahead so that none is used twice. They jump at least this far
- * beyond the highest known value (ADR 76).
+ * After a restore from a backup, a partition's key counter and log position jump ahead, so that no key or position is used twice.
+ * Each jumps at least this far beyond its highest known value (ADR 76).
  */
 export const SKIP_MARGIN = 2 ** 32;
 
 /**
- * After records were lost, a partition skips ahead so that it reuses no key or position. To get beyond the lost keys, it skips to
- * at least `SKIPPED_PER_MS` times the milliseconds since `SKIP_EPOCH_MS`. At this rate, key counters last for 69 years.
+ * After log records were lost, a partition must not reuse their keys or positions, which it no longer knows. So it moves its
+ * counters to at least `SKIPPED_PER_MS` times the milliseconds since `SKIP_EPOCH_MS`. At this rate, key counters last for 69
+ * years.
  */
 export const SKIPPED_PER_MS = 16;
 export const SKIP_EPOCH_MS = Date.UTC(2026, 0, 1);

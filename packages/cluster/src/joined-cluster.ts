@@ -25,7 +25,7 @@ export interface JoinedCluster extends BrokerCluster {
   readonly streams?: StreamPlacement | undefined;
   /** Returns the last heartbeat of each running broker. Undefined for a single broker with local logs. */
   readonly heartbeats?: () => readonly NodeHeartbeat[];
-  /** Returns the follower replicas of a partition's log stream. Undefined for a single broker with local logs. */
+  /** Returns the follower replicas of a partition's log stream. This function is absent for a single broker with local logs. */
   readonly logFollowers?: (partitionId: number) => Promise<readonly StreamFollower[]>;
   /** Reports which stream replicas are damaged. Undefined if this broker stores no stream replicas. */
   readonly storeReports?: (() => readonly StoreReport[]) | undefined;

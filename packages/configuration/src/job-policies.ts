@@ -91,9 +91,9 @@ export function jobDurationNotices(configuration: Configuration): readonly strin
 }
 
 /**
- * Returns the settings below a path, with those from files first, so that environment variables override them. The configuration
- * loader cannot merge the two itself, because their names differ: `maxActive` in a file is read as `max.active` from an
- * environment variable.
+ * Returns the settings below a path. Settings from files come first, so that environment variables override them. The
+ * configuration loader cannot apply that precedence itself, because it reads the same setting as `maxActive` from a file and as
+ * `max.active` from the environment.
  */
 function leavesOf(configuration: Configuration, path: typeof PATH | typeof DEFAULT_PATH) {
   return configuration

@@ -1,4 +1,4 @@
-/** The single budget to which a form charges its work on values, fields, expressions and patterns. */
+/** Limits the work of checking a form. Values, fields, expressions and patterns all draw on one budget of steps. */
 import { type Budget, LimitExceeded } from '@grevy/feel';
 import { FORM_CHECK_STEPS } from './limits.js';
 

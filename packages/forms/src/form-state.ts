@@ -72,7 +72,8 @@ export class Scope {
   readonly unfilteredLookup: Lookup = (name) => this.#lookUp(name, this.root.data(false), false);
 
   /**
-   * Returns the variables, overlaid with the values of the fields. Returns undefined for a row whose fields are all filtered out.
+   * Returns the scope's data: its variables, overlaid with the values of its fields. With `isFiltered`, hidden fields are left
+   * out, and a list row with only hidden fields gives undefined.
    */
   readonly data: (isFiltered: boolean) => Value = memoized((isFiltered) =>
     this.#view(this.layout.tree, this.variables, isFiltered),

@@ -43,8 +43,9 @@ export interface CommandServices {
 
 export interface GatewayCommand<Request, Result> extends RequiredAccess {
   /**
-   * The permission that the command requires, which also determines the least token role. A `perResource` permission is checked
-   * either by `execute`, which calls `authorize`, or by the partition (see `compared-permissions.ts` in the protocol package).
+   * The permission that the command requires. It also determines the minimum role that the caller's token must have. A
+   * `perResource` permission is checked later, either in `execute` through `authorize`, or by the partition (see
+   * `compared-permissions.ts` in the protocol package).
    */
   readonly permission: RequiredPermission;
   /** Runs the command. It throws or rejects with a `GrpcError`, which each transport converts into its own kind of error. */

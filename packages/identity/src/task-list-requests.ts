@@ -56,7 +56,10 @@ export const TASK_LIST_GROUP_ASSIGNMENT: AllowedCommand<keyof ValueOf<'USER_TASK
   fields: [...ASSIGNMENT, 'action', 'candidateGroupsList', 'candidateUsersList'],
 };
 
-/** The REST operations that change something without a command, with their query parameters and the fields of their metadata. */
+/**
+ * The REST operations of the task list that change data without an engine command. Each maps to the query parameters and metadata
+ * fields that the caller may set.
+ */
 export const TASK_LIST_OPERATIONS: Readonly<Record<string, readonly string[]>> = {
   'POST /documents': ['storeId', 'fileName', 'contentType'],
 };

@@ -72,10 +72,13 @@ export const MAX_CAUSES_PER_ELEMENT = 3;
 export const ALERT_GROWTH_FACTOR = 10;
 
 /**
- * Size limits for the stored alerts of all tenants, as JSON. Above `ofConditions` only summary alerts fire, and above
- * `withSummaries` no alert fires.
+ * Limits for the total JSON size of the stored alerts of all tenants. Above `ofConditions`, new conditions raise no individual
+ * alerts, only summary alerts. Above `withSummaries`, no alert fires at all.
  */
 export const MAX_FIRING_ALERTS_BYTES = { ofConditions: 160 * 1024, withSummaries: 224 * 1024 } as const;
 
-/** The maximum JSON size of a condition. A larger condition gets no alert of its own, and is only counted in the summary. */
+/**
+ * The maximum JSON size of one alert condition, such as a group of incidents. A larger condition raises no separate alert, and is
+ * only counted in the summary alert.
+ */
 export const MAX_ALERT_BYTES = 2 * 1024;

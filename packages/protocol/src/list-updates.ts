@@ -1,7 +1,7 @@
 /**
- * Turns the records of a list that is written item by item back into VARIABLE UPDATED records with whole values (ADR 244). A
- * LIST_UPDATED record has the whole list and is the base of the ITEM_UPDATED records that follow it. A base and its updates lie
- * in the same window of the log, so a reader never has to go back beyond the start of that window.
+ * Converts item-by-item updates of a list variable back into VARIABLE UPDATED records with whole values (ADR 244). A LIST_UPDATED
+ * record has the whole list, and the ITEM_UPDATED records after it change single items. The log is divided into fixed windows of
+ * positions, and all these records lie in one window. So a reader never has to look back further than the window's start.
  */
 import { JsonList } from './json-list.js';
 import type { Key } from './key.js';
@@ -24,7 +24,7 @@ export function listWindowStart(position: number): number {
   return position - (position % LIST_WINDOW_RECORDS);
 }
 
-/** Returns the last position at which an item update may refer to the whole list at `basePosition`. */
+/** Returns the last log position at which an ITEM_UPDATED record may build on the LIST_UPDATED record at `basePosition`. */
 export function listWindowEnd(basePosition: number): number {
   return listWindowStart(basePosition) + LIST_WINDOW_RECORDS - 1;
 }

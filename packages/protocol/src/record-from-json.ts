@@ -12,7 +12,10 @@ import { VALUE_TYPE_NAMES, valueTypeDescription } from './value-types.js';
 /** The JSON text of each member of an object. Numbers stay text, because keys do not fit into a double. */
 export type Members = ReadonlyMap<string, string>;
 
-/** Returns the JSON of a field in the form that Grevy writes, or undefined if the field has its default. */
+/**
+ * Reads one field of a record from a particular variant of the exported JSON. It returns the field's JSON in Grevy's own form, or
+ * undefined if the field has its default value.
+ */
 export type Dialect = (members: Members, name: string, field: AnyField) => string | undefined;
 
 const OWN_DIALECT: Dialect = (members, name, { presence }) =>

@@ -62,12 +62,16 @@ export interface StartedReadModel extends Gaps {
     readonly mayShareThread: true;
     readonly isProjection: true;
     /**
-     * The path of SQLite's write-ahead log, which the broker syncs to disk on behalf of the exporter. Syncing this file is
-     * enough, because SQLite syncs the database before it resets or removes the file. Opening it is safe: closing a handle would
-     * release the process's locks on the file, but SQLite holds none there.
+     * The path of SQLite's write-ahead log, which the broker syncs to disk for the exporter. SQLite syncs the main database file
+     * itself before it resets or removes this log.
+     * Closing a file handle releases all of the process's locks on that file. That is harmless here, because SQLite holds no
+     * locks on the write-ahead log.
      */
     readonly unsyncedFile?: string;
-    /** The log keeps all records for this exporter. Commands stop only when the log has no space left (ADR 49). */
+    /**
+     * The policy for a lagging exporter. The log keeps every record that this exporter has not read yet. The partition stops
+     * accepting commands only when the log has no space left (ADR 49).
+     */
     readonly lag: { readonly maxRecords: number; readonly then: 'stop-commands' };
   };
   /** The progress of a partition at its last write. */
@@ -78,9 +82,12 @@ export interface StartedReadModel extends Gaps {
   isDamaged(): boolean;
   /** The reason why the read model cannot be written or read at present. Undefined while it works. */
   failure(): string | undefined;
-  /** Gives the read model the state of its exporters, which only the broker knows. While they fail, queries are rejected. */
+  /**
+   * Registers a function that tells whether the exporters which write the read model are failing. Only the broker knows that.
+   * While the function returns a failure, the read model rejects queries.
+   */
   watchWriting(writeFailure: () => string | undefined): void;
-  /** Opens an image of the file as it is now. The caller must close the image. */
+  /** Opens a point-in-time copy of the read model's database file. The caller must close it. */
   openImage(): Promise<ReadModelImage>;
   /**
    * Compares all rows with their indexes.

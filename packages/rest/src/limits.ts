@@ -46,7 +46,8 @@ export const POSITION_TIMEOUT_MS = 10_000;
 export const FOLLOW_UP_TIMEOUT_MS = 1_000;
 
 /**
- * The maximum number of clients whose command positions are remembered. The client that has been idle longest is forgotten first.
+ * The server remembers the log positions of each client's commands, so that the client's next read can wait for their effects.
+ * This is the maximum number of such clients; the one that has been idle longest is forgotten first.
  */
 export const MAX_FOLLOWED_CLIENTS = 10_000;
 
@@ -108,8 +109,8 @@ export const MAX_RENEWAL_BACKOFF_MS = 60_000;
 export const SIGN_IN_TIMEOUT_S = 600;
 
 /**
- * For this many seconds after a sign-out, the next sign-in asks for the password again. It is the longest time for which browsers
- * keep a cookie.
+ * The lifetime of the cookie that makes the next sign-in after a sign-out ask for the password again, in seconds. Browsers keep
+ * no cookie longer than this.
  */
 export const REAUTHENTICATION_COOKIE_AGE_S = 400 * 86_400;
 

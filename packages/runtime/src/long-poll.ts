@@ -23,7 +23,8 @@ export interface LongPoll<Result> {
 /** Resolves to the first non-empty result. At the deadline, it returns the last request's result or throws its error. */
 export async function longPoll<Result>(poll: LongPoll<Result>, runtime: Runtime): Promise<Result> {
   const deadlineMs = runtime.monotonicMs() + poll.timeoutMs;
-  // A test's clock may not advance, so the time for which each request was held is also subtracted from the timeout.
+  // The remaining timeout, less the time that the server was asked to hold each request. It ends the loop in tests whose clock
+  // does not advance.
   let unusedMs = poll.timeoutMs;
   const timeLeftMs = () => Math.max(0, Math.round(Math.min(unusedMs, deadlineMs - runtime.monotonicMs())));
   let heldMs = 0;

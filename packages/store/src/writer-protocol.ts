@@ -16,7 +16,10 @@ export type WriterRequest =
   | { readonly type: 'commit'; readonly position: number; readonly metadata: Uint8Array }
   | { readonly type: 'abort' };
 
-/** Every reply but `written` ends the checkpoint, and is sent after the thread has closed the environment. */
+/**
+ * The writer thread's reply to a request. Every reply except `written` ends the checkpoint, and is sent after the thread has
+ * closed the LMDB environment.
+ */
 export type WriterReply =
   | { readonly type: 'written'; readonly byteCount: number }
   | { readonly type: 'committed' }

@@ -26,8 +26,8 @@ const updatePermissions = object({
 });
 
 /**
- * The extent of one permission. It applies to `resourceIds` (`*` for all), and to the user tasks that name the user in one of
- * `properties`.
+ * One permission of the user. It applies to the resources in `resourceIds` (`*` for all). It also applies to each user task that
+ * names the user in one of the `properties`, such as `assignee`.
  */
 const grantedPermission = object({
   resourceType: typedAs<ResourceType>(text),
@@ -72,8 +72,8 @@ export const serverHealth = object({
       /** The user's permissions, or null if the server does not check permissions. */
       permissions: nullable(listOf(grantedPermission)),
       /**
-       * The IDs of the processes, or `*`, whose instances the user may repair through the ready role `support`. The field is
-       * absent without that role.
+       * The processes whose instances the user may repair through the predefined role `support`, as process IDs or `*` for all.
+       * The field is absent if the user lacks that role.
        */
       repairedProcessIds: optional(listOf(text)),
     }),

@@ -25,7 +25,10 @@ const editFields = object(
      * fields are not.
      */
     value: jsonOrAbsent,
-    /** Removes the variable, field or item. The positions in all edits refer to the lists before the request. */
+    /**
+     * Whether to remove the variable, field or list item at `path`. A removal does not shift the list indexes in other edits,
+     * which always refer to the list as it was before the request.
+     */
     unset: optional(flag),
     /**
      * The value that the path must currently have, or else the request is rejected. For a masked value, expect "(hidden)". An
@@ -33,8 +36,8 @@ const editFields = object(
      */
     expected: jsonOrAbsent,
     /**
-     * The scope that has the variable: the element of the request, or an enclosing one. By default, a correction edits the
-     * original variable, and not a copy of it such as a mapped input.
+     * The key of the scope whose variable is edited. It is the element instance that the request names, or an enclosing scope. If
+     * it is omitted, a correction edits the original variable, and not a copy such as a mapped input.
      */
     scopeKey: optional(key),
   },
@@ -100,7 +103,7 @@ export const correctedVariable = object({
   count: integer,
   /** The paths of the fields that a replaced object no longer has. */
   lostFields: listOf(text),
-  /** Whether more fields were lost than `lostFields` lists, or the caller may not see them. */
+  /** Whether `lostFields` is incomplete, because it was truncated or because the caller may not see some of the fields. */
   hasMoreLostFields: flag,
 });
 

@@ -164,7 +164,8 @@ export function targets(filter: Schema<Filter>): Schema<Filter> {
 }
 
 /**
- * Wraps a filter's schema so that, when the filter selects the targets of a change, it is rejected if it would match everything.
+ * Wraps a filter schema so that a filter which matches everything is rejected. This applies only where the filter selects the
+ * targets of a change.
  */
 function narrowing(filter: Schema<Filter>, advice: string): Schema<Filter> {
   return {

@@ -1,6 +1,7 @@
 /**
- * The second step of the data-flow analysis: puts each write into its scope, and resolves each read (ADR 185).
- * This class has the engine's rules for scopes and mappings. `InferredFlow` and `ContractFlow` say which value a read has.
+ * The second step of the data-flow analysis: assigns each variable write to a scope, and resolves each variable read (ADR 185).
+ * This class implements the engine's rules for scopes and mappings. Its subclasses `InferredFlow` and `ContractFlow` decide which
+ * value a read gets.
  */
 import type { XmlElement } from '@grevy/xml';
 import type { ExecutableProcess, ProcessElement } from '../model/elements.js';
@@ -100,7 +101,9 @@ export abstract class DataFlow {
     this.reaching = new ReachingWrites(this, pathBudget);
   }
 
-  /** Returns the positions in calling processes whose variables a process starts with. */
+  /**
+   * Returns the places at which other processes call this process. The process starts with the variables that are visible there.
+   */
   abstract callersOf(process: ExecutableProcess): readonly Position[];
   /** Returns the elements that throw the error or escalation which this catch event catches, as far as they are known. */
   protected abstract throwersOf(event: ProcessElement): readonly ProcessElement[];
@@ -119,7 +122,7 @@ export abstract class DataFlow {
    * written.
    */
   protected abstract resolveTarget(shape: () => Shape): Value | undefined;
-  /** The variables that a form or a decision sees. */
+  /** Returns the variables that are visible to a form or a decision which an element links to. */
   protected abstract scopeOfLinked(scope: Scope, position: Position): Scope;
   /** The value of a variable after an element has written some of its fields. */
   protected abstract patched(name: string, patch: Shape, before: Position): Shape;
@@ -251,7 +254,10 @@ export abstract class DataFlow {
     };
   }
 
-  /** The scope that an element writes a variable to at a stage. */
+  /**
+   * Returns the scope that receives the variable `name` when the element `by` writes it. `stage` is the step of the element's
+   * lifecycle, such as its input or output mappings.
+   */
   #targetOf(by: ElementData, stage: Stage, name: string): VariableScope {
     const { root, outer, loop, local, result } = this.scopesOf(by);
     const moment = typeof stage === 'string' ? stage : stageOfJob(by, stage);

@@ -163,7 +163,8 @@ export class DecisionVariables implements Field {
       const input = this.#at(expression, onRead).expression(textIn(expression), scope);
       for (const cell of cells) this.#at(cell, onRead).unaryTests(textIn(cell), input, scope);
     }
-    // An output cell that can be null is not reported as a mistake. It may be null only for inputs that its rule never matches.
+    // A possible null in an output cell is marked as unproven, so it is not reported as a mistake. The rule might never match the
+    // inputs that make the cell null.
     const infer = (cell: XmlElement): Shape =>
       withUnprovenNull(this.#at(cell, onRead).expression(textIn(cell), scope).shape);
     const rules = childrenOf(table, 'rule');

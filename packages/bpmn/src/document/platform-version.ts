@@ -1,6 +1,6 @@
 /**
- * Reads the Camunda version for which a file was modelled. That version selects the behaviour where both an old and a new one are
- * valid (spec 30 §14).
+ * Reads the Camunda version for which a BPMN file was modelled. Where Camunda versions behave differently, this version decides
+ * how the model runs (spec 30 §14).
  */
 import type { BpmnDocument } from './bpmn-document.js';
 

@@ -8,7 +8,10 @@ import { addAmount } from './interval.js';
 import { nextOccurrence, type Timer } from './timer.js';
 import { offsetMsAt, zoneOf } from './zoned-time.js';
 
-/** The first due date after `nowMs` that the cycle would have had if it had run on time since `missedMs`. */
+/**
+ * Returns the next due date of a timer cycle after a pause. `missedMs` is the due date that was missed. The cycle keeps its
+ * original rhythm, and the result is its first due date after `nowMs`.
+ */
 export function dueDateAfterPause(timer: Timer, missedMs: number, nowMs: number, zoneName: string): number {
   if (timer.kind === 'interval') {
     const { amount } = timer.interval;

@@ -281,7 +281,7 @@ export class PartitionCore {
   get hasCommands(): boolean {
     if (this.#phase === 'ENDED' || !(this.#hasDiskSpace || this.#runsRemedy)) return false;
     if (this.#incoming.length + this.#bans.length > 0) return true;
-    // Postponed commands do not delay the closing of a partition, because the next leader continues them.
+    // Postponed commands count only while this replica leads. A partition that is closing leaves them to the next leader.
     return (
       !this.#isPaused &&
       (this.#logged.queued.length > 0 || (this.#phase === 'LEADING' && this.#logged.hasPostponedWork))
@@ -300,7 +300,7 @@ export class PartitionCore {
     if (!this.#hasDiskSpace)
       return this.#runsRemedy && !this.#isPaused ? this.#logged.restMs(at.monotonicMs) : undefined;
     // A paused partition runs no scheduled checks and no postponed commands. It still sends commands to other partitions, so the
-    // time for that is considered below.
+    // due time of `#exchange` counts even then.
     const ownRestMs = this.#isPaused
       ? Infinity
       : Math.min(this.#checks.restMs(at) ?? Infinity, this.#logged.restMs(at.monotonicMs));
@@ -365,8 +365,8 @@ export class PartitionCore {
   }
 
   /**
-   * Tells the back-pressure limiter about a period in which commands were waiting to be processed (see `CommandLimiter.queued`).
-   * The caller of `turn` measures that period, because the core cannot tell it from time spent waiting for the log.
+   * Reports to the back-pressure limiter that commands had to wait for processing from `fromMs` to `untilMs`. The caller of
+   * `turn` measures this period, because the core cannot distinguish it from waiting for the log.
    */
   queued(fromMs: number, untilMs: number): void {
     this.#limiter.queued(fromMs, untilMs);

@@ -13,14 +13,17 @@ export interface ExporterSpec {
   /** The format version of the records that the exporter gets; `8.3` by default. */
   readonly recordFormat?: RecordFormat;
   /**
-   * Whether `recordFormat` is only a default for an exporter that has never run. If so, an exporter that has run before keeps the
-   * format that it used then.
+   * Whether `recordFormat` is a default and not the user's explicit choice. A default applies only to a new exporter; an exporter
+   * that has run before keeps its earlier format.
    */
   readonly isFormatImplied?: boolean;
-  /** Whether `JOB COMPLETED` keeps its variables in the record format 8.10. */
+  /** Whether exported `JOB COMPLETED` records include the job's variables when the record format is 8.10. */
   readonly hasJobVariables?: boolean;
   readonly refusal?: RefusalPolicy;
-  /** The directory for refused records, instead of the data directory. If neither exists, refused records are only logged. */
+  /**
+   * The directory that stores the records which the export target has refused. It defaults to the data directory. A broker with
+   * neither directory only logs such records.
+   */
   readonly refusedRecordsDirectory?: string;
   readonly lag?: LagPolicy;
   /** Whether every replica runs this exporter, and not only the leader. Such an exporter writes only to its own machine. */

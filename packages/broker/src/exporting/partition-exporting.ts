@@ -168,8 +168,8 @@ export class PartitionExporting {
     const isRetry = operation.kind === 'retry-refused-records';
     if (isRetry) await loop.retry(operation.lines.map(recordOfRefusedLine));
     loop.progress.countUnresolved(isRetry ? -operation.lines.length : -Infinity);
-    // The number of refused records that are still unresolved is stored together with the exporters' positions. They are stored
-    // at once, so that a crash does not bring back the old number.
+    // The stored exporter positions also include the number of unresolved refused records. Store them now, so that a crash does
+    // not bring back the old number.
     await this.#positions.storeNow();
   }
 

@@ -12,9 +12,9 @@ interface ServerAddresses {
 }
 
 /**
- * Returns the variables that point the clients to the server.
- * @param environment is searched for other spellings of the same names, which are overridden too, because Spring and Windows
- * accept them
+ * Returns the environment variables that point client libraries to the server.
+ * @param environment the existing variables. If it has one of the names in another spelling, that variable is overridden too,
+ * because Spring and Windows accept such spellings.
  */
 export function clientVariables(server: ServerAddresses, environment: NodeJS.ProcessEnv): NodeJS.ProcessEnv {
   const variables = addressVariables(server);
@@ -28,7 +28,8 @@ function addressVariables({ gatewayAddress, hasGatewayTls, restUrl }: ServerAddr
   const address = formatEndpoint(gatewayAddress);
   const grpcUrl = `${hasGatewayTls ? 'https' : 'http'}://${address}`;
   return {
-    // Several clients share these variables. @camunda8/sdk accepts only the schemes grpc and grpcs.
+    // Several client libraries read these variables. `ZEEBE_GRPC_ADDRESS` uses the scheme grpc or grpcs, because @camunda8/sdk
+    // accepts no other.
     ZEEBE_ADDRESS: address,
     ZEEBE_HOST: gatewayAddress.host,
     ZEEBE_PORT: String(gatewayAddress.port),

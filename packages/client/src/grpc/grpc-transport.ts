@@ -183,8 +183,8 @@ function withWholeDescription(error: Error, message: Buffer | undefined, trailer
 }
 
 /**
- * Adds the information from the trailers to the response. `grevyVersion`, `installationId` and `hasMasks` are not enumerable, so
- * a topology still prints and compares like the protocol's message.
+ * Copies the values of Grevy's gRPC trailers into the response. `grevyVersion`, `installationId` and `hasMasks` are added as
+ * non-enumerable properties, so a Topology response still prints and compares like the plain protobuf message.
  */
 function withTrailers<Response extends object>(response: Response, trailers: ResponseHeaders): Response {
   const value = trailers[GREVY_VERSION_TRAILER];

@@ -30,8 +30,8 @@ interface Route<N extends RestCallName> {
 const ROUTES: { readonly [N in RestCallName]: Route<N> } = {
   SearchUserTasks: { ...userTask('POST', '/search'), isIdempotent: true },
   GetUserTask: { ...userTask('GET', ''), isIdempotent: true },
-  // Changes of user tasks are not marked as idempotent, because a request that has timed out may still be waiting for its task
-  // listeners.
+  // Calls that change a user task are not marked as idempotent, and so are not repeated after a timeout. The first request may
+  // still be in progress, waiting for its task listeners.
   AssignUserTask: userTask('POST', '/assignment'),
   UnassignUserTask: userTask('DELETE', '/assignee'),
   UpdateUserTask: userTask('PATCH', ''),

@@ -90,7 +90,8 @@ export class JobStream {
     const { runtime } = this.settings;
     const age = new BufferAge(runtime, this.stopped);
     for await (const job of age.observe(jobs)) {
-      // No `await` separates the check from `take`, so a poll cannot reserve the last slot in between.
+      // Wait for a free job slot and take it. No `await` lies between the last check and `take`, so a concurrent poll cannot take
+      // the slot first.
       while (this.capacity.free < 1) await this.capacity.changed();
       this.capacity.take();
       const atMs = runtime.monotonicMs();
@@ -99,7 +100,8 @@ export class JobStream {
       this.accept(job, age.ofLastJobMs);
       if (this.capacity.free > 0) continue;
       while (this.capacity.free < 1) await this.capacity.changed();
-      // While the stream was not being read, the gateway may have left jobs that only a poll will find.
+      // The worker was full and did not read the stream. Jobs that the gateway could not push in that time can only be found by a
+      // poll.
       this.onGap();
     }
   }

@@ -35,8 +35,8 @@ export function admitToExistingNats(
     const stream = new ConfigurationStream(connection, clusterName);
     const stored = await stream.readFromAnyReplica();
     const isBound = isMember && hasChanged(known.current) && !isUnfinished(settings.restoreId);
-    // The configuration that was read suggests a different installation, but it came from a replica that may lag. Read it again
-    // from the stream's leader before refusing to start.
+    // The restore ID differs from the one that this broker knows, which suggests a different installation. But the configuration
+    // came from a replica that may lag, so read it again from the stream's leader before refusing to start.
     if (isBound && stored?.restore?.id !== known.current.restore?.id)
       refuseOtherInstallation(known.current, (await stream.readFromLeader())?.configuration, clusterName);
     if (stored !== undefined && settings.bringsData === true) throw clusterExistsError(settings);
@@ -56,9 +56,9 @@ export function admitToExistingNats(
 }
 
 /**
- * Throws if the streams on this NATS belong to a different installation than the broker's data. If NATS has no configuration at
- * all, only a broker of a restored copy throws, so that it retries. Any other broker continues, and checks later whether its logs
- * are lost.
+ * Throws if the cluster on this NATS is a different installation than the one that the broker's data belongs to.
+ * If NATS has no cluster configuration at all, a broker with data restored from a backup as a copy throws, and its caller
+ * retries. Any other broker continues, and checks later whether its logs are lost.
  */
 function refuseOtherInstallation(
   known: ClusterConfiguration,

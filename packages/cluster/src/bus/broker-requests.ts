@@ -220,9 +220,9 @@ export class BrokerRequests {
   }
 
   /**
-   * Detects a lost request or response, as after a short outage during which the broker stays in the topology. It periodically
-   * asks the broker whether it is still handling the request. Messages keep their order, so a response would arrive before the
-   * answer "no". That answer therefore means a loss.
+   * Detects that a request or its response was lost, for example in a short network outage. The detector periodically asks the
+   * broker whether it is still handling the request. Messages keep their order, so a response would arrive before a "no". A "no"
+   * without a response therefore means a loss.
    */
   #whenLost(id: string): FailureDetector {
     const { channel, runtime } = this.#options;

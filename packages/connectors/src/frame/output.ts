@@ -33,8 +33,8 @@ export function outputOf(
   const expression = settingOf(settings, 'resultExpression');
   if (expression === undefined) return variable === undefined ? undefined : { [variable]: response };
   const result = evaluateExpression('resultExpression', expression, namesOf(response), runtime) ?? {};
-  // A remote response could contain forged document references, so these are marked as untrusted on arrival. That misses
-  // references inside a JSON string, so mark the result too if the expression uses `from json`.
+  // Document references in a remote response could be forged, so they were marked as untrusted on arrival. References inside a
+  // JSON string escape that marking. So if the expression uses `from json`, its result is marked too.
   const parsesText = /from\s+json/.test(expression) && !expression.includes(TYPE_KEY);
   const entries = parsesText ? markUntrusted(result) : result;
   if (!isJsonObject(entries)) {

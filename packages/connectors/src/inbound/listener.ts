@@ -45,8 +45,8 @@ export class Listener {
   /** Why the newest version is not served, while older ones are. */
   #problemOfNewest: string | undefined;
   /**
-   * The last error that occurred while an event was handled. Its message may quote the event's data. The error is remembered so
-   * that this message can be removed if the connector includes it in a problem that it reports.
+   * The last error from handling an incoming event. Its message may quote the event's data. If the connector repeats that message
+   * in a problem report, the listener recognizes it and removes it.
    */
   #lastEventError: unknown;
   #isReportedByConnector = false;
@@ -84,8 +84,8 @@ export class Listener {
   }
 
   /**
-   * Gives the listener an updated set of BPMN elements with the same connector settings. If they include a new process version,
-   * the listener restarts if it is down (the version may fix that) or if the version has a configuration mistake.
+   * Updates the BPMN elements that this listener serves. A new process version restarts the listener in two cases: the listener
+   * is down, which the new version may fix, or the new version has a configuration mistake.
    */
   serve(group: ElementGroup): void {
     const isNewVersion = group[0].definition.version !== this.#group[0].definition.version;
@@ -114,8 +114,8 @@ export class Listener {
       this.#report(problem);
       const lastedMs = performance.now() - startedAt;
       if (lastedMs > MAX_LISTENER_RETRY_MS) retries = 0;
-      // The next attempt is reported as recovered only after it has run twice as long as this failed one. A queue consumer may
-      // need that long to reach the message that made it fail, and fail again.
+      // The next attempt must run twice as long as this failed one before the listener counts as recovered. A queue consumer may
+      // need a while to get back to the message that made it fail.
       recoveryMs = Math.max(FIRST_LISTENER_RETRY_MS, retries === 0 ? 0 : 2 * lastedMs);
       const pauseMs = backoffMs(retries++, FIRST_LISTENER_RETRY_MS, MAX_LISTENER_RETRY_MS);
       await pause(pauseMs, undefined, { signal }).catch(() => undefined);
@@ -151,8 +151,10 @@ export class Listener {
   }
 
   /**
-   * Checks the newest process version for configuration mistakes. If an older version is still usable, a mistake is only
-   * reported, so that the instances of that version keep getting their events. Otherwise, or if two elements conflict, it throws.
+   * Checks the connector settings of the newest process version. If they have a mistake but an older version is usable, the
+   * mistake is only logged, so that the older version keeps getting events.
+   * @throws ConnectorInputError if there is a mistake and no older version is usable, or if two elements have conflicting
+   * settings
    */
   #checkNewest(connector: ListeningConnector, usable: InboundElement | undefined): void {
     const [newest] = this.#group;

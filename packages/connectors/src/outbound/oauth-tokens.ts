@@ -74,8 +74,8 @@ export async function tokenForClient(client: ClientCredentials, call: TokenCall)
 }
 
 /**
- * Exchanges a refresh token for an access token (RFC 6749 §6). Elements that differ only in their scopes share the refresh token,
- * so their requests are serialised.
+ * Exchanges a refresh token for an access token (RFC 6749 §6). Requests that use the same refresh token run one after the other,
+ * because each response may replace that token.
  */
 export function tokenForRefreshToken(grant: RefreshGrant, call: TokenCall): Promise<Token> {
   const { oauthTokenEndpoint, clientId, clientSecret, refreshToken } = grant;

@@ -1,4 +1,4 @@
-/** The incident with which an endless loop is stopped (ADR 266). */
+/** Creates the incident that the engine raises when it stops an endless loop (ADR 266). */
 import type { ValueOf } from '@grevy/protocol';
 import { Failure } from '../failure.js';
 import { MAX_NAMED_LOOP_ELEMENTS } from '../limits.js';

@@ -7,8 +7,9 @@ export const claimWebhook: CommandHandler<'WEBHOOK_CLAIM'> = {
   process(processing, { intent, value, authorizedTenants }) {
     const claims = processing.state.webhookClaims.of(value.webhook);
     const own = claims.find(({ claimant }) => claimant === value.claimant);
-    // A connector runtime whose credentials have changed counts as a new claimant, and may have claimed the webhook before. So
-    // its claim is disputed if an earlier claim gave the webhook to a different tenant that this runtime also serves.
+    // A connector runtime with new credentials counts as a new claimant, although it may have claimed this webhook before. Such
+    // an earlier claim may have chosen another of the runtime's tenants as the owner. If any claim did so, the new claim is
+    // disputed, and gets no owner.
     const isDisputed = claims.some(({ owner }) => owner !== value.owner && authorizedTenants.includes(owner));
     const claim =
       intent === 'MOVE' ? value : { ...value, owner: own?.owner ?? (isDisputed ? '' : value.owner) };

@@ -48,7 +48,10 @@ export function findEditedVariables(steps: readonly FailedStep[], correction: Co
   return applyEdits(withEditsOfRows(targeted, ({ processing, key }) => scopesAround(processing, key)));
 }
 
-/** Replaces the placeholders of masked values in a whole value. */
+/**
+ * Handles an edit that sets a whole variable. Where the sent value contains the placeholder of a masked value, the stored value
+ * is put back in.
+ */
 function withStoredValues(
   correction: Correction,
   target: Namesake,

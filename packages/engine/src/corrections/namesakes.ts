@@ -22,8 +22,9 @@ export interface Namesake {
 }
 
 /**
- * Returns the variables of one name in the given scopes, outermost first. The list begins with a placeholder for scope `first` if
- * no scope has the variable, or if an input mapping looked for it in an outer scope and found none.
+ * Returns the variables called `name` in the scopes `first` and `inner`, outermost first. The list starts with a valueless entry
+ * for `first` in two cases: no scope has the variable, or an input mapping tried to read it from an outer scope and found
+ * nothing.
  */
 export function namesakesIn(
   first: ElementContext,
@@ -62,8 +63,8 @@ export function isLinked(outer: Namesake, inner: Namesake, { path, value }: Edit
   const { scope, copy } = inner;
   if (inner.isResult === true) return isSharedResult(outer, inner, name);
   if (passesUnchanged(scope, path)) return true;
-  // A mapping such as `get or else(amount, 0)` passes some values on unchanged, but not all. To find out for the corrected value,
-  // evaluate the mapping with it and compare the result with that value.
+  // An input mapping such as `get or else(amount, 0)` passes only some values on unchanged. So the code below evaluates the
+  // mapping with the corrected value, and checks whether the result equals that value.
   const readsOnlyItsName = inputCopiesOf(scope).every(
     (each) => each.name !== name || (!each.isLoopItem && String(each.sources) === name),
   );
@@ -77,7 +78,7 @@ export function isLinked(outer: Namesake, inner: Namesake, { path, value }: Edit
   );
 }
 
-/** Whether an input mapping gives the path the value that it has outside the scope. */
+/** Whether an input mapping of the scope copies the value at this variable path unchanged from the outer scope. */
 export function passesUnchanged(scope: ElementContext, [name, ...steps]: VariablePath): boolean {
   const [copy, ...others] = inputCopiesOf(scope).filter((each) => each.name === name);
   if (copy === undefined || copy.isLoopItem || others.length > 0) return false;
@@ -88,8 +89,8 @@ export function passesUnchanged(scope: ElementContext, [name, ...steps]: Variabl
 }
 
 /**
- * Whether a result variable of an element is a copy of the outer variable of the same name. It can be if the result is merged
- * without output mappings, or if a called process has returned the variable unchanged.
+ * Whether a variable in an element's result is only a copy of the outer variable with the same name. That can happen in two
+ * cases: the element has no output mappings, or a called process has returned the variable unchanged.
  */
 function isSharedResult(outer: Namesake, { scope, value }: Namesake, name: string): boolean {
   const { element, processing, key } = scope;

@@ -7,7 +7,7 @@ import { applyAttachment, ATTACHMENT_CODEC, EMPTY_ATTACHMENT } from './attachmen
 import { entriesOf } from './sent-commands.js';
 
 export interface EnqueuedCommands {
-  /** The post-commit tasks that remain after the commands have been removed. */
+  /** The batch's post-commit tasks, without the commands for other partitions, which have moved to the outbox. */
   readonly postCommitTasks: readonly PostCommitTask[];
   /** The encoded attachment for the last record of the batch. */
   readonly attachment: Uint8Array;

@@ -21,7 +21,10 @@ const KEPT_TABLES: ReadonlySet<TableName> = new Set([
   'sign-outs',
 ]);
 
-/** The commands that survive a purge: their distributions continue, and the client of a purge still gets its response. */
+/**
+ * The value types of the commands that survive a purge of all data. Their distribution to other partitions continues, and the
+ * client that requested the purge still gets its response.
+ */
 export const OUTLASTING_COMMANDS: ReadonlySet<ValueType | 'NULL_VAL'> = new Set(['PURGE', 'CLOCK']);
 
 export const cleared: Applier<'PURGE'> = (state, key, { changeId, commandPosition }) => {

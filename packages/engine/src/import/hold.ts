@@ -1,4 +1,4 @@
-/** Which commands a partition rejects while it is on hold (spec 37 §4). */
+/** Decides which commands a partition rejects while it is on hold, that is, paused for an import or an export (spec 37 §4). */
 import { holdReason, type AnyRecord, type CommandIntentOf, type ValueType } from '@grevy/protocol';
 import type { EngineState } from '../state/engine-state.js';
 

@@ -45,8 +45,8 @@ export function redirectionIn(
     if (name === CAMUNDA_VARIABLE) return forbidden(`set or remove the variable '${name}'`);
     if (previous === undefined || bpmnElementType === 'PROCESS') continue;
     const before = targetsOf(name, previous);
-    // When an input mapping is re-evaluated, a URL field that had no host, for example because it was null, may get one. The
-    // support user is allowed to cause this, because the host comes from the model and not from the request.
+    // Recomputing an input mapping may give a host to a URL field that had none, for example because it was null. A user with the
+    // role `support` may cause this, because the host comes from the model and not from that user's request.
     const fields = new Set(before.map(([field]) => field));
     const after = isRemoved ? [] : targetsOf(name, value).filter(([field]) => isGiven || fields.has(field));
     if ((name === CREDENTIAL_INPUT || String(before) !== String(after)) && hasSecrets(scope.key))
@@ -56,8 +56,8 @@ export function redirectionIn(
 }
 
 /**
- * Lists the secrets that an input names, and the host in each of its address fields. Addresses in a request's `body` are only
- * data.
+ * Lists the secret placeholders in an input variable, and the host in each of its address fields. Addresses in the input `body`
+ * are ignored, because they are only payload.
  */
 function targetsOf(name: string, value: JsonText): readonly (readonly [field: string, target: string])[] {
   const targets = (value.match(PLACEHOLDERS) ?? []).map((placeholder) => [placeholder, ''] as const);

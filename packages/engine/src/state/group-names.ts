@@ -48,8 +48,8 @@ export class GroupNames {
 
   /** The ID of the only group with this name. Undefined if the text is itself an ID, or if no group or several have the name. */
   idOfName(text: string): string | undefined {
-    // No name is resolved while groups are still missing from the table, because the text might be the ID of one of them and not
-    // a name.
+    // While the table is incomplete, no text is resolved as a name, because it might really be the ID of a group that is still
+    // missing.
     if (this.table.size === 0 || this.status.isIncomplete || !this.#byId.isEmpty(text)) return undefined;
     const [key, otherKey] = this.#byName.keysOf(text);
     return key === undefined || otherKey !== undefined ? undefined : this.table.getOrThrow(key).groupId;

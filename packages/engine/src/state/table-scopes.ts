@@ -1,4 +1,7 @@
-/** The names of all tables, and what a partition that is added gets of each (ADR 165). A table that is missing here does not compile. */
+/**
+ * Lists all tables of the engine's state, and says for each how a newly added partition gets its content (ADR 165). Omitting a
+ * table here is a compile error.
+ */
 
 /**
  * How a newly added partition gets the content of a table:
@@ -78,7 +81,8 @@ export const TABLE_SCOPES = {
   inbox: 'local',
   incidents: 'local',
   'input-collections': 'local',
-  // Job queues and permit accounts are not copied, because applying a copied policy creates them.
+  // A new partition gets no copy of the job queues and permit accounts. It creates them itself when it applies the job policies,
+  // which are copied.
   'job-permit-accounts': 'local',
   'job-permit-ledgers': 'local',
   'job-queues': 'local',

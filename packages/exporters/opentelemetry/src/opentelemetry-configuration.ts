@@ -36,7 +36,8 @@ export function readOpenTelemetryConfiguration(
     includeErrorMessages: false,
     delayMs: Number(variable('BSP_SCHEDULE_DELAY') ?? 1_000),
     maxSpansPerRequest: Number(variable('BSP_MAX_EXPORT_BATCH_SIZE') ?? 512),
-    // The server supplies `namespace` and `sampleRatio`, because its gateways need the same values.
+    // These defaults are normally overridden: the server passes `namespace` and `sampleRatio`, so that its gateways and this
+    // exporter use the same values.
     namespace: '',
     sampleRatio: 1,
   });

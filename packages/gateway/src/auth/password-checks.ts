@@ -1,8 +1,8 @@
 /**
- * Checks passwords, with a cache that avoids hashing on every call and with a rate limit on guesses (spec 32 §2, ADR 73).
- * Changing a password invalidates its cache entry, whose key includes the stored hash. An unknown user is handled like a wrong
- * password. Once an address has used up its attempts for a user, even the cache tells it nothing about further guesses. Other
- * addresses are not affected.
+ * Checks passwords. A cache avoids hashing on every call, and a rate limit slows down guessing (spec 32 §2, ADR 73). The cache
+ * key includes the stored hash, so changing a password invalidates the entry. An unknown user is handled like a wrong password.
+ * When a client address has used up its attempts for a user, further guesses are refused, even one that the cache knows to be
+ * correct. Other addresses are not affected.
  */
 import { createHmac, randomBytes } from 'node:crypto';
 import type { Runtime } from '@grevy/protocol';

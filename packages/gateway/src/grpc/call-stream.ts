@@ -39,7 +39,10 @@ export interface CallStream {
   pause(onGrowth: (bytes: number) => void): void;
   resume(): void;
   respond(headers: Fields): void;
-  /** Sends response data. `left` gets true when the connection has accepted the bytes, or false if it never will. */
+  /**
+   * Sends response data. The callback `left` is called with true when the connection has accepted the bytes, or with false if it
+   * never will.
+   */
   write(bytes: Buffer, left: (isTaken: boolean) => void): void;
   /** Ends the response with these trailers. */
   end(trailers: Fields): void;

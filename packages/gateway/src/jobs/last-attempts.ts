@@ -9,11 +9,14 @@ import { HELD_JOB_CHECK_MS } from '../limits.js';
 import type { HeldJob, HeldJobs } from './held-jobs.js';
 import { type PollRequest, workerIdOf } from './poll.js';
 
-/** Registers that an activation round has delivered a job's last attempt to the worker. */
+/** Registers that a worker has received a job on its last attempt, which means that the job's next timeout raises an incident. */
 export type HoldAlone = (jobKey: Key) => void;
 
 export class LastAttempts {
-  /** The last attempt that each worker holds, keyed by `workerIdOf`. */
+  /**
+   * The job that each worker holds on its last attempt, keyed by `workerIdOf`. On a last attempt, the next timeout raises an
+   * incident.
+   */
   readonly #held = new Map<string, HeldJob>();
   /**
    * The workers that are in the middle of a job activation which may fetch a last attempt (a job whose next timeout raises an

@@ -75,7 +75,7 @@ export interface Finding extends ModelPlace {
   readonly suspected?: true;
   /** Set if the mistake is not proven, because a condition may prevent it. Such a finding is a warning. */
   readonly unproven?: true;
-  /** The reason with which the contract accepts the finding, which makes it a note. */
+  /** The justification that the project's contract file gives for accepting this finding. An accepted finding is only a note. */
   readonly accepted?: string;
 }
 

@@ -1,8 +1,8 @@
 /**
- * Plans the restart of an ended instance from its history and its model (spec 30 §7.6, ADR 320). The same pure function serves
- * the preview and the request.
- * Invariant: apart from timers and missed events, the new instance repeats or loses only work that was in progress, or that the
- * request's options accept. If the history cannot prove that, the plan has a refusal.
+ * Plans the restart of an ended process instance from its history and its model (spec 30 §7.6, ADR 320). The preview and the real
+ * restart use the same pure function.
+ * Invariant: apart from timers and missed events, work is repeated or lost only if it was in progress or the request allows it.
+ * If the history cannot prove this, the plan refuses the restart.
  */
 import type { RestartDifference, RestartRefusal, RestartSource } from '@grevy/api';
 import { type ExecutableProcess, readDeployedBpmn, SEMANTICS_LEVELS } from '@grevy/bpmn';
@@ -118,8 +118,9 @@ function startEventOf(
   if (firstElement.type !== 'START_EVENT') return undefined;
   const event = startEvents.find(({ id }) => id === firstElement.elementId);
   if (!isMigrated || (event !== undefined && event !== noneStartEvent)) return event;
-  // A migrated instance may have begun at a start event that only its old version has. The none start event can replace that
-  // event only if the event set no variables and was not a message with a correlation key, because the restart would lose both.
+  // A migrated instance may have begun at a start event that only its old process version has. The restart can use the none start
+  // event instead, but would lose the old event's variables and message correlation key. So this is allowed only if there were
+  // neither.
   return firstElement.variables.length === 0 && messageLock === null ? (event ?? onlyStart) : undefined;
 }
 

@@ -379,7 +379,8 @@ function isUnhandled(outcome: CommandOutcome): outcome is Failed {
 }
 
 /**
- * Whether a NOT_FOUND may only mean that a new deployment has not reached this partition yet. Partition 1 always has it first.
+ * Whether a NOT_FOUND rejection might be temporary, because a new deployment has not reached this partition yet. That cannot
+ * happen on partition 1, which gets every deployment first.
  */
 function mayNotKnowYet(outcome: CommandOutcome, partitionId: number): boolean {
   return (

@@ -1,7 +1,7 @@
 /**
- * Checks that an import bundle has all the state that the process models require (ADR 217). The engine validates what a bundle
- * contains, while this check reports what it may lack. If an entry such as a timer is missing, that is accepted only with
- * evidence that the source would have shown it.
+ * Checks that an import bundle has all the state that the process models require (ADR 217). For example, a model may call for a
+ * timer that the bundle lacks. The check accepts that only with evidence that the source system would have reported such a timer
+ * if it existed.
  */
 import { CONNECTOR_NAMES } from '@grevy/api/connector-types';
 import {
@@ -39,7 +39,10 @@ const NO_EVIDENCE = finding(
 /** A value type that contains state of an instance, and a description of that state for messages. */
 type Need = readonly [ValueType, string];
 
-/** The cached findings for all instances that are at the same elements of the same definition. */
+/**
+ * The cached findings for one combination of process definition and active elements. All instances with that combination share
+ * them.
+ */
 interface Place {
   readonly findings: readonly Finding[];
   readonly agentId: string | undefined;
@@ -66,7 +69,8 @@ export class CompletenessCheck {
   }
 
   /**
-   * The referenced resources that are not deployed in the source either. The list is complete only after `ofSource` was called.
+   * The resources that the models refer to, but that are not deployed in the source system. The list is complete only after
+   * `ofSource` was called.
    */
   get undeployed(): readonly string[] {
     return [...this.#needs.undeployed];
@@ -117,7 +121,10 @@ export class CompletenessCheck {
     return findings;
   }
 
-  /** Returns the findings that affect instances yet to be started. Call it after all hierarchies have been checked. */
+  /**
+   * Returns the findings about the source system as a whole, such as missing definitions or start timers, which affect future
+   * instances. Call it after all running instances have been checked.
+   */
   ofSource(): readonly Finding[] {
     if (!this.#evidence.exists) return [NO_EVIDENCE];
     const ids = this.#evidence.incompletePartitionIds.join(', ');

@@ -27,7 +27,10 @@ const STATUS_OF_REFUSAL: Readonly<Record<Refusal['reason'], number>> = {
   'timed-out': 504,
 };
 
-/** The endpoint ids under which the settings enable requests that change the cluster, from this machine and from others. */
+/**
+ * The endpoint IDs that the settings must enable to allow changes to the cluster. `local` is for requests from this machine, and
+ * `remote` is for requests from other machines.
+ */
 export const CLUSTER_CHANGES_IDS = { local: 'local-cluster-changes', remote: 'cluster-changes' } as const;
 
 const CHANGES_DISABLED = refusal(

@@ -6,8 +6,8 @@ const MAX_ROWS = 16;
 
 interface JsonInputProps {
   /**
-   * The value before any edit. It decides between input and text area, so the control is not swapped, and keeps the focus, while
-   * the user types.
+   * The value before any edit. Its size decides between a one-line input and a text area. Using the current value could swap the
+   * control while the user types, which would lose the focus.
    */
   readonly old: string;
   readonly value: string;

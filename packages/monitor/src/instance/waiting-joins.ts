@@ -39,7 +39,7 @@ export function withArrivals(
   }));
 }
 
-/** The element from which the first of the waiting tokens came. */
+/** For a joining gateway with waiting tokens, returns the history row of the element that sent the earliest token. */
 function firstArrival(
   { reason }: WaitState,
   rows: readonly HistoryRow[],

@@ -10,7 +10,10 @@ import { Key } from './key.js';
 
 const KEYS_PER_REQUEST = 1_000;
 
-/** Case names, keyed by instance key. A name is null if the instance has none, has expired, or may not be read by the user. */
+/**
+ * The display names of process instances, by instance key. A name is null if the instance has no name, has expired, or may not be
+ * read by the user.
+ */
 type Names = ReadonlyMap<string, string | null>;
 
 const KnownNames = createContext<Names>(new Map());

@@ -26,7 +26,7 @@ type Entry = OutboxEntry<AlertEvent>;
 
 interface StoredAlerts extends FiringState {
   readonly outbox: readonly Entry[];
-  /** Further outbox entries in state that version 1.3 has stored. Other versions do not write this field. */
+  /** A second list of outbox entries. Only version 1.3 wrote this field; it is read so that those entries are not lost. */
   readonly outboxSince1_3?: readonly Entry[];
 }
 

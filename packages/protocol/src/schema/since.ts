@@ -55,8 +55,8 @@ export const SINCE_8_3: Since = { featureLevel: FEATURE_LEVELS.INITIAL, recordFo
 export const SINCE_8_9: Since = { featureLevel: FEATURE_LEVELS.ENGINE_OF_8_9, recordFormat: '8.9' };
 
 /**
- * Marks a field that belongs to record format 8.9, but that Grevy began to store only in a later release than the one that
- * introduced this format.
+ * Marks a field of record format 8.9 that Grevy stores only from the feature level HARDENING on. The format itself is older than
+ * that level.
  */
 export const SINCE_HARDENING: Since = { featureLevel: FEATURE_LEVELS.HARDENING, recordFormat: '8.9' };
 
@@ -89,12 +89,12 @@ export function isShownIn(format: RecordFormat, { recordFormat }: Since): boolea
   return recordFormat !== undefined && RECORD_FORMATS.indexOf(recordFormat) <= RECORD_FORMATS.indexOf(format);
 }
 
-/** For each record format, the feature level of the last release in which it was the newest format. */
+/** Maps each record format to the highest feature level that Grevy reached before it introduced the next format. */
 const LAST_FEATURE_LEVELS: Readonly<Record<RecordFormat, number>> = {
   '8.3': FEATURE_LEVELS.INITIAL,
   '8.9': FEATURE_LEVELS.HARDENING,
-  // The newest format has no upper feature level, so no field counts as newer than it. That matters because the read model uses
-  // this format and needs every field, including those that exporters never see.
+  // With an infinite level, `isNewerThan` is never true for the newest format. The read model uses this format, and so gets every
+  // field, including those that exporters never see.
   '8.10': Number.POSITIVE_INFINITY,
 };
 

@@ -21,8 +21,8 @@ export const businessIdClaim = object((field) => ({
   /** The time until which the message may wait for the business ID, in epoch milliseconds. */
   deadline: field.long(0),
   /**
-   * A copy of the message that is to start the instance; only set in REQUESTED. The copy is needed because the original may
-   * expire before the owning partition replies to the claim.
+   * A copy of the message that will start the process instance; only set in REQUESTED. The original may expire while the claim
+   * waits for a reply from the partition that owns the business ID.
    */
   message: field.variant(START_VALUES),
   /** The key of a process instance that has just ended, and whose correlation key and business ID the new instance takes over. */

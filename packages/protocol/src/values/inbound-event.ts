@@ -13,8 +13,8 @@ export const inboundEvent = object((field) => ({
   /** The key of the newest process definition that the connector knew when it sent the message. */
   latestDefinitionKey: field.key(NO_KEY),
   /**
-   * The fingerprints of the inbound elements that receive the message with its own variables. If the message is not from a
-   * connector, the list is empty, and any element may receive the message.
+   * Identifies the inbound connector elements that receive the message's own variables, and not those of one of the `variants`.
+   * The list is empty if the message is not from a connector; any element may then receive it.
    */
   fingerprints: field.identifiers(),
   variants: field.listOf(inboundVariant),

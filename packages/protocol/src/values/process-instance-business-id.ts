@@ -16,8 +16,8 @@ export const processInstanceBusinessId = object((field) => ({
 export const processInstanceBusinessIdIntents = {
   ASSIGN: command(0),
   /**
-   * The instance has been given a business ID. Its jobs, user tasks, decision evaluations and subscriptions that were created
-   * earlier, and so have a lower key than this event, do not get the ID (ADR 106).
+   * The process instance has been given a business ID. Its existing jobs, user tasks, decision evaluations and subscriptions do
+   * not get the ID. They are recognized by having a lower key than this event (ADR 106).
    */
   ASSIGNED: event(1),
 } as const;

@@ -44,9 +44,9 @@ export const processInstanceSuspension = object((field) => ({
   /** The username or client id of the sender; empty without authentication. */
   actor: field.identifier(''),
   /**
-   * In COMMAND_DEFERRED, the key of the deferred command; the next two fields hold its intent and value. Releasing the deferred
-   * commands may take several RELEASE commands. In each after the first, this is the key of the last COMMAND_DEFERRED event that
-   * is to be released.
+   * In COMMAND_DEFERRED, the key of the command that the suspension has deferred; the next two fields hold its intent and value.
+   * A RELEASE command runs deferred commands after a resumption. If a RELEASE continues the work of an earlier one, this field is
+   * the key of the last COMMAND_DEFERRED event to release.
    */
   commandKey: field.key(NO_KEY, STORED_ONLY_SINCE_8_10),
   commandIntent: field.identifier('', STORED_ONLY_SINCE_8_10),

@@ -91,8 +91,8 @@ export class WriteSchedule {
   }
 
   /**
-   * Schedules telling the readers that there are unwritten changes. Under load this is postponed, because a reader that has been
-   * told can force a write transaction with its next query.
+   * Schedules the notice that tells readers about unwritten changes. After that notice, a reader's next query forces a database
+   * write. So the notice is postponed under load.
    */
   #planAnnouncement(pause: number): void {
     this.#announcement = this.#after(ANNOUNCEMENT_PAUSE_MS, () => {
@@ -100,8 +100,8 @@ export class WriteSchedule {
       this.#pausesSinceRecord += 1;
       const isBusy =
         this.#pausesSinceRecord < IDLE_ANNOUNCEMENT_PAUSES && this.options.file.unwritten > FEW_ROWS;
-      // Write if any reader is waiting. The latest record that is being waited for may not have arrived yet, but other readers
-      // may be waiting for earlier records.
+      // If any reader is waiting, write the pending rows now. The newest awaited log record may not have arrived yet, but other
+      // readers may be waiting for older records.
       if (this.#isAwaited) this.options.write();
       else if (isBusy && pause < MAX_ANNOUNCEMENT_PAUSES) this.#planAnnouncement(pause + 1);
       else this.options.announce();

@@ -27,8 +27,8 @@ interface SearchedTexts {
   readonly keyField: string;
   readonly within: NonNullable<EntityMasking['textsWithin']>;
   /**
-   * Whether the texts are variables, for which the process instance's own variable takes precedence over local ones of the same
-   * name.
+   * Whether a variable of the process instance takes precedence over local variables of the same name. This applies only if the
+   * searched texts are variable values.
    */
   readonly prefersOwnVariable?: boolean;
   readonly neededFor?: NonNullable<Query['neededFor']>;
@@ -65,8 +65,9 @@ export async function maskedFilter(
         kind: 'variables',
         filter: condition('name', { operator: '$eq', value: name }),
       } as const;
-      // The check for masked matches is narrowed by the search's conditions on the entity's own fields. Conditions on related
-      // rows are left out, because their meaning depends on the other conditions of the search.
+      // An extra query checks whether the search would match masked values. To narrow that query, it gets the search's conditions
+      // on the entity's own fields. Conditions on related rows are left out, because their meaning depends on the rest of the
+      // search.
       const filters = required.filter(
         (each) => each.kind === 'field' && ENTITIES[kind].related?.[each.field] === undefined,
       );

@@ -25,7 +25,7 @@ export class PlaceOrder {
 
   constructor(private readonly isBackwards: boolean) {}
 
-  /** Sets the direction of each sort value, which every page of the search reports alike. */
+  /** Sets for each sort criterion whether it is descending. All pages of a search report the same directions. */
   set isDescending(directions: readonly boolean[]) {
     this.#isDescending = directions;
   }
@@ -50,8 +50,8 @@ export class PlaceOrder {
   requestFrom(start: StartPlace, shard: number, limit: number): PageRequest {
     const isBehindEqual = this.isBackwards ? shard >= start.shard : shard <= start.shard;
     if (isBehindEqual) return this.requestBehind(start, limit);
-    // Ties are broken by shard, so in this shard a row with the same sort values as the start still belongs to the page. To
-    // include it, the cursor's last value, a unique integer, is moved back by one.
+    // Rows with equal sort values are ordered by shard, and this shard comes after the cursor's shard. So its row with exactly
+    // the cursor's values belongs to the page. To include that row, move the cursor's last value, a unique integer, back by one.
     const step = start.isLastDescending === this.isBackwards ? -1 : 1;
     const last = Number(start.values.at(-1)) + step;
     return this.requestBehind({ ...start, values: [...start.values.slice(0, -1), last] }, limit);

@@ -23,7 +23,8 @@ export function applyHistoryDeletion(
 }
 
 /**
- * Deletes the history of a resource. All rows of a process instance must have been written; see `needsWriteBefore`.
+ * Deletes the history of a process instance, a decision evaluation, a message or a definition. The pending rows of a process
+ * instance must be written to the database first; see `needsWriteBefore`.
  * @returns false for a process instance that was already gone
  */
 export function deleteHistory(tables: Tables, deletion: HistoryDeletionValue, deletedMs?: number): boolean {
@@ -74,9 +75,9 @@ export function statementsOf({
 }
 
 /**
- * Whether rows that are still in memory must be written to the file before this deletion. That is so if the instance ended, or
- * the decision was evaluated, after the last write. A deletion reads the file to correct the counters and the change feed, so it
- * would miss unwritten rows.
+ * Whether pending rows must be written to the database before this history deletion. That is needed if the instance ended, or the
+ * decision was evaluated, after the last write. The deletion reads rows from the database to correct the counters and the change
+ * feed, and would miss rows that are only in memory.
  */
 export function needsWriteBefore(
   tables: Tables,

@@ -56,7 +56,7 @@ export class Tables {
   readonly jobActivations;
   /** Counts process instances by definition and state. Running instances with an incident have the state `WITH_INCIDENT`. */
   readonly instanceCounts;
-  /** Counts element instances by element and state like `instanceCounts`, without multi-instance bodies. */
+  /** Counts element instances by element and state. Multi-instance bodies are not counted. */
   readonly elementCounts;
   readonly durationCounts;
   readonly hourlyCounts;
@@ -92,8 +92,8 @@ export class Tables {
     this.#elementId = database.prepare('SELECT elementId FROM elements WHERE id = ?');
     this.processInstances = new RowTable<ProcessInstanceRow>(database, PROCESS_INSTANCES_TABLE, partitionId);
     this.elementInstances = new RowTable<ElementInstanceRow>(database, ELEMENT_INSTANCES_TABLE, partitionId);
-    // Evict a variable from the cache if its value is long or its process instance has ended. Ended instances are evicted before
-    // variables, so an instance that is not in the cache counts as ended.
+    // A variable leaves the cache if its value is long or its process instance has ended. Ended instances leave the cache first,
+    // so `isCached` is enough to tell whether the instance has ended.
     const isFinished = ({ instance, value }: VariableRow): boolean =>
       value.length > MAX_CACHED_VALUE_LENGTH || !this.processInstances.isCached(instance);
     this.variables = new RowTable<VariableRow>(database, { ...VARIABLES_TABLE, isFinished }, partitionId);

@@ -1,4 +1,7 @@
-/** Reads what a requester has submitted, and the steps that the request has passed since (ADR 205). */
+/**
+ * Reads the history of a request, which is a process instance that a person has started: the submitted variables, and the steps
+ * since then (ADR 205).
+ */
 import type { RequestHistory } from '@grevy/api';
 import { AUDITED_OPERATIONS, BPMN_ELEMENT_TYPES } from '@grevy/protocol';
 import { AuditResult } from '../entities/audit-logs/row.js';
@@ -21,10 +24,10 @@ const USER = ACTOR_KINDS.indexOf('USER');
 const TREE = 'WITH tree AS (SELECT key FROM processInstances WHERE key = ?1 OR root = ?1)';
 
 /**
- * Selects the variables that a requester submitted when starting the instance `?1`: the values that were written before its
- * activation at log position `?2`.
- * An imported instance has its later values before that position too, so the author is checked as well. It must be the user `?3`,
- * or any user or client if `?3` is null.
+ * Selects the variables that were submitted with the start of process instance `?1`. These are the values written before log
+ * position `?2`, where the instance was activated.
+ * In an imported instance, later values also lie before that position. So the author must match too: it is the user `?3`, or any
+ * user or client if `?3` is null.
  */
 const SUBMITTED = `
   SELECT n.name, w.value, w.whole FROM (

@@ -28,8 +28,8 @@ interface RuleOptions {
   /** A condition for the rows that are removed together with a set of process instances; see `IN_INSTANCES`. */
   readonly ofInstance?: string;
   /**
-   * SQL statements that handle the rows which the process instances being removed share with other instances. They run before any
-   * of the instances' own rows is removed.
+   * SQL statements for rows that several process instances share. When some of those instances are removed, these statements run
+   * first, before the instances' own rows are deleted.
    */
   readonly sharedWithInstance?: readonly string[];
   /** A condition for the rows that have expired by themselves. `?1` is the time before which everything that ended has expired. */
@@ -52,8 +52,8 @@ interface RuleOptions {
   /** The reason why the table's rows are kept, for a table from which retention removes nothing. */
   readonly kept?: string;
   /**
-   * Conditions for the further rows that a HISTORY_DELETION event removes. `?1` is the key that the event names. For a decision
-   * instance, `?2` is the number of the decision.
+   * SQL conditions for the rows that a HISTORY_DELETION event removes, by the kind of the deleted entity. `?1` is the key in the
+   * event. For a decision instance, `?2` is the decision's index within its evaluation.
    */
   readonly deletedWith?: Readonly<
     Partial<Record<HistoryDeletionValue['resourceType' | 'messageType'], string>>
@@ -93,8 +93,8 @@ export function partitionOf(keyColumn: string): string {
 }
 
 /**
- * The partition to which tables of aggregated sums are assigned, because their rows cannot be split by partition. When a read
- * model is split, only partition 1 keeps them, so that merged results count nothing twice.
+ * The partition that owns all tables of aggregated sums, whose rows cannot be attributed to one partition. When a read model is
+ * split by partition, only partition 1 keeps these tables. Queries across all partitions then count nothing twice.
  */
 export const FIRST_PARTITION = '1';
 

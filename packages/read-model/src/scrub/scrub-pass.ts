@@ -19,7 +19,7 @@ import type { Place } from './places.js';
 import { TableScan } from './table-scan.js';
 
 /**
- * How far a scrub has got. A scrub reads the tables in the order of their names. The position is stored; see
+ * The progress of a scrub, which checks the database for damage, table by table in name order. This object is stored on disk; see
  * docs/contributing/stored-formats.md.
  */
 interface Position {
@@ -121,8 +121,8 @@ export class ScrubPass {
     const reached = Number(this.#at.after[0] ?? -Infinity);
     while ((differing.at(-1) ?? Infinity) + KEYS_PER_SCRUB_BUCKET <= reached) differing.pop();
     const firstKey = differing.at(-1);
-    // The read continues past the end of the key range (bucket) that is being checked. Otherwise a damaged key that is too high
-    // could end the read early.
+    // The read has no upper key bound, so it may run past the key range that is being checked. With a bound, a key that damage
+    // has made too high would end the read early.
     const read =
       firstKey === undefined
         ? undefined

@@ -23,7 +23,8 @@ export interface Searchable {
   /** Where to find a row's tenant. Undefined if rows belong to no single tenant. */
   readonly tenantId: Source | undefined;
   /**
-   * For rows that may belong to several tenants, where the JSON list of those tenants is found. A null list means all tenants.
+   * The location of a row's tenant IDs, as a JSON list, for rows that may belong to several tenants. A null list means all
+   * tenants.
    */
   readonly tenantIds?: Source;
   readonly permission: RowPermission;
@@ -81,8 +82,8 @@ export interface Searchable {
     readonly fields: Readonly<Record<string, Field>>;
   };
   /**
-   * The columns by which a sorted search can read its results one group at a time (`grouped-order.ts`). Each is an indexed
-   * reference to another table, or an enumeration whose values have many rows or an index.
+   * The columns that let a sorted search read its rows group by group, one column value at a time (`grouped-order.ts`). Such a
+   * column is either an indexed foreign key or an enumeration. Each value of an enumeration must be frequent or indexed.
    */
   readonly groupedBy?: readonly string[];
   /** Returns the overrides of this `Searchable` for a query that searches variables as they were at the end of a user task. */
@@ -99,7 +100,7 @@ export type LookUp = (
 ) => Condition | undefined;
 
 export interface VariablesOf {
-  /** The column with the key of the row whose variables are searched. */
+  /** The column that identifies the owner of the searched variables: a process instance, a user task or a scope. */
   readonly column: string;
   /**
    * Which variables are searched: those of the process instance (`current-variables.ts`), those in the scopes that enclose a user
@@ -121,7 +122,7 @@ export interface RelatedField {
    * a larger index with the same columns.
    */
   readonly indexWithIncident?: string;
-  /** A condition for the related rows that count. */
+  /** An SQL condition that restricts which related rows the filter considers. */
   readonly only?: Condition;
   readonly field: Field;
   /**

@@ -40,8 +40,8 @@ export function addGap(database: Database, partitionId: number, gap: HistoryGap)
 }
 
 /**
- * Replaces all gaps of a partition. No projection of the partition may be open, because it would write its own `completeSinceMs`
- * again.
+ * Replaces the stored gaps in a partition's history. The partition's projection must be closed, because it would overwrite the
+ * column `completeSinceMs` with the value that it has in memory.
  */
 export function replaceGaps(database: Database, partitionId: number, gaps: readonly HistoryGap[]): void {
   database.prepare('DELETE FROM historyGaps WHERE partition = ?').run(partitionId);

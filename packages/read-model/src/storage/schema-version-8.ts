@@ -8,8 +8,8 @@ import { IS_NUMERIC, NUMERIC_VALUE } from './numeric-value.js';
 const INBOX_COLUMNS = 'key, state, endedMs, assignee, candidateGroups, candidateUsers, followUpMs, element';
 
 /**
- * Returns SQL for the candidates of an open task.
- * @param row the name of a row of `userTasks` in a trigger
+ * Returns SQL that selects the candidate groups and candidate users of a user task, if the task is open.
+ * @param row `new` or `old`, the row of `userTasks` that an SQL trigger sees
  */
 const openCandidatesOf = (row: string): string =>
   [`${row}.candidateGroups`, `${row}.candidateUsers`]

@@ -17,7 +17,7 @@ import type { Call } from '../call.js';
 
 export const HIDDEN = jsonString(PLACEHOLDER);
 
-/** The parts of a request that carry values. */
+/** The fields of a correction or edit request that can contain variable values. */
 export interface SentValues {
   readonly edits?: readonly { readonly path: string; readonly value: JsonText | undefined }[] | undefined;
   readonly variables?: JsonDocument | undefined;

@@ -73,7 +73,8 @@ export const EVENT_LOG_TABLE: Table = {
   variablePrefix: 'case:var.',
   async *rowsOf(instances, reader) {
     const byKey = new Map(instances.map((each) => [each.processInstanceKey, each]));
-    // Events of the same millisecond follow in the order of their keys, which is the order in which they began.
+    // The search below sorts by end date. Element instances that ended in the same millisecond are sorted by key, which is the
+    // order in which they started.
     const completed = [isAmong('state', ['COMPLETED'])];
     for await (const page of reader.partsOf('element-instances', [...byKey.keys()], completed, ['endDate'])) {
       const elements = page.filter(({ type }) => IS_LOGGED[type]);

@@ -140,8 +140,8 @@ export const USER_TASK_OPERATIONS = [
 ];
 
 /**
- * Returns the extra filters for a task's audit entries. A caller who may read the task gets all entries. For a deleted task, only
- * callers who may read all tasks of its process get any.
+ * Returns the filters that limit a user task's audit entries to those that the caller may read. A caller who may read the task
+ * needs no filter. If the task no longer exists, the caller must be allowed to read all tasks of the entry's process.
  * @throws Problem (NOT_FOUND) if the task is hidden from the caller
  */
 async function readableAuditEntries(userTaskKey: string, call: Call): Promise<readonly Filter[]> {

@@ -60,7 +60,7 @@ export interface Tokens {
   /** The refresh token, or undefined if the issuer gives none, in which case the session ends with the access token. */
   readonly refresh: string | undefined;
   readonly id: string | undefined;
-  /** When the first of the access token and the ID token expires, in epoch milliseconds. */
+  /** The time at which the access token or the ID token expires, whichever is earlier, in epoch milliseconds. */
   readonly expiresAtMs: number;
 }
 

@@ -20,8 +20,8 @@ export function isCopy(configuration: ClusterConfiguration | undefined): boolean
 }
 
 /**
- * Returns the restore's ID if the installation derives its NATS route passwords from that ID, which isolates it from the original
- * cluster. Otherwise returns undefined.
+ * Returns the ID of the restore if the restored cluster is isolated from the original cluster, and otherwise undefined. An
+ * isolated cluster derives its NATS route passwords from this ID.
  */
 export function isolatedRestoreId(restore: Restore | undefined): string | undefined {
   return restore?.isIsolated === true ? restore.id : undefined;

@@ -66,8 +66,9 @@ async function convert(cluster: Cluster, data: SingleBrokerData, options: Conver
     );
     await data.directory.noteConverted();
   }
-  // Restore the cluster configuration before the bootstrap lets the other brokers start. Otherwise they would take the routing
-  // from their own settings, and would treat data that is a restored copy as production data.
+  // The stored cluster configuration must be restored before `bootstrap`, which lets the other brokers start. Otherwise those
+  // brokers would take the routing from their own settings. They would also not know if the data is only a copy that was restored
+  // from a backup.
   await restoreConfigurationOfCluster(cluster.configuration, data.carried, report, stopped);
   await cluster.bootstrap();
   await data.removeReadModel();

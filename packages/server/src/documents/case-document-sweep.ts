@@ -28,14 +28,15 @@ export class CaseDocumentSweep {
   #releasedSinceMs = 1;
   #hasSeenDocuments = false;
   /**
-   * For each removed instance or message that the next sweep will see again, the time at which its documents are next checked. A
-   * sweep keeps seeing it as long as its removal date lies in the future, which can last for days after a test clock was moved
-   * ahead.
+   * The time of the next document check for each process instance or message that was removed from the history. The map holds
+   * only those that the next sweep will find again. That happens while the removal date lies in the future, for example after a
+   * test clock was moved ahead.
    */
   #dueTimes = new Map<string, number>();
   /**
-   * For each partition, a checksum of the removed instances and messages that the next sweep will see again. Sweeps run every few
-   * seconds under a test clock. While the checksums are unchanged, only one sweep per regular period is carried out.
+   * For each partition, a checksum of the removed instances and messages that the last sweep found and that the next will find
+   * again. Under a test clock, a sweep starts every few seconds. Such extra sweeps skip their work if the checksums have not
+   * changed.
    */
   #checksums = new Map<number, number>();
   #nextReadMs = 0;

@@ -78,7 +78,8 @@ export function fillReplicaReadModel(
       });
       return true;
     } catch (error) {
-      // The replica runs without its read model until `ReplicaReadModel` has repaired it.
+      // The gap could not be filled. The partition's replica runs without a read model until `ReplicaReadModel` has repaired the
+      // model.
       logger.error(
         { error, partitionId },
         `The gap in the read model of partition ${partitionId} remains: ${String(error)}`,

@@ -97,7 +97,8 @@ export class Trial {
   }
 
   /**
-   * Starts instances of the process `order` at a fixed pace. A start that back-pressure rejects does not count as healthy work.
+   * Starts instances of the process `order` at a fixed pace. Each accepted instance without an injected fault is added to
+   * `healthy`.
    */
   start(count: number, intervalMs = 0, variables: Variables = {}): Promise<void> {
     return this.atPace(count, intervalMs, async () => {

@@ -53,7 +53,10 @@ export class RecordedResources {
       );
   }
 
-  /** Returns the deployments before the instance starts, with the version of each definition that the instance used first. */
+  /**
+   * Returns the deployments that a replay must make before it starts the instance. If the instance used several versions of a
+   * definition, they contain the first of those versions.
+   */
   atStart(): readonly Deployment[] {
     const { position } = this.recording.start;
     const models = this.#used.filter(({ created }) => created.position < position);

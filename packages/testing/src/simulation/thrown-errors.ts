@@ -1,7 +1,8 @@
 /**
- * Infers which BPMN errors a simulated worker may throw at a task. These are the errors that are caught at any task of the same
- * job type or in an enclosing scope, and the errors that the file declares but never uses. If an error event catches all codes,
- * the codes that the model's conditions test for are added.
+ * Infers which BPMN errors a simulated worker may throw at a task:
+ * - errors that are caught at a task of the same job type, or in an enclosing scope;
+ * - errors that the file declares but never uses;
+ * - for a catch-all error event, the codes that the model's conditions test for.
  */
 import type { Activity, ExecutableProcess, FlowNode, ProcessElement } from '@grevy/bpmn';
 import { callersByProcessId, caughtErrorCodes } from '@grevy/bpmn/data-flow';
@@ -10,8 +11,8 @@ import type { XmlElement } from '@grevy/xml';
 /** The error code that is thrown at a catch-all error event. */
 const ANY_ERROR = 'ANY_ERROR';
 /**
- * The prefix of the job types of user tasks and connectors. Two tasks with the same such type do unrelated things, so an error
- * that one of them catches is not thrown at the other.
+ * The prefix of the generic job types, which user tasks and connectors use. Tasks that share such a type do unrelated work, so
+ * the simulation does not throw one task's errors at another.
  */
 const SHARED_TYPES = 'io.camunda';
 

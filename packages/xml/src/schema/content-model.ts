@@ -33,7 +33,7 @@ export interface ContentModel {
   readonly follow: readonly (readonly number[])[];
   /** Whether the element may have no children. */
   readonly nullable: boolean;
-  /** The content may end after these leaves. */
+  /** The indexes of the leaves that may match the last child. */
   readonly last: ReadonlySet<number>;
 }
 

@@ -34,8 +34,9 @@ export function* skippedErrorEvents({ models }: DataFlow): Generator<Mistake> {
     const uncaught = (tried: readonly string[]): readonly string[] =>
       tried.filter((code) => catchersOf([element], 'ERROR', code, () => []).length === 0);
     const known = uncaught(codes.filter((code) => code !== ANY_CODE));
-    // The element may throw an error whose code is unknown. Guess which of the catch events that this error would skip were meant
-    // for it: all of them if the element is an end event, and otherwise those that no other error can reach.
+    // The element may throw an error with an unknown code, and that error would skip some catch events. Guess which of those were
+    // meant to catch it. For an end event, the guess is all of them. For any other element, it is those that no other error can
+    // reach.
     const idle = codes.includes(ANY_CODE)
       ? errorEventsSkippedBy(handler).filter(
           ({ event, code }) =>

@@ -21,8 +21,8 @@ export interface KeptMisfit {
   /** A sentence that describes the mismatch. It begins with the word "It", which stands for the old form or called instance. */
   readonly message: string;
   /**
-   * Whether the old form's or called process's result is certainly wrong for an element that reads it. If false, the result
-   * merely differs from what the current version would give.
+   * Whether the mismatch is certainly a mistake for an element that reads the result. If false, the old form or called process
+   * merely returns something different from its current version.
    */
   readonly isProven: boolean;
 }
@@ -148,9 +148,9 @@ function* differences(
 }
 
 /**
- * Whether an expression would fail on a result of an old form or called process, because the result has the wrong type for an
- * operator or function. Returns false if the expression may be prepared for that type: if the operation is conditional, or if the
- * process tests the variable with `instance of`.
+ * After a migration, an instance may keep an old form or called process. Returns whether its result has the wrong type for an
+ * operator or function in an expression. The result is false if the expression may expect that type, because the operation is
+ * conditional or the process tests the variable with `instance of`.
  */
 function breaksOperation({ name, by, place, feel }: Need, { needs }: RunningFlow, results: Fields): boolean {
   const isTypeTested = needs.some((other) => other.name === name && other.feel?.includes('instance of'));

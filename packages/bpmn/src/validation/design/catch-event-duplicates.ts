@@ -81,8 +81,8 @@ function* duplicateCodes(
 }
 
 /**
- * Whether several of the error or escalation events catch every code. An event does so if it refers to no error, or to an error
- * without a code. As in Zeebe, one event of each sort is allowed.
+ * Whether a scope has too many catch-all error or escalation events. As in Zeebe, it may have one event that refers to no error
+ * or escalation, and one that refers to an error or escalation without a code.
  */
 function hasSeveralCatchAll(referenced: readonly (XmlElement | undefined)[], code: string): boolean {
   const withoutReference = referenced.filter((element) => element === undefined);

@@ -95,8 +95,8 @@ async function dryRun(
       checked += part.checked;
       migratable += part.migratable;
       rejections.push(...part.rejections);
-      // Older servers omit these fields, and then all instances count as incompletely checked. Grevy 1.4 compares only events and
-      // job types, and 1.5 does not check tokens.
+      // An older server omits these two counts, because it lacks the checks: Grevy 1.4 compares only events and job types, and
+      // 1.5 does not check tokens. So the counts default to all migratable instances.
       results.push({
         partlyComparedInstances: part.migratable,
         instancesWithUncheckedTokens: part.migratable,
@@ -122,8 +122,8 @@ async function dryRun(
 }
 
 /**
- * Migrates one instance. The request includes `recreateJobElementIds`, because only then does the server report all findings. If
- * an older server rejects that field, the request is repeated without it.
+ * Migrates one instance. The request always has the field `recreateJobElementIds`, even if it is empty, because the server
+ * reports all findings only if that field is present. If an older server rejects the field, the request is repeated without it.
  */
 export async function migrateInstance(
   key: string,

@@ -1,4 +1,6 @@
-/** The installation's credentials for AWS, from wherever AWS's own tools find them (ADR 210, ADR 161). */
+/**
+ * Finds the AWS credentials of the machine that runs the connectors, in the same places as AWS's own tools (ADR 210, ADR 161).
+ */
 import { Readable } from 'node:stream';
 import { messageOf } from '@grevy/protocol/message-of';
 import type { ConnectorContext } from '../../connector.js';

@@ -1,4 +1,7 @@
-/** Access tokens for Google Cloud: for the key of a service account (RFC 7523), and for the installation (ADR 161). */
+/**
+ * Gets access tokens for Google Cloud, either with the key of a service account (RFC 7523) or with the credentials of the machine
+ * that runs the connectors (ADR 161).
+ */
 import { createPrivateKey, type KeyObject } from 'node:crypto';
 import { existsSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
@@ -20,7 +23,10 @@ import { jsonOrText } from './library-prompt.js';
 
 export interface GoogleToken {
   readonly accessToken: string;
-  /** The project that a user's own login is billed to. */
+  /**
+   * The Google Cloud project that is billed for the requests, if the token comes from a person's login and not from a service
+   * account.
+   */
   readonly quotaProject?: string | undefined;
   /** Removes the token from the cache. */
   readonly forget: () => void;

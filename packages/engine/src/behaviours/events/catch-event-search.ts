@@ -30,7 +30,7 @@ export interface Caught {
 export interface UncaughtError {
   /** Every code that was checked, inner scopes first. */
   readonly availableCodes: readonly string[];
-  /** If a catch event has the matching code but could not catch the error, the reason for that. */
+  /** Explains why a catch event with the matching error code could not catch the error. Undefined if there is no such event. */
   readonly reason: string | undefined;
 }
 

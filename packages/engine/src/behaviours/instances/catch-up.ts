@@ -1,6 +1,6 @@
 /**
- * Catch-up (ADR 106): when suspended instances are resumed, the timers, messages and steps that they have missed take effect in
- * chronological order. A message that arrives ahead of an earlier event is declined, and its subscription is reopened later.
+ * Catch-up (ADR 106): when a suspended instance is resumed, the timers, messages and commands that it missed take effect in
+ * chronological order. A message that arrives before its turn is declined, and its subscription is reopened later.
  * Invariant: every running catch-up has a pending FLUSH or CONTINUE command that carries its current `step`.
  */
 import { type CatchUpValue, type Key, NO_KEY, type ValueOf } from '@grevy/protocol';
@@ -13,8 +13,8 @@ import { dueTimerKeysOf, elementsWithin } from '../../state/suspended-elements.j
 import { instanceOfTimer, type Timer } from '../../state/timers.js';
 
 /**
- * Starts the catch-up of a resumed instance, which handles the timers and messages that it missed while suspended. If it has
- * missed none, no catch-up starts, because the command RELEASE already runs its deferred steps in order.
+ * Starts the catch-up of a resumed instance, which replays the timers and messages that the instance missed while suspended. If
+ * nothing was missed, no catch-up is needed: the RELEASE command alone runs the deferred commands in order.
  */
 export function beginCatchUp(processing: Processing, processInstanceKey: Key): void {
   const { state, now } = processing;
@@ -49,8 +49,8 @@ function closedSubscriptionKeysOf(state: EngineState, processInstanceKey: Key): 
 }
 
 /**
- * Plans a flush of the given partition if the instance is catching up. The catch-up then chooses its next event only after that
- * partition has replied to all earlier commands.
+ * Makes a resumed instance's catch-up wait for another partition (a flush). The catch-up handles its next missed timer or message
+ * only after that partition has replied to all earlier commands. Does nothing if the instance is not catching up.
  */
 export function planFlush(processing: Processing, processInstanceKey: Key, partitionId: number): void {
   const catchUp = catchUpOf(processing.state, processInstanceKey);
@@ -92,8 +92,8 @@ export function isMessageOutOfTurn(
 ): boolean {
   const catchUp = catchUpOf(state, processInstanceKey);
   if (catchUp === undefined || publishedMs === 0) return false;
-  // A message that was published before the resumption must wait, because an even earlier message may still be on its way to
-  // another subscription. The exception is the message that the catch-up has just asked for.
+  // A message that was published before the instance resumed must wait, because an even earlier message may still be on its way
+  // to another subscription. The exception is a message for the subscription that the catch-up has just reopened.
   const isFetched = subscription.key === catchUp.releasedKey && subscription.state === 'OPENING';
   if (!isFetched && publishedMs <= catchUp.resumedMs) return true;
   const next = state.catchUps.earliestOf(catchUp.rootKey);

@@ -57,14 +57,15 @@ export function isMessageFor(message: MessageValue, fingerprint: string): boolea
 }
 
 /**
- * Whether an inbound message is a duplicate of an earlier message with the same id. It is no duplicate if it is meant for an
- * element that the earlier message excluded. Without this exception, a sender that only an old process version accepts could use
- * up an id, and block the real event for a newer version.
+ * Whether an inbound connector's message is a duplicate of an earlier message with the same ID. It is not a duplicate if it
+ * addresses an element that the earlier message excluded. Otherwise an event that only an old process version accepts could use
+ * up the ID, and block the real event for the new version.
  */
 export function isRepetitionOf(earlier: MessageValue, { inbound }: MessageValue): boolean {
   const accepting = new Set([inbound, ...inbound.variants].flatMap(({ fingerprints }) => fingerprints));
-  // A connector fingerprint that the new message both accepts and excludes counts as excluded, as in `offerOf`. Otherwise a
-  // repetition of such a message would always seem to reach a new element, and never count as a duplicate.
+  // A fingerprint identifies an inbound connector element. If the new message both accepts and excludes an element, the exclusion
+  // wins, as in `offerOf`. Otherwise an identical repetition would seem to reach a new element, and would never count as a
+  // duplicate.
   for (const fingerprint of inbound.excludedFingerprints) accepting.delete(fingerprint);
   return !earlier.inbound.excludedFingerprints.some((fingerprint) => accepting.has(fingerprint));
 }

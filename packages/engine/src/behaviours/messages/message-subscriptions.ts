@@ -70,9 +70,9 @@ export function evaluateIdentifier(
 }
 
 /**
- * Opens message subscriptions (spec 11 §11.3.3). If several events wait for the same message name, the instance's partition keeps
- * the last subscription, but the message's partition keeps the first. To make them agree, all commands that are sent for that
- * name describe the last event.
+ * Opens message subscriptions (spec 11 §11.3.3). Several catch events may wait for the same message name. The instance's
+ * partition then keeps the last subscription, while the message's partition keeps the first. So that both keep the same one,
+ * every command to the message's partition describes the last catch event.
  */
 export function openMessageSubscriptions(context: ElementContext, awaited: readonly AwaitedMessage[]): void {
   const subscriptions = awaited.map((each) => subscriptionOf(context, each));

@@ -74,9 +74,9 @@ function trigger(processing: Processing, key: Key, expectedTriggerCount: number)
 }
 
 /**
- * Returns whether the instance's conditional events are suspended, and suspends them with an incident if too many triggers have
- * queued up. The queue's length is the number of the instance's triggers that were processed while this command waited on the
- * log.
+ * Returns whether the instance's conditional events are suspended. If too many triggers have queued up, it first suspends them
+ * with an incident. The queue length is measured by counting the instance's triggers that were processed while this command
+ * waited in the log.
  */
 function suspendsConditions(
   processing: Processing,

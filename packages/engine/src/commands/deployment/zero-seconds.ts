@@ -3,8 +3,8 @@ import type { EngineState } from '../../state/engine-state.js';
 import type { BpmnResource, DmnResource } from './deployed-resource.js';
 
 /**
- * Whether the file's new definitions store a time with zero seconds as `08:15:00` instead of `08:15`. It is false for a model
- * that computes no times, because switching it on would only create a needless new version when the model is redeployed after an
+ * Whether the file's new definitions store a time with zero seconds as `08:15:00` instead of `08:15`. The flag stays false for a
+ * model that computes no times. For such a model, setting it would only create a needless new version on redeployment after an
  * upgrade.
  */
 export function keepsZeroSeconds(state: EngineState, file: BpmnResource | DmnResource): boolean {

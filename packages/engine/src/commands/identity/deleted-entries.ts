@@ -33,9 +33,9 @@ export function trackDeletion(processing: Processing, entity: IdentityEntity): v
 }
 
 /**
- * Rejects a new user who would inherit the tasks or started process instances of a deleted user with the same name. An instance
- * that was started under that name proves that such a user existed. A task does not, because it can be assigned before its user
- * is created. So tasks count only if the deletion was recorded.
+ * Rejects a new user who would inherit the tasks or process instances of a deleted user with the same name. If an instance was
+ * started under the name, such a user must have existed. A task proves less, because it can be assigned to a user who is created
+ * later. So tasks cause a rejection only if the user's deletion is on record.
  */
 export function inheritanceOf(
   { initialEntries }: EngineState,
@@ -60,8 +60,9 @@ export function rememberEntries(processing: Processing, ids: readonly string[]):
 }
 
 /**
- * Whether an identity entry is missing because it was deleted. A membership or an authorization also counts as deleted if it
- * refers to a deleted user, group or other entry. If it were created, a later entry with the same name would inherit it.
+ * Whether an identity entry is missing because it was deleted. A membership or an authorization also counts as deleted if its
+ * user, group or other party was deleted. Recreating such an entry would give its rights to a later user or group of the same
+ * name.
  */
 export function wasDeleted({ initialEntries, identities }: EngineState, entity: IdentityEntity): boolean {
   if (initialEntries.has(initialIdOf(entity))) return true;

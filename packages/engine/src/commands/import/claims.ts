@@ -52,7 +52,8 @@ export function restoreOwnClaims(processing: Processing, key: Key): readonly Bus
   if (message === undefined) return [];
   const { value, correlatedProcessIds } = message;
   const waiting = { ...id, messageKey: key, publishedMs: publishedMsOf(value), deadline: value.deadline };
-  // A message whose correlation key is locked is skipped. It claims its business id later, when the lock is released.
+  // A start event is skipped if the message cannot start an instance yet, because its correlation key is locked. The message
+  // claims its business ID when that lock is released.
   return state.messageStartEventSubscriptions
     .ofMessage(tenantId, value.name)
     .filter(
@@ -67,8 +68,8 @@ export function restoreOwnClaims(processing: Processing, key: Key): readonly Bus
 }
 
 /**
- * Restores those imported business id claims whose id is managed by this partition. It does no harm if a waiting claim is
- * restored twice, because granting it removes both entries from the queue.
+ * Restores the imported claims on business IDs, but only for the IDs that this partition manages. A claim that waits for its ID
+ * may safely be queued twice, because granting the claim removes both queue entries.
  */
 export function restoreForeignClaims(processing: Processing, claims: readonly BusinessIdClaimValue[]): void {
   for (const claim of claims)

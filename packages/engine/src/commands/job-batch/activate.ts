@@ -136,7 +136,8 @@ function collectJobs(processing: Processing, request: JobBatch, requestedAt: num
     if (businessId !== undefined) businessIds.push(businessId);
     if (goesAlone(job)) return { keys, jobs, businessIds, tooLarge: undefined, isLastAttempt: true };
   }
-  // Announce the skipped jobs, because a gateway concludes from a batch that is not full that no job is left.
+  // A gateway takes a batch that is not full to mean that no jobs are left. So if jobs were skipped, notify the gateways that
+  // jobs are still available.
   if (skippedLastAttempts > 0 && jobs.length > 0) notifyJobsAvailable(processing, request.type);
   return { keys, jobs, businessIds, tooLarge: undefined };
 }

@@ -11,8 +11,8 @@ type StartInstructions = ValueOf<'PROCESS_INSTANCE_CREATION'>['startInstructions
 
 /**
  * Creates the process instance and the scopes around each start element, and requests the activation of those elements.
- * @returns the start instructions for the CREATED event. A join that still waits is listed by the id of an incoming flow. If it
- * were listed by its own id, applying the event would give it one token too many.
+ * @returns the start instructions for the CREATED event. A joining gateway that still waits for tokens is represented by an
+ * incoming flow, because the gateway's own id would make the event add an extra token.
  */
 export function activateStartInstructions(
   root: ElementContext<ExecutableProcess>,
@@ -36,7 +36,8 @@ export function activateStartInstructions(
     const awaited = awaitedByJoin.get(element) ?? [];
     if (awaited[0] === undefined) return { elementId: element.id };
     const finished = element.incoming.filter((flow) => !awaited.includes(flow));
-    // A start instruction at a join places a token on every incoming flow that no other instruction can reach.
+    // When an instance is started at a joining gateway, some incoming flows get their token later from other start instructions.
+    // Each remaining flow gets a token here.
     if (!reachedJoins.has(element))
       for (const flow of finished) takeFlowInto(root, element, scopeKeys.at(-1) ?? root.key, flow);
     reachedJoins.add(element);

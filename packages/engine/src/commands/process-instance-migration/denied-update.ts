@@ -11,9 +11,8 @@ import { OMITTED } from './declared-properties.js';
 import { ATTRIBUTES } from './task-update-plan.js';
 
 /**
- * Records which attributes of a user task have kept their old values because a task listener denied a migration's update. The old
- * expressions of these attributes are omitted. The migration has already dropped them, and a value may also differ only because
- * the expression's variables have changed.
+ * A task listener may deny the update that a migration makes to a user task. This function records which attributes have
+ * therefore kept their old values. It does not record their old expressions, because the migration has already dropped them.
  */
 export function noteDeniedUpdate(context: ElementContext, { value, change }: UserTask): void {
   if (change.value.action !== MIGRATION_ACTION) return;

@@ -32,7 +32,7 @@ function migrateOutputCollection(
   const name = outputCollectionOf(target);
   if (name === undefined || local(name) !== undefined) return;
   const results = local(outputCollectionOf(source))?.value;
-  // An element that is still activating creates the collection by itself.
+  // There are no results to carry over, and the element is still activating. Its activation will create the output collection.
   if (results === undefined && !isActive(instance)) return;
   const size = target.elementType === 'MULTI_INSTANCE_BODY' ? instance.loopCardinality : 0;
   setLocalVariable(processing, key, value, name, results ?? JsonList.textOfNulls(size));

@@ -1,4 +1,7 @@
-/** The rule of a migration for each table of the state (ADR 135). A table that is missing here does not compile. */
+/**
+ * Defines how a process instance migration treats each table of the engine's state (ADR 135). Omitting a table here is a compile
+ * error.
+ */
 import type { TableName } from '../../state/table-scopes.js';
 import type { MigrationStep } from './element-records.js';
 

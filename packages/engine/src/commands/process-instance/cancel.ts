@@ -37,8 +37,8 @@ export const cancel = guarded<'PROCESS_INSTANCE', ElementInstance>({
     if (command.value.skipsListeners) {
       forceTermination(processing, instance);
     } else if (!isTerminating(instance) || !skipStuckListeners(processing, instance)) {
-      // This command is written even if the instance is already terminating and will reject it, because processing a command must
-      // write at least one record.
+      // Processing a command must write at least one record. So TERMINATE_ELEMENT is written even if the instance is already
+      // terminating, although it will then be rejected.
       processing.followUp('PROCESS_INSTANCE', 'TERMINATE_ELEMENT', key, value);
       continueBannedTerminations(processing, instance);
     }

@@ -1,4 +1,7 @@
-/** SCALE ANNOUNCE, COPY_DEFINITIONS, COPY_START_EVENTS and FINISH: what the other partitions do at the steps of scale-up.ts. */
+/**
+ * Handles the SCALE commands that a partition receives while partitions are added: ANNOUNCE, COPY_DEFINITIONS, COPY_START_EVENTS
+ * and FINISH. `scale-up.ts` sends them.
+ */
 import { NO_KEY, VALUE_TYPES, type CopiedEntity, type EventIntentOf, type ScaleValue } from '@grevy/protocol';
 import { acknowledgeDistribution } from '../../behaviours/partitions/command-distribution.js';
 import { isReadyPartition } from '../../behaviours/partitions/partitions.js';
@@ -35,8 +38,8 @@ export const copyStartEvents = distributedStep('START_EVENTS_COPIED', (processin
   const definitionKeys = entities.flatMap(({ content }) =>
     content !== null && 'processDefinitionKey' in content.value ? [content.value.processDefinitionKey] : [],
   );
-  // This partition may already have start event subscriptions for the copied version of a process: it opens them itself when a
-  // later version is deleted. They are closed first, to avoid duplicates.
+  // Close any existing start event subscriptions of the copied process versions, to avoid duplicates. This partition may have
+  // opened them itself, when a newer version of the process was deleted.
   closeStartEventSubscriptions(processing, [...new Set(definitionKeys)]);
   create(processing, entities);
 });

@@ -35,8 +35,8 @@ export interface ScopeRequest {
   /** The names of the variables and fields that the sender cannot see. */
   readonly maskedNames: RegExp | undefined;
   /**
-   * The variables with which the element's job was completed before the element failed. They are never recomputed from an input
-   * mapping, even if its target has the same name.
+   * The result variables of the element's job, if the job was completed before the element failed. An input mapping never
+   * recomputes these variables, even if it writes to the same name.
    */
   readonly result: ReadonlyMap<string, JsonText>;
   /**
@@ -96,9 +96,8 @@ export function changeScope(
     [...request.given].map(([name, each]) => [name, reachedByEdits(each, around, request)]),
   );
   const reached = new Map(isProcess ? receivedBy(scope, around, request, given) : around.reached);
-  // Input mappings normally read only the enclosing scopes. A variable that the correction sets in this scope affects them in two
-  // cases: if the variable is new, or if the retry activates the element again, because the mappings then read local variables
-  // too.
+  // Input mappings normally read only the enclosing scopes. But two kinds of variable that the correction sets in this scope also
+  // affect them: a new variable, and any variable if the retry activates the element again.
   for (const [name, variable] of given)
     if (variable.previous === undefined || repeatsActivation(scope)) reached.set(name, variable);
   const copies = new CopyChanges(scope, around, request, reached, given);
@@ -195,8 +194,8 @@ function merged(
   compute: () => { readonly before: JsonText | undefined; readonly after: JsonText | undefined } | undefined,
 ): ReachedVariable {
   const variable = { scope, name, previous, parts, isRepeated, stale };
-  // `isNamed` also records that the name in the request matches a variable. It is therefore called before the mapping is
-  // evaluated. Otherwise, if the mapping failed, the request would be rejected for naming an unknown variable.
+  // `request.isNamed` has a side effect: it marks the variable name in the request as known. It must run before the input
+  // mapping, which can fail. Otherwise that failure would get the request rejected for naming an unknown variable.
   const isNamed = mayUpdate(scope) && request.isNamed(name, true);
   const texts = mayUpdate(scope) ? compute() : undefined;
   const unrefreshable = { ...variable, value: previous, stale: { ...stale, isRefreshable: false } };
@@ -227,8 +226,8 @@ function withInherited(
   );
   if (influence === undefined || parts === undefined || parts.length === 0) return given;
   const followed = follow({ ...influence, parts });
-  // This local variable is both edited directly and mapped from a changed source variable. If an item was removed from the
-  // source's list, the mapping is not applied again, because that would shift the list indexes to which the direct edits refer.
+  // The request edits this local variable directly, and also changes the source of its input mapping. If an item was removed from
+  // a list in that source, the mapping is not applied again. Applying it would shift the list indexes that the direct edits use.
   const canFollow = refreshes && parts.every(({ removedItem }) => removedItem === undefined);
   const value = canFollow ? editedValue({ ...given, previous: followed.value, edits }) : undefined;
   if (!canFollow || typeof value === 'object') return { ...given, stale: { isRefreshable: false } };

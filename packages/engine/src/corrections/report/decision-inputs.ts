@@ -15,9 +15,9 @@ type Words = ReadonlySet<string> | undefined;
 const wordsByDecision = memoize((_processing: Processing) => new Map<string, Words>());
 
 /**
- * Whether a decision may read the changed parts of a variable. This is judged by searching the decision's files for the
- * variable's name. An occurrence as `count(name)` counts only if the number of items may change. If the name is not a plain word,
- * the result is always true, because such a name can be written in several ways.
+ * Whether a decision may read the changed parts of a variable, judged by a text search for its name in the decision's DMN files.
+ * A match in `count(name)` is ignored unless the number of list items may change. A name with special characters always gives
+ * true, because it can be written in several ways.
  */
 export function mayReadVariable(
   scope: ElementContext,

@@ -13,8 +13,8 @@ export interface TableCodec<V extends Entity> {
   encode(value: V): Uint8Array;
   decode(bytes: Uint8Array): V;
   /**
-   * Returns the length of an entity's variables, for kinds of entity whose size depends on users. It counts against the memory
-   * budget.
+   * Returns the size of the variables that an entity holds, which counts against the state's memory budget. Only entities that
+   * contain user data need this function.
    */
   readonly documentBytes?: ((value: V) => number) | undefined;
 }

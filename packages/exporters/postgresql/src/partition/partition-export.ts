@@ -144,9 +144,9 @@ export class PartitionExport {
   }
 
   /**
-   * On a follower, reads from PostgreSQL how far the leader has exported, and acknowledges the local change feed up to there.
-   * That requires the local read model to have reached that position. Under load it is always behind the leader's newest
-   * position, so an earlier position is remembered and acknowledged once it is reached.
+   * On a follower, reads the leader's export position from PostgreSQL, and acknowledges the local change feed up to that
+   * position. The follower's read model must have reached the position first. Under load it never catches up with the newest one,
+   * so the follower remembers a position and acknowledges it later.
    */
   async #follow(store: StatusStore): Promise<false> {
     const { installation, status } = await store.read();
@@ -237,8 +237,8 @@ export class PartitionExport {
   }
 
   /**
-   * Returns where the next export step starts. A full copy begins if the change feed lacks some of the changes that PostgreSQL is
-   * missing.
+   * Returns where the next export step starts. If the change feed does not have every change that PostgreSQL needs, the export
+   * starts over with a full copy.
    */
   #startOfStep(status: StoredStatus | undefined, local: FeedState, isUndone: boolean) {
     if (status === undefined) return { position: local.fromPosition, copy: START_OF_COPY };

@@ -62,7 +62,7 @@ export interface GlobalData {
   /** The value types for which records must exist, because other records imply them. */
   readonly calledFor: Set<ValueType>;
   readonly evidence: Map<number, PartitionEvidence>;
-  /** The broker versions that have exported more than the default value types of Camunda 8.8. */
+  /** The broker versions whose records include a value type that Camunda 8.8 does not export by default. */
   readonly unreducedVersions: Set<string>;
   filtersVariables: boolean;
   /**
@@ -74,9 +74,12 @@ export interface GlobalData {
   /** The subscriptions on the message partitions, keyed by partition, element instance and message name. */
   readonly messageSides: Map<string, MessageSide & { readonly bpmnProcessId: string }>;
   readonly messageStarts: Map<Key, ValueOf<'MESSAGE_START_EVENT_SUBSCRIPTION'>>;
-  /** The buffered messages that a process has received, by correlation key. */
+  /** The keys of the buffered messages that at least one process has already received, grouped by correlation key. */
   readonly receivedMessages: Map<string, Set<Key>>;
-  /** For each buffered message, the migrated instances whose new process is assumed to have received that message. */
+  /**
+   * For each buffered message, the migrated instances whose old process had received it. The records do not show whether the new
+   * process counts as a receiver too. The import assumes that it does, and reports this as a finding.
+   */
   readonly derivedReceipts: Map<Key, Set<Key>>;
   readonly identities: Map<string, IdentityEntity>;
   readonly clusterVariables: Map<string, ValueOf<'CLUSTER_VARIABLE'>>;

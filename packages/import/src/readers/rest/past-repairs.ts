@@ -9,9 +9,9 @@ import { type Derivation, nameOf, type SearchedElement } from './searched-elemen
 import { keyOf } from './source-api.js';
 
 /**
- * Returns whether the instance may have been migrated after `sinceMs` from a process definition that has an element for which
- * `matches` is true. The history shows an earlier definition only if an element had ended before the migration. If it shows none,
- * all other definitions of the tenant are considered.
+ * Returns whether the instance may have been migrated after `sinceMs`, from a process definition with an element that satisfies
+ * `matches`. The history names an earlier definition only if an element ended before the migration. If it names none, any other
+ * definition of the tenant may be the origin.
  */
 export async function mayBeMigrated(
   { value }: SearchedElement,

@@ -77,8 +77,8 @@ function addMessageSubscriptions(
 }
 
 /**
- * Returns whether the element might be stuck in its termination, waiting for the listeners of a user task or a called process. It
- * would then have closed its subscriptions already.
+ * Returns whether the element might be terminating, and waiting either for a called process or for a user task's listeners. Such
+ * an element has already closed its subscriptions.
  */
 function mayWaitToTerminate({ element, userTasks, children }: SearchedElement): boolean {
   return (

@@ -301,9 +301,9 @@ const REPEATED_HIERARCHY: Finding = {
 };
 
 /**
- * Combines the findings about missing source data with the engine's findings. Missing data can make an element seem to be in
- * mid-transition, which the engine reports as `not-at-rest`. That finding is then changed to `incomplete`, because its remedy,
- * letting the source run on, would not help.
+ * Combines the findings about missing source data with the engine's findings. If data is missing, an element can seem to be
+ * between two states, and the engine reports `not-at-rest`. That finding advises letting the source system run on, which would
+ * not help here. So it is changed to `incomplete`.
  */
 function withCause(missing: readonly Finding[], ofEngine: readonly Finding[]): readonly Finding[] {
   const isUnseen = missing.some(({ kind }) => kind === 'unseen-state' || kind === 'incomplete-source');

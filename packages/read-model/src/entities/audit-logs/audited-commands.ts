@@ -20,8 +20,8 @@ export interface AuditRule<V extends ValueType> {
   /** Whether the command is audited, which is the default. The copies of a command that other partitions get are not audited. */
   readonly isAudited?: (command: RecordOf<V>) => boolean;
   /**
-   * Whether the command is one that workers send routinely. Such a command is audited only if it names an entity of a foreign
-   * tenant.
+   * Whether workers send this command routinely, as they do job completions. A routine command is audited only if it was rejected
+   * because it names an entity of another tenant.
    */
   readonly isRoutine?: (command: RecordOf<V>) => boolean;
   /**

@@ -31,8 +31,8 @@ export async function findBatchOperation(
 }
 
 /**
- * Searches batch operations in all shards. An operation can be in a different state in each shard, so a filter by state may match
- * it in only some of them. It is then returned only if its overall state equals the state that matched.
+ * Searches batch operations in all shards. An operation can have a different state in each shard, and its overall state is
+ * derived from those. A filter by state returns the operation only if the overall state matches too.
  */
 export async function searchBatchOperations(shards: Shards, query: Query, access: Access): Promise<Page> {
   const matching = await Promise.all(shards.all.map((shard) => everyRow(shard, query.filter, access)));

@@ -8,9 +8,9 @@ const INHERIT = `INSERT ${INTO_REFERENCES} SELECT ?1, document, proof, tenantId,
   WHERE holder = ?2 AND releasedMs IS NULL ${RENEW_REFERENCE}`;
 
 /**
- * The SQL condition for a document reference that is old enough to be dropped. It must also be older than all former variable
- * values that the history still keeps. A newer reference might come from one of those values, and that cannot be checked, because
- * they may be truncated.
+ * The SQL condition for a document reference that is old enough to be dropped. The reference must also be older than every former
+ * variable value in the history. Otherwise one of those values might contain it, and they cannot be searched because they may be
+ * truncated.
  */
 const IS_OLD = `holder = ?1 AND releasedMs IS NULL AND writtenMs < ?2 AND writtenMs < (
   SELECT coalesce(min(former.changedMs), ?2) FROM variables v CROSS JOIN formerValues former ON former.variable = v.key

@@ -52,7 +52,10 @@ export const ELEMENT_INSTANCE_RESTORING: Restoring<ElementInstanceTables> = {
   },
 };
 
-/** The count of incidents starts at zero, because restoring the incidents counts each of them again. */
+/**
+ * Restores the row of a running element instance. Its incident count is reset to zero, because each incident adds itself to the
+ * count when it is restored.
+ */
 export function restoreElementInstance(restoration: Restoration, element: RunningElement): void {
   const { tables } = restoration;
   const { startedMs, cardinality } = element;

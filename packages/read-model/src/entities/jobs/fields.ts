@@ -31,8 +31,8 @@ const ofListenerResult = (column: string): string =>
   `(SELECT ${column} FROM listenerResults WHERE job = jobs.key)`;
 
 /**
- * The condition for jobs that have not ended. Without its redundant part on the state, SQLite would read all jobs in key order
- * instead of using the index of open jobs.
+ * The SQL condition for jobs that have not ended. The `state IN (…)` clause is redundant. Without it, SQLite would read all jobs
+ * in key order instead of using the index of open jobs.
  */
 const HAS_NO_END = `(${IS_OPEN_JOB} AND state IN (${[...JOB_STATES.keys()].join(', ')}))`;
 

@@ -14,8 +14,8 @@ export class StartOrder {
   #backMs: number;
   #highestKey: number;
   /**
-   * The latest start time of any instance in the database. That instance may belong to another partition, which is harmless:
-   * `backMs`, an upper bound, is then only higher than necessary.
+   * The latest start time of any process instance in the database, including instances of other partitions. Those can only make
+   * `#backMs` larger than necessary, which is harmless because it is an upper bound.
    */
   #latestMs: number;
   readonly #range: readonly [number, number];

@@ -1,4 +1,7 @@
-/** Which documents process instances and messages refer to, or have referred to before they were removed (ADR 125). */
+/**
+ * Queries the document references of process instances and messages, including those of instances and messages that have been
+ * removed (ADR 125).
+ */
 import { inflateRawSync } from 'node:zlib';
 import { digestOf, referencesIn, TYPE_FIELD } from '../../entities/document-references/references.js';
 import { UNSCANNED_PARTITIONS } from '../../entities/document-references/restoring.js';

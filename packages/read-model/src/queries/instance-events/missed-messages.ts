@@ -128,9 +128,9 @@ function missOf(
   const misses = nearMisses([message], subscriptions).filter(({ reasons }) =>
     reasons.every((reason) => WRONG_MOMENTS.has(reason)),
   );
-  // Choose the subscription that the message has missed. That is the first one that opened after the message was sent. If the
-  // message came after all subscriptions had closed, it is the last one, unless another instance received the message and so was
-  // its real addressee.
+  // Choose the subscription that the message has missed. An early message has missed the first subscription that opened after it.
+  // A late message has missed the last subscription. But a late message that reached another instance was meant for that
+  // instance, and is not reported.
   const isLate = misses[0]?.reasons[0] === 'SENT_AFTER';
   const miss = isLate ? misses.at(-1) : misses[0];
   if (miss === undefined || (isLate && message.receivers.length > 0)) return undefined;

@@ -4,7 +4,9 @@ import { numbersIn, type HourlyCount } from './selection.js';
 
 export interface Sample {
   readonly total: number;
-  /** The sample, which has all instances if there are few. The order is shuffled, so that any prefix is a sample too. */
+  /**
+   * The sampled instances, or all instances if there are few. They are shuffled, so the first n of them are a random sample too.
+   */
   readonly instances: readonly { readonly key: number; readonly definition: number }[];
 }
 

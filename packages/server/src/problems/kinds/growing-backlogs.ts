@@ -33,8 +33,8 @@ const MIN_LEFT_PER_JOINED = 1.1;
  */
 const MAX_DRAIN_MS = 24 * HOUR_MS;
 /**
- * The thresholds for deciding that a queue is explained by long-running jobs. The queue must drain within `maxDrainMs`. If jobs
- * are finishing, it may hold at most `roundsByChance` times as many jobs as the workers process at once.
+ * The thresholds for attributing a job queue's length to long-running jobs. The queue must drain within `maxDrainMs`. If jobs are
+ * finishing, the queue's length must also be at most `roundsByChance` times the number of jobs that the workers process at once.
  */
 const LONG_JOBS = { maxDrainMs: 6 * HOUR_MS, roundsByChance: 3 };
 
@@ -42,8 +42,8 @@ interface Queue {
   readonly oldest: JobQueue;
   readonly waiting: readonly JobQueue[];
   /**
-   * The jobs that workers have activated from this queue. A job type can have two queues, one for the jobs that a policy limits
-   * and one for the rest, and both have the same workers. If this queue has no activated jobs, those of the other queue are used.
+   * The jobs that workers have activated from this queue. A job type can have two queues with the same workers: one for jobs that
+   * a job policy limits, and one for the rest. If this queue has no activated jobs, this field has those of the other queue.
    */
   readonly held: readonly JobQueue[];
 }
@@ -150,9 +150,9 @@ function reasonOf(queue: Queue, flows: readonly QueueFlow[], nowMs: number): Bac
 }
 
 /**
- * Whether a backlog may simply be due to long-running jobs, in which case no problem is reported. A worker with such a job looks
- * hung until the job ends, and a short queue of such jobs may grow by chance. The result is false if the queue would take too
- * long to drain even in the best case.
+ * Whether a backlog may simply be caused by long-running jobs, so that no problem should be reported. Such jobs make a healthy
+ * worker look hung, and a short queue of them can grow by chance. The result is false if the queue would take too long to drain
+ * even in the best case.
  */
 function mayBeLongJobs({ waiting, held }: Queue, isMoving: boolean, nowMs: number): boolean {
   if (held.length === 0) return false;

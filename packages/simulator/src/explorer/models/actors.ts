@@ -12,7 +12,7 @@ export function askForActors({ dice, graph }: Drawing): void {
   const tasks = graph.elements.filter(({ type }) => type === 'userTask');
   const ids = JSON.stringify(tasks.map(({ id }) => id));
   const source = `=[started by(), for id in ${ids} return [id, completed by(id)]]`;
-  // Call activities get no such input mapping, because their called process would return a variable of the same name.
+  // Call activities get no such input mapping. The called process would inherit the variable, and return it to the caller.
   for (const activity of graph.elements.filter((each) => isActivity(each) && each.type !== 'callActivity'))
     setAttributes(activity, { [`in.${ACTORS_VARIABLE}`]: source });
   for (const task of dice.someOf(tasks, 0.4))

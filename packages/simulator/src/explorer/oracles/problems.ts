@@ -14,8 +14,8 @@ import { History } from './searches/history.js';
 import { itemIn, itemsIn, textIn } from './searches/item.js';
 
 /**
- * The length of the quiet period. It exceeds the time for which, according to the manual, a worker may hold a job while other
- * jobs wait.
+ * How long the check lets time pass before it reads the list of problems. The manual says how long a worker may hold a job while
+ * other jobs wait, and this period is longer.
  */
 const QUIET_MS = 7 * 3_600_000;
 /** A duration that exceeds the window over which the progress of a job queue is measured. */
@@ -35,8 +35,8 @@ export function problemsOracle(product: Product, random: () => number): Oracle {
       await product.advance(QUIET_MS - PACE_MS);
       const firstRecord = product.records.length;
       await product.advance(PACE_MS);
-      // The problem report treats a queue as making progress if one of its jobs was recently canceled, for example by a boundary
-      // timer. This is documented behaviour.
+      // Find the job queues in which a job was recently canceled, for example by a boundary timer. The server's problem list
+      // counts such a queue as making progress, as the manual says.
       const shrinking = product.records
         .slice(firstRecord)
         .flatMap(({ valueType, intent, value }) =>
@@ -51,7 +51,8 @@ export function problemsOracle(product: Product, random: () => number): Oracle {
         const rule = `problems: ${kinds.join(' and ')} count ${count < min ? 'all that' : 'only what'} cannot go on`;
         throw new Violation(rule, `${count} instead of ${min} to ${max} in ${JSON.stringify(list)}`);
       };
-      // A job that a timer has just created, or that has just timed out, need not be counted yet.
+      // The problem list may omit a job that has only just begun to wait, for example after a timer or a job timeout. So the
+      // expected count is a range.
       const waiting = waitingJobs(product);
       check(
         ['unserved-jobs', 'growing-backlogs'],

@@ -33,8 +33,9 @@ export function pendingWork(view: PartitionView): string | undefined {
   // While the server is on hold for an import, due work is postponed, so it does not count as pending.
   if (state.imports.isOnHold) return undefined;
   for (const [intent, { findDue, workOf }] of Object.entries(SCHEDULED_KINDS)) {
-    // The leader skips scheduled work that is blocked until something wakes it up. This check skips such work only if the state
-    // confirms that it is still blocked, so that a missed wake-up is reported as a bug.
+    // The leader skips a blocked timer, job or message until an event unblocks it. This check accepts the skip only if the
+    // engine's state still shows the item as blocked. If the leader has missed the unblocking, the item is reported as pending
+    // work.
     const mayRest = (key: number) =>
       leader.isResting(key) && isKey(key) && workOf(state, key)?.isBlocked === true;
     if (findDue(state, nowMs, 1, mayRest).commands.length > 0) return `a command ${intent} is due`;

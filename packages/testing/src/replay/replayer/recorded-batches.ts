@@ -151,8 +151,8 @@ function inputsOf(
       // A job-based user task has no listeners, so a change writes only ASSIGNED or UPDATED. That event is then the input that a
       // replay must repeat.
       (jobKeys.has(event.key) && /^USER_TASK (ASSIGNED|UPDATED)$/.test(kindOf(event))) ||
-      // A batch operation updates a job's retries and resolves its incident in the same record batch. Both events are inputs that
-      // a replay must repeat, so a resolved incident counts even if other inputs precede it.
+      // A batch operation updates a job's retries and resolves its incident in one record batch. A replay must repeat both
+      // actions. So INCIDENT RESOLVED counts as an input even if it follows other inputs in the batch.
       (kindOf(event) === 'INCIDENT RESOLVED' && late.length === 0 && inputs.size === index) ||
       (index === 0 && (LEADING_INPUTS.has(kindOf(event)) || isCancellation(event)));
     if (isInput) inputs.add(event);

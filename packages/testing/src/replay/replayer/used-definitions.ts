@@ -20,7 +20,7 @@ import { draft, type ReplayEngine } from './replay-engine.js';
 import type { VolatileElement, Volatility } from './volatile-elements.js';
 
 export class UsedDefinitions {
-  /** Whether a model with native user tasks has run them as jobs in the source. */
+  /** Whether the recorded system ran user tasks as jobs, although the model declares them as native user tasks. */
   runsUserTasksAsJobs = false;
   /** The cluster variables that the processes and decisions name. */
   readonly clusterVariableNames: readonly string[];

@@ -88,8 +88,8 @@ function* conflictsIn(migration: Migration, scopes: readonly ScopeTokens[]): Gen
       if (isNewlyAhead && mayHaveRun.has(elementId))
         yield { scope, value: { kind: 'REPEATED_STEP', elementId } };
     }
-    // If a join can never fire, the steps before it are not also reported as skipped, because the join's conflict already covers
-    // them.
+    // Collect the steps before each joining gateway that can never fire. That gateway is already reported as a conflict, so these
+    // steps are not reported as SKIPPED_STEP too.
     const covered = new Set([...closure(starved, 'earlier')].flatMap(({ stepIds }) => stepIds));
     for (const [elementId, was] of before) {
       const isLeftBehind =
