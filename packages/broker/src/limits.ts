@@ -68,7 +68,10 @@ export const MAX_NAMED_OUTDATED_DEFINITIONS = 200;
  * writing its batch to the log, so that the job activations can go into the same batch.
  */
 export const JOB_OFFERS = {
-  /** The longest time that a batch waits for activations. It allows for several round trips between the zones of a region. */
+  /**
+   * The longest time that a log batch waits for job activations before it is appended. It allows for several network round trips
+   * between the availability zones of a region.
+   */
   maxWaitMs: 10,
   /**
    * A batch with at least this many commands is appended without waiting for job activations. Compared with so much work, a
@@ -88,7 +91,7 @@ export const JOB_OFFERS = {
   restMs: 250,
 } as const;
 
-/** Appends that may be in flight while the partition goes on processing. */
+/** The maximum number of log appends that may be in flight while the partition continues processing. */
 export const APPENDS_IN_FLIGHT = 2;
 
 /** Milliseconds in which a starting partition must have become the writer of its log. */
@@ -125,8 +128,8 @@ export const MAX_TIMED_JOBS = 2_000;
 export const TOLERATED_BACKLOG = 300;
 
 /**
- * After a congestion, the limit on the backlog of quick jobs is raised gradually. The extra room above the limit is multiplied by
- * this factor in each interval without congestion.
+ * After a congestion, the allowed backlog of quick jobs grows gradually. In each interval without congestion, the allowance above
+ * the normal limit is multiplied by this factor.
  */
 export const BACKLOG_RELIEF_FACTOR = 4;
 
@@ -195,16 +198,22 @@ export const SHEDDING = {
   lastingMs: 60_000,
 } as const;
 
-/** Commands that may wait for the partition; beyond it they are refused with RESOURCE_EXHAUSTED. */
+/** The maximum number of commands that may wait for a partition. Further ones are refused with RESOURCE_EXHAUSTED. */
 export const MAX_WAITING_COMMANDS = 20_000;
 
-/** With more waiting commands than this, commands from other partitions are dropped too. Their senders retransmit them. */
+/**
+ * If more commands than this are waiting, a partition drops even the commands from other partitions. Those partitions retransmit
+ * them.
+ */
 export const MAX_WAITING_INTERNAL_COMMANDS = 100_000;
 
-/** Records after which a checkpoint is due, so that a restart replays at most about this many. */
+/** The number of records after which a checkpoint is due, so that a restart replays at most about this many. */
 export const RECORDS_PER_CHECKPOINT = 1_000_000;
 
-/** The state in memory may grow by this much, or by its budget if that is more, before processing waits for the running checkpoint. */
+/**
+ * While a checkpoint is being written, the state in memory may grow by this many bytes, or by its memory budget if that is
+ * larger. After that, processing waits for the checkpoint.
+ */
 export const MAX_GROWTH_DURING_CHECKPOINT_BYTES = 32 * 1024 * 1024;
 
 /**
@@ -247,10 +256,13 @@ export const ERASURE_DEADLINE_MS = 7 * 24 * 60 * 60_000;
  * can be processed in between.
  */
 export const PADDING_BYTES_PER_COMMAND = 256 * 1024;
-/** The delay between the last of a series of compaction points and the single checkpoint that follows the series. */
+/**
+ * A compaction point is a log record that triggers a checkpoint. The checkpoint is delayed by this time after the latest such
+ * record, so that a series of them causes only one.
+ */
 export const COMPACTION_POINT_DELAY_MS = 1_000;
 
-/** Memory for the entities of a partition; colder ones are read back from the checkpoint when needed. */
+/** The memory budget for a partition's state. Entities beyond it are evicted, and read back from the checkpoint when needed. */
 export const STATE_BUDGET_BYTES = 32 * 1024 * 1024;
 
 /** The number of entities that are evicted from memory in one slice. */
@@ -266,7 +278,10 @@ export const DELIVERY_WINDOW_BYTES = 8 * 1024 * 1024;
 /** The delay before a partition acknowledges another partition's command, so that one acknowledgement covers many commands. */
 export const ACKNOWLEDGEMENT_DELAY_MS = 50;
 
-/** Commands to another partition are sent again after this time without an acknowledgement; it doubles up to the maximum. */
+/**
+ * A command to another partition is sent again if it is not acknowledged within this time. The timeout then doubles, up to
+ * `MAX_RETRANSMISSION_TIMEOUT_MS`.
+ */
 export const RETRANSMISSION_TIMEOUT_MS = 1000;
 export const MAX_RETRANSMISSION_TIMEOUT_MS = 4000;
 
@@ -378,12 +393,12 @@ export const FLOW_WINDOW_MS = 1_000;
 /** The minimum number of samples in a back-pressure window. */
 export const MIN_FLOW_WINDOW_SAMPLES = 10;
 
-/** Records after which an exporting thread checks its messages and timers. */
+/** The number of records that an exporting thread handles before it checks its messages and timers. */
 export const RECORDS_PER_EXPORTING_TURN = 1_000;
 
 /**
- * If an exporter wants less than this fraction of a batch's records, those records are detached from the batch. A few records
- * then do not keep the whole batch in memory.
+ * If an exporter wants less than this fraction of a batch's records, the wanted records are detached from the batch. Otherwise
+ * those few records would keep the whole batch in memory.
  */
 export const SPARSE_SHARE = 1 / 8;
 
@@ -426,8 +441,8 @@ export const EXPORTING_STATUS_PERIOD_MS = 100;
 export const COMMITTED_NOTICE_PERIOD_MS = 35;
 
 /**
- * The additional delay of each commit notification. A commit is often followed by others that a client waits for, such as the
- * activation and the completion of a job, and an exporter that began at once would compete with them for the CPU.
+ * How long the partition delays telling an exporting thread about a commit. One commit is often followed by others that a client
+ * waits for, such as a job's activation and completion. An exporter that started at once would compete with them for the CPU.
  */
 export const COMMITTED_NOTICE_DELAY_MS = 15;
 
@@ -474,23 +489,26 @@ export const RETRIED_BYTES_PER_STEP = 1024 * 1024;
 /** How long `/actuator/clock` waits until all partitions have a change of the clock, in ms. */
 export const CLOCK_CHANGE_TIMEOUT_MS = 15_000;
 
-/** Characters of the output collections that an exporter keeps in memory. Others are rebuilt from the log (ADR 244). */
+/**
+ * The total length, in characters, of the multi-instance output collections that an exporter keeps in memory. Collections beyond
+ * it are rebuilt from the log (ADR 244).
+ */
 export const MAX_EXPORTED_LISTS_LENGTH = 32 * 1024 * 1024;
 
 /** The shortest pause between two checks for draining definitions that have lost their last instance. */
 export const DRAINING_CHECK_MS = 200;
 
 /**
- * A log record may refer to values in earlier records, the oldest of which is at its base position (ADR 244). The log must be
- * kept from there until an exporter has acknowledged the record. This is the maximum number of base positions that are remembered
- * for that purpose per exporter.
+ * A log record may refer to values in earlier records (ADR 244). The position of the oldest of those is its base position, and
+ * the log must be kept from there until the record is exported. This is the maximum number of base positions that are tracked per
+ * exporter.
  */
 export const MAX_NOTED_BASES = 1_000;
 
 /** A running transfer logs its progress with this period. */
 export const TRANSFER_LOG_PERIOD_MS = 10_000;
 
-/** A commit or a sync that takes longer is overdue. */
+/** A log commit or a disk sync that takes longer than this counts as overdue. */
 export const OVERDUE_WRITE_MS = 3000;
 
 /** A broker syncs a small file with this period. The fastest sync within the window is the latency of its disk. */

@@ -31,8 +31,8 @@ export const TASK_LIST_COMMANDS: {
 } = {
   PROCESS_INSTANCE_CREATION: {
     CREATE: { fields: START },
-    // These roles may wait for the instance's result. That reveals no data, because the gateway removes all variables from the
-    // result for them.
+    // The roles `requester` and `clerk` may wait for an instance's result. That reveals no data, because the gateway removes all
+    // variables from the result for these roles.
     CREATE_WITH_AWAITING_RESULT: { fields: [...START, 'fetchVariables'] },
   },
   USER_TASK: {
@@ -82,7 +82,7 @@ export function clerkMayAssign(
 }
 
 /**
- * Builds the rejection reason.
+ * Builds the rejection reason for an action that the roles `requester` and `clerk` do not allow.
  * @param refused the forbidden action, as a phrase that completes "which cannot …"
  */
 export function beyondTaskListReason(refused: string): string {

@@ -6,7 +6,7 @@ import type { ManagedBroker } from './managed-broker.js';
 
 export interface PostgresqlProblem {
   readonly partitionId: number;
-  /** A fixed sentence, which quotes neither data nor settings. */
+  /** The reason why the export to PostgreSQL is stuck. It is a fixed sentence that quotes neither data nor settings. */
   readonly reason: string;
 }
 
@@ -24,8 +24,8 @@ export interface ObservedBroker {
 export async function brokerHealth(observed: ObservedBroker): Promise<ComponentHealth> {
   const broker = observed.broker();
   if (broker === undefined) return upOrDown(false);
-  // The order matters. An exporter writes a record to its file of refused records before it stops being blocked. Reading its
-  // status first and the files second therefore shows at least one of the two problems.
+  // The exporters' status must be read before the files of refused records. An exporter first writes a refused record to its
+  // file, and then stops being blocked. In the opposite order, this check could miss both signs of the problem.
   const { isHealthy, stalls = [] } = broker;
   const exporters = exporterProblems(broker);
   const hungPartitions = broker.partitions

@@ -1,8 +1,8 @@
 /** Every limit of notifications, in one place. Each applies to one channel of one partition. */
 
 /**
- * The age at which a waiting notification is moved from the log to the outbox during an outage, so that it no longer holds back
- * log compaction. It is also how long a message is retried while the recipient's server keeps deferring it.
+ * During an outage of the channel, notifications wait in the log and keep it from being compacted. At this age, a notification is
+ * moved to the outbox instead. This is also how long an e-mail is retried while the recipient's server keeps deferring it.
  */
 export const MAX_NOTIFICATION_AGE_MS = 24 * 60 * 60 * 1_000;
 
@@ -12,13 +12,16 @@ export const MAX_NOTIFICATION_AGE_MS = 24 * 60 * 60 * 1_000;
  */
 export const MAX_LAG_RECORDS = 10_000_000;
 
-/** Recipients of one notification. Further ones are counted as unreachable. */
+/** The maximum number of recipients of one notification. Further ones are counted as unreachable. */
 export const MAX_RECIPIENTS = 200;
 
 /** The maximum number of records whose notifications are queued in memory. Later records wait in the log. */
 export const MAX_QUEUED_RECORDS = 10_000;
 
-/** Length of the outbox as JSON, above which it takes no further notification. It is stored with the exporter's position. */
+/**
+ * The maximum length of the outbox as JSON; a longer outbox takes no further notifications. The outbox is stored together with
+ * the exporter's position.
+ */
 export const MAX_OUTBOX_LENGTH = 128 * 1024;
 
 /** During an outage, how often a full outbox is searched for the notifications of tasks that have ended. */
@@ -56,7 +59,7 @@ export const SOURCE_TIMEOUT_MS = 30_000;
 /** Time that a stopping exporter waits for the message in flight, which would otherwise be sent twice. */
 export const CLOSE_GRACE_MS = 2_000;
 
-/** Characters of a name in a subject or a text. A longer name is cut. */
+/** The maximum length of a name in a notification's subject or text. A longer name is cut. */
 export const MAX_NAME_LENGTH = 200;
 
 /**

@@ -17,7 +17,7 @@ export interface OptionSyntax {
   scope(elementId: string): string;
   /** The option, such as `--force`, that overrides the rejection of a correction that looks like a mistake. */
   readonly force?: string;
-  /** The client's commands for skipping a failed job, which the advice quotes. */
+  /** The text that tells the user how to skip a failed job with this client. It is inserted into the advice. */
   readonly skipJob?: string;
 }
 

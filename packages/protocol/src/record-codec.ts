@@ -28,14 +28,17 @@ const SAME_VALUE = 1 << 7;
 const OPERATION_REFERENCE = 1 << 2;
 const SENT_BY_USER = 1 << 3;
 const SENT_BY_CLIENT = 1 << 4;
-/** Says that the record has an attachment. It is only written from feature level EXACTLY_ONCE_DELIVERY on. */
+/**
+ * The flag for a record with an attachment, which is extra bytes that only the batch's writer interprets. It is written only from
+ * feature level EXACTLY_ONCE_DELIVERY on.
+ */
 const ATTACHMENT = 1 << 5;
 /** Says that the record has the sender's permissions. It is only written from feature level ENGINE_OF_8_9 on. */
 const SENDER_PERMISSIONS = 1 << 6;
 /**
- * Set in the first record of a batch whose values may refer to a text earlier in the batch instead of repeating it (ADR 244). It
- * is written from feature level ENGINE_OF_8_10 on, because older versions cannot read such a batch. This is the last free bit. To
- * add more flags, write EXTENDED as the record type in the second byte too.
+ * Marks a batch whose values may refer to an earlier text in the batch instead of repeating it (ADR 244). The flag is set in the
+ * batch's first record, and only from feature level ENGINE_OF_8_10 on, because older versions cannot read such a batch.
+ * This is the last free bit of the second byte. For more flags, write EXTENDED as that byte's record type too.
  */
 const SHARES_TEXTS = 1 << 7;
 const EXTENDED_DETAILS = OPERATION_REFERENCE | SENT_BY_USER | SENT_BY_CLIENT;

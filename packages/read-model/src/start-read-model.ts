@@ -47,9 +47,8 @@ export interface StartedReadModel extends Gaps {
    */
   readonly shrinkFailure: string | undefined;
   /**
-   * The configuration of the exporter that writes the read model, which every partition of this node must run. The exporter's id
-   * is tied to the database file. If that file is lost, its replacement gets a new id, and so receives the log from its
-   * beginning.
+   * The configuration of the exporter that writes the read model. Every partition of this node must run it. The exporter's ID is
+   * tied to the database file, so a new file means a new ID. The broker then exports the log to it from the beginning.
    */
   readonly exporter: {
     readonly id: string;
@@ -74,7 +73,7 @@ export interface StartedReadModel extends Gaps {
      */
     readonly lag: { readonly maxRecords: number; readonly then: 'stop-commands' };
   };
-  /** The progress of a partition at its last write. */
+  /** Returns how far a partition's log had been projected at the last write to the database. */
   progressOf(partitionId: number): Progress;
   /** Reads the progress from the file, after something other than the exporter has written the file. */
   refreshProgress(): Promise<void>;

@@ -151,7 +151,10 @@ export const SAMPLED_INSTANCES_OF_MIGRATION = 200;
 /** The maximum number of concurrent commands of one migration dry run. */
 export const MIGRATION_CHECKS_IN_FLIGHT = 50;
 
-/** The content of a document is stored in objects of this size, in bytes. It fits a message of any cluster. */
+/**
+ * The content of a document is stored in chunks of this many bytes. One chunk fits into a message between brokers, however the
+ * cluster is configured.
+ */
 export const DOCUMENT_CHUNK_BYTES = 512 * 1024;
 /** The minimum bytes charged to a quota for a document, because even an empty one takes several disk blocks. */
 export const MIN_CHARGED_DOCUMENT_BYTES = 16 * 1024;
@@ -286,7 +289,10 @@ export const MAX_HELD_EXPORTED_VARIABLES = 2_000;
 /** The number of characters that an export collects before it sends them. */
 export const EXPORTED_CHUNK_LENGTH = 64 * 1024;
 
-/** The entries that one page of a list of documents reads, and how many at a time. That takes a few seconds on S3. */
+/**
+ * The maximum number of document entries that are read for one page of the document list, and the number of concurrent reads. A
+ * full page takes a few seconds on S3.
+ */
 export const MAX_DOCUMENTS_READ_PER_PAGE = 2_000;
 export const DOCUMENT_READS_IN_FLIGHT = 16;
 

@@ -21,7 +21,7 @@ export class TreeElement implements XmlElement {
   readonly #children: TreeElement[] = [];
   readonly #meter: XmlMeter | undefined;
   #characters = '';
-  /** Namespaces that are declared here, by prefix. */
+  /** The XML namespaces that this element declares, by prefix. */
   readonly #declared: ReadonlyMap<string, string> | undefined;
 
   constructor(

@@ -23,7 +23,10 @@ const eventVariable = object({
 
 export type EventVariable = Result<typeof eventVariable>;
 
-/** A scope around an event: one item of a multi-instance activity, or a call activity. */
+/**
+ * A scope that encloses an entry of the instance's timeline. It is either one iteration of a multi-instance activity, or a call
+ * activity.
+ */
 const eventScope = object({ name: text, item: nullable(integer) });
 
 export type EventScope = Result<typeof eventScope>;

@@ -65,7 +65,7 @@ export const variableEdits = listOf(variableEdit, MAX_VARIABLE_EDITS);
 export const variableEditsRequest = object(
   {
     edits: optional(variableEdits),
-    /** Whole values, as in `PUT /element-instances/{key}/variables`. */
+    /** Variables to set as a whole, by name, as in `PUT /element-instances/{key}/variables`. */
     variables: optional(document),
     /**
      * Whether the request changes only the scope's local variables. By default it changes the variables that are visible in the

@@ -110,7 +110,7 @@ export const variableConditions = conditionsOnVariables({});
 /** Like `variableConditions`, but for the local variables of a user task. */
 export const localVariableConditions = conditionsOnVariables({ isLocal: true });
 
-/** Business values that an instance must all have, as `ValueFilter` describes them. */
+/** The condition that a process instance has all listed values in its variables. `ValueFilter` describes each entry. */
 export const valueConditions = condition(
   listOf(
     object(

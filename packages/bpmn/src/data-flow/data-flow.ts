@@ -307,8 +307,8 @@ export abstract class DataFlow {
       input: this.at(loop, this.positionOf(by, 'item')),
       output: this.at(result, this.positionOf(by, 'result')),
     };
-    // Mappings with the same target variable, such as `order.id` and `order.total`, form a single context entry, which is
-    // evaluated at the position of the first of them.
+    // Mappings with the same target variable, such as `order.id` and `order.total`, form a single FEEL context entry. That entry
+    // is evaluated where the first of these mappings stands.
     for (const assignments of groupBy(
       by.assignments,
       ({ kind, variable }) => `${kind} ${variable}`,
@@ -355,7 +355,7 @@ export abstract class DataFlow {
     return kind === 'item' ? itemOf(shape) : kind === 'collection' ? listOf(shape) : shape;
   }
 
-  /** The scope in which the engine evaluates a text of an element. */
+  /** Returns the variables that are visible to one of an element's expressions when the engine evaluates it. */
   scopeOf(text: ModelText, { outer, local, result }: ElementScopes, position?: Position): Scope {
     if (text.name === 'inputCollection') return this.at(outer, position);
     if (text.name === 'outputElement') return this.at(result, position);

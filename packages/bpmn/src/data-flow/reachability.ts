@@ -50,8 +50,9 @@ export function reachableNodes(
 }
 
 /**
- * Whether a node can be entered directly from the nodes for which `isBefore` is true. Its enclosing sub-process, or the activity
- * that it is attached to, must be such a node. If it has incoming flows, so must the source of one of them.
+ * Whether a node comes directly after the set of nodes for which `isBefore` is true. The node's enclosing sub-process must be in
+ * that set; for a boundary event, its activity must be. If the node has incoming flows, at least one of them must start in the
+ * set.
  */
 export function isFirstBehind(node: FlowNode, isBefore: (other: FlowNode) => boolean): boolean {
   const holder = 'attachedTo' in node ? node.attachedTo : drawnScopeOf(node);
@@ -86,7 +87,10 @@ export function conditionsBefore({ incoming }: FlowNode): readonly string[] {
   return incoming.flatMap(({ condition }) => condition?.text.trim() ?? []);
 }
 
-/** The element and those around it, from the inside out. A multi-instance body follows its inner activity. */
+/**
+ * Returns the element and its enclosing flow scopes, innermost first. A multi-instance body counts as the scope of its inner
+ * activity.
+ */
 export function withFlowScopes(element: ProcessElement): readonly ProcessElement[] {
   const chain = [element];
   for (const each of chain) if ('flowScope' in each) chain.push(each.flowScope);

@@ -20,8 +20,8 @@ export function* joinsOfSeparateActivations(
   const attachments = childrenOf(subProcess, 'boundaryEvent').map(
     (event) => [referenceOf(event, 'attachedToRef'), idOf(event) ?? ''] as const,
   );
-  // A link catch event is not treated as a separately activated element, because a token usually reaches it from a link throw
-  // event in the same inner instance.
+  // A link catch event has no incoming flow, but a token usually reaches it from a link throw event. Its origin is therefore
+  // marked as `SEVERAL`, which never causes a warning.
   const starts = activatableChildrenOf(subProcess, document).map((start) => {
     const id = idOf(start) ?? '';
     return [id, childOf(start, 'linkEventDefinition') === undefined ? id : SEVERAL] as const;

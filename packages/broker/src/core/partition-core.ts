@@ -100,7 +100,10 @@ export class PartitionCore {
   #lastPosition: number;
   #highestProcessedPosition: number;
   #lastRequestId: RequestId = 0;
-  /** The newest request that a turn has put into a batch, and the newest one whose batch has been committed. */
+  /**
+   * The ID of the newest client request that has been put into a log batch. The next field has the newest one whose batch has
+   * been committed.
+   */
   #lastLoggedRequest: RequestId = 0;
   #lastReleasedRequest: RequestId = 0;
   readonly #startedAt: Moment;
@@ -143,8 +146,8 @@ export class PartitionCore {
       send: (command) => this.#repeated.push({ kind: 'send-command', command }),
       barrier: () => {
         const isSettled = this.#exchange.barrier();
-        // Commands that this partition sends to itself go straight into its log. They have therefore all been processed once no
-        // logged command is queued.
+        // Commands that this partition sends to itself go straight into its own log. So they have all been processed when no
+        // command from that log is waiting.
         return (partitionId) =>
           partitionId === this.partitionId ? this.#logged.queued.length === 0 : isSettled(partitionId);
       },
@@ -221,10 +224,11 @@ export class PartitionCore {
   }
 
   /**
-   * Responds to a query, or rejects a request while an import or export has put the partition on hold. Returns undefined for any
-   * other request, which the caller must pass to `offer`.
-   * It writes no record, so it works while processing is paused. The response may reflect records that are not durable yet, so
-   * the caller must send it only after all earlier turns are committed.
+   * Answers a request that needs no log record: a query, or any request that is rejected because an import or export has put the
+   * partition on hold. Returns undefined for other requests, which the caller must pass to `offer`. This also works while
+   * processing is paused.
+   * The response may reflect records that are not durable yet, so the caller must delay it until all earlier batches are
+   * committed.
    */
   query<V extends ValueType>(request: CommandRequest<V>, nowMs: number): EngineResponse | undefined {
     if (this.#phase !== 'LEADING') return undefined;
@@ -277,7 +281,7 @@ export class PartitionCore {
     if (isEnough) this.#remedyBytes = 0;
   }
 
-  /** Whether commands wait for a turn. */
+  /** Whether any commands are waiting for the next run of the processing loop. */
   get hasCommands(): boolean {
     if (this.#phase === 'ENDED' || !(this.#hasDiskSpace || this.#runsRemedy)) return false;
     if (this.#incoming.length + this.#bans.length > 0) return true;
@@ -293,7 +297,7 @@ export class PartitionCore {
     return this.#checksDueDates && this.waitingCommands === 0 && this.#writer.canContinue;
   }
 
-  /** Milliseconds until a turn has something to do; undefined while only a call from outside can change that. */
+  /** Returns the milliseconds until the processing loop has work to do, or undefined if nothing is scheduled. */
   dueInMs(at: Moment): number | undefined {
     if (this.hasCommands) return 0;
     if (this.#phase !== 'LEADING') return undefined;

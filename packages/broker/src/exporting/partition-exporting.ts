@@ -187,7 +187,7 @@ export class PartitionExporting {
     };
   }
 
-  /** Stops after the current callbacks, closes the exporters and stores their last positions. */
+  /** Waits for the exporters' running calls to return, closes the exporters and stores their last positions. */
   async close(): Promise<void> {
     const { runtime, timing } = this.#options;
     const closing = Promise.all(this.#loops.map((loop) => loop.close()));

@@ -32,7 +32,7 @@ export interface RetryingExportOptions {
   readonly logger: ExporterLogger;
   readonly refusal: RefusalPolicy;
   readonly refusedRecords: RefusedRecords;
-  /** Called when the exporter gets stuck at a record, and when it goes on. */
+  /** Called with the details when the exporter gets stuck at a record, and with undefined when it continues. */
   readonly onBlocked: (blocked: BlockedExport | undefined) => void;
   /** Called with the number of records that were set aside as refused. */
   readonly onRefused: (count: number) => void;

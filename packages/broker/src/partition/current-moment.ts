@@ -1,4 +1,4 @@
-/** Reads the clocks for the pure core. */
+/** Reads the clocks on behalf of the partition core, which has no clock of its own. */
 import type { Engine } from '@grevy/engine';
 import { clockTimeMs, type Runtime } from '@grevy/protocol';
 import type { Moment } from '../core/moment.js';

@@ -1,6 +1,7 @@
 /**
- * The environment variables that point each supported client to the server of `grevy dev`. All are set, because an application
- * that loads `.env` itself could otherwise get the address of a shared server, and take real jobs there.
+ * The environment variables that point each supported client library to the server of `grevy dev`. Every variable is set, so that
+ * none can come from the application's `.env` file. That file might name a shared server, from which the application would then
+ * take real jobs.
  */
 import { formatEndpoint } from '@grevy/runtime/outgoing/host-pattern';
 import type { Server } from '@grevy/server';
@@ -58,8 +59,8 @@ function addressVariables({ gatewayAddress, hasGatewayTls, restUrl }: ServerAddr
     // The Spring Boot starters of Camunda 8.5 ignore the addresses if their settings have a cluster ID, unless this mode is set.
     ZEEBE_CLIENT_CONNECTIONMODE: 'ADDRESS',
     ZEEBE_CLIENT_SECURITY_PLAINTEXT: String(!hasGatewayTls),
-    // Later versions of Camunda's 8.8 Spring Boot starter would read `ZEEBE_CLIENT_CONNECTIONMODE` as their client mode, and fail
-    // to start. An explicitly empty client mode is the only value that suits all starter versions.
+    // Without a client mode, newer 8.8 versions of Camunda's Spring Boot starter take it from `ZEEBE_CLIENT_CONNECTIONMODE`, and
+    // then fail to start. An empty client mode is the only value that works with all starter versions.
     CAMUNDA_CLIENT_MODE: '',
   };
 }

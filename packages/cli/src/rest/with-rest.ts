@@ -19,8 +19,8 @@ export function withRest<T>(
 }
 
 export function restClientOf(flags: FlagValues, { settings }: GrevyClient): RestClient {
-  // The user agent marks JSON output, because the server may otherwise stop counting search results early, and programs rely on
-  // the totals.
+  // With `--json`, the user agent tells the server that a program reads the output and needs exact totals. Otherwise the server
+  // may stop counting search results early.
   const userAgent = flags.isOn('json') ? `${settings.userAgent} (json)` : settings.userAgent;
   return new RestClient(restTransport(flags, { ...settings, userAgent }));
 }

@@ -33,8 +33,8 @@ const FRAMINGS: Readonly<Record<Http2Implementation, Http2Framing>> = {
 };
 
 /**
- * The errors of these calls are often too long for the trailers. Only these calls send the header that allows long errors,
- * because it costs time at both ends.
+ * Matches the calls whose error messages are often too long for gRPC trailers. Only these calls send the request header that
+ * enables long errors, because that header costs time in both client and server.
  */
 const CALLS_WITH_LONG_ERRORS = /^(Deploy|Migrate|Modify|EvaluateDecision)/;
 

@@ -101,8 +101,8 @@ export class ReplicaScrubber {
   }
 
   /**
-   * Checks whether this server's replicas lack messages that its peers have. A first comparison finds the suspect replicas. Two
-   * more follow after pauses, because a peer may just not have applied the same deletions yet.
+   * Checks whether this server's replicas lack messages that its peers have. A difference may only mean that a peer has not
+   * applied the same deletions yet. So a suspect replica is compared twice more, after pauses.
    */
   async #compare(): Promise<void> {
     const { store, system, peers } = this;

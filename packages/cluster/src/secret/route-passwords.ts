@@ -10,7 +10,10 @@ export interface DialledRoute {
 }
 
 export interface RoutePasswords {
-  /** The only password that the server accepts. The server also dials with this password, except on the routes in `dialled`. */
+  /**
+   * The only password that this NATS server accepts from other servers. It also uses this password to connect to them, except on
+   * the routes in `dialled`.
+   */
   readonly accepted: string;
   /** The routes with their own password, by `host:port`. An address that is not a contact point becomes an additional route. */
   readonly dialled: ReadonlyMap<string, DialledRoute>;

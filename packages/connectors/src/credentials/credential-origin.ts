@@ -35,8 +35,9 @@ export class ForeignOriginError extends ConnectorInputError {
 
 /**
  * Checks that a stored credential may be sent to a request's destination, and installs the same check for redirects.
- * @param writtenAt returns the literal texts that the model itself, and not a variable, puts into an input of the request
- * @throws ForeignOriginError if a variable has chosen an origin that the credential is not meant for
+ * @param writtenAt returns the literal texts that the BPMN model has for an input of the request, as opposed to values from
+ * variables
+ * @throws ForeignOriginError if the destination comes from a variable, and the credential is not meant for it
  */
 export function confineCredential(
   { name }: CredentialReference,

@@ -31,8 +31,8 @@ export function draftOf({
 }
 
 /**
- * Whether a BPMN element accepts the inbound event, and would pass a reference to one of the event's documents, which are not
- * stored yet, to the process.
+ * Whether a BPMN element accepts the inbound event and would pass a draft to the process. A draft is a provisional reference to
+ * one of the event's documents, which are not stored yet.
  */
 export function usesDraft(verdict: Verdict): boolean {
   return isAcceptance(verdict) && jsonText([verdict.variables, { ...verdict.message }]).includes(DRAFT_ID);

@@ -48,7 +48,10 @@ interface RefreshGrant extends OAuthClient {
   readonly refreshToken: string;
 }
 
-/** The chain of refresh tokens that descends from a configured one. A provider may accept each of them only once. */
+/**
+ * The state of refresh token rotation for one configured refresh token. A provider may accept each token only once, and then
+ * issue a new one.
+ */
 interface Rotation {
   newest: string;
   /** Settles when the last request has ended. */

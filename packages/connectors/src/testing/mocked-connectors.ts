@@ -45,7 +45,7 @@ export type CallOutcome = Pick<HttpResponse, 'status' | 'headers' | 'body'> | { 
 export interface MockedConnectorsOptions {
   readonly client: GrevyClient;
   readonly tenantIds: readonly string[];
-  /** The values of `{{secrets.NAME}}`, which every tenant has. */
+  /** The values for `{{secrets.NAME}}` placeholders, by name. All tenants get the same values. */
   readonly secrets: Readonly<Record<string, string>>;
   readonly modelOf: (processDefinitionKey: string) => string;
   /**

@@ -38,8 +38,8 @@ export function findEditedVariables(steps: readonly FailedStep[], correction: Co
       targeted.push({ scope: target.scope, previous: target.value, edit: resolved });
     }
   }
-  // Reject the correction if one of its failed steps lies outside all edited scopes. Such a step would be retried without seeing
-  // any of the new values.
+  // A correction may cover several failed elements. Reject it if one of them lies outside all edited scopes, because that element
+  // would be retried without any of the new values.
   const keys = new Set(edits.flatMap(({ scopeKey, comparesOnly }) => (comparesOnly ? [] : scopeKey)));
   const isEdited = ({ callers, scopes }: FailedStep) =>
     [...callers, ...scopes].some(({ key }) => keys.has(key));

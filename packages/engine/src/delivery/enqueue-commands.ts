@@ -9,14 +9,14 @@ import { entriesOf } from './sent-commands.js';
 export interface EnqueuedCommands {
   /** The batch's post-commit tasks, without the commands for other partitions, which have moved to the outbox. */
   readonly postCommitTasks: readonly PostCommitTask[];
-  /** The encoded attachment for the last record of the batch. */
+  /** The encoded outbox entries, which are attached to the last log record of the batch. */
   readonly attachment: Uint8Array;
 }
 
 /**
- * Moves the commands that a batch sends to other partitions from its post-commit tasks into the outbox, which guarantees their
- * delivery. Returns undefined if nothing is moved. Nothing is moved for a batch without records, because its commands only repeat
- * an earlier acknowledgement.
+ * Takes the batch's commands for other partitions out of its post-commit tasks, and puts them into the outbox, which guarantees
+ * their delivery. Returns undefined if nothing is moved. A batch without records moves nothing, because it only repeats an
+ * earlier acknowledgement.
  * @throws BatchSizeExceededError if the batch would become too large for the log
  */
 export function enqueueCommands(processing: Processing): EnqueuedCommands | undefined {

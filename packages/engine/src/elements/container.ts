@@ -1,4 +1,4 @@
-/** What process, sub-process and event sub-process share as flow scopes (spec 10 §2.6, §3.5.1). */
+/** The behaviour that processes, sub-processes and event sub-processes share as flow scopes (spec 10 §2.6, §3.5.1). */
 import { NO_KEY } from '@grevy/protocol';
 import { activateInterruptingEventSubProcess } from '../behaviours/events/event-sub-processes.js';
 import { fireInclusiveJoins } from '../behaviours/tokens/inclusive-join.js';

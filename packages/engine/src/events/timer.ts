@@ -23,8 +23,8 @@ export const scheduleChanged: Applier<'SCHEDULE'> = (state, _key, value) => {
 };
 
 /**
- * Whether the timer's process instance is suspended or, for a start timer, its schedule is paused. This does not change how older
- * logs replay, because schedules cannot be paused below feature level 8.
+ * Whether the timer's process instance is suspended or, for a start timer, whether its schedule is paused. Logs from before
+ * feature level 8 have no paused schedules, so they replay as they always did.
  */
 function isSuspended(state: EngineState, timer: TimerValue): boolean {
   if (timer.elementInstanceKey !== NO_KEY) return state.suspensions.has(timer.processInstanceKey);

@@ -5,8 +5,8 @@ import type { EngineState } from '../state/engine-state.js';
 type WithCommands = { [V in ValueType]: [CommandIntentOf<V>] extends [never] ? never : V }[ValueType];
 
 /**
- * Whether clients may send the commands of a value type during a hold. Only commands that change no instance or definition are
- * allowed.
+ * Whether clients may send the commands of a value type while the partition is on hold for an import or export. Only commands
+ * that change no instance or definition are allowed.
  */
 const IS_ALLOWED: Readonly<Record<WithCommands, boolean>> = {
   AUDIT_ENTRY: true,

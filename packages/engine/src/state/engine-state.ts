@@ -87,7 +87,7 @@ const NO_VARIABLES: readonly Variable[] = [];
 
 /** How much of the state stays in memory. */
 export interface StateSettings extends Pick<TableSetOptions, 'budgetBytes' | 'onProgress'> {
-  /** Parsed decision requirements graphs that are kept. */
+  /** The number of parsed decision requirements graphs that are cached. */
   readonly cachedDecisionModels?: number | undefined;
 }
 

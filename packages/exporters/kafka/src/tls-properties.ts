@@ -6,7 +6,7 @@ type Part = 'ca' | 'cert' | 'key' | 'pfx';
 export type ReadFile = (path: string) => Buffer;
 
 export interface TlsProperties {
-  /** The properties that have an effect. */
+  /** The names of the Kafka properties that have an effect on the TLS setup. */
   readonly used: readonly string[];
   /** Reads the files again, so call it for each connection. Throws if they cannot be used. */
   readonly createContext: () => SecureContext;

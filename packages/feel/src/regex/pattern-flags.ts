@@ -37,7 +37,7 @@ export function flagsOfArgument(text: string): PatternFlags {
   };
 }
 
-/** The flags after an inline flag letter; undefined if there is no such flag. */
+/** Returns the flags with the one for this inline letter switched on or off. Returns undefined for an unknown letter. */
 export function withInlineFlag(flags: PatternFlags, letter: string, on: boolean): PatternFlags | undefined {
   switch (letter) {
     case 'i':

@@ -90,9 +90,9 @@ export function lengthOf(node: RegexNode): Length {
 }
 
 /**
- * Returns the minimum and maximum length of a match of a repetition. As in Zeebe, an unbounded repetition counts as
- * `MAX_REPETITIONS` repetitions, so `a*` has a finite maximum. It is infinite if the repeated part is longer than one character
- * or can match in several ways.
+ * Returns the minimum and maximum length that a repetition can match. As in Zeebe, an unbounded repetition counts as
+ * `MAX_REPETITIONS` repetitions, so `a*` has a finite maximum. The maximum is infinite if the repeated part can match in several
+ * ways, or if a group's total length would exceed `MAX_REPETITIONS`.
  */
 function lengthOfRepeat({ body, min, max }: Extract<RegexNode, { type: 'repeat' }>): Length {
   const one = lengthOf(body);

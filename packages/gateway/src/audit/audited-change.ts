@@ -22,7 +22,7 @@ export interface AuditedChange {
   readonly related?: { readonly type: OwnerType; readonly id: string } | undefined;
   /** The tenant that the request names, which need not be one of the caller's. */
   readonly tenantId?: string | undefined;
-  /** The MCP tool of a process that was called. */
+  /** The name of the MCP tool, if the request has called a process as such a tool. */
   readonly toolName?: string | undefined;
   /** Further details of the request for an auditor, such as its start instructions. */
   readonly note?: string | undefined;
@@ -53,8 +53,8 @@ export function entryOf(change: AuditedChange, access: Access, refusal: string |
 }
 
 /**
- * Returns the tenant of an audit entry. Changes of identity data go to the default tenant. Other changes go to one of the
- * caller's own tenants, because other tenants must not learn the caller's name.
+ * Returns the tenant under which an audit entry is stored. For a change of identity data, that is the default tenant. For any
+ * other change, it is one of the caller's tenants, because other tenants must not learn the caller's name.
  */
 function tenantOf({ entityType, tenantId }: AuditedChange, { tenants }: Access): string {
   if (tenants.kind === 'all' || isAuditedIdentity(entityType)) return DEFAULT_TENANT_ID;

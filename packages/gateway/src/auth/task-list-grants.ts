@@ -7,9 +7,9 @@ import { type Authorization, grantsOfReadyRole, type RoleAssignment, TASK_LIST_R
 type Owner = Pick<Authorization, 'ownerType' | 'ownerId'>;
 
 /**
- * Reduces a caller's authorizations to the permissions that come only from the roles `requester` and `clerk`. If the same user or
- * group also has such a permission directly, it still counts as coming from the role, because both are stored in one
- * authorization.
+ * Returns the part of a caller's authorizations that comes only from the roles `requester` and `clerk`. A user or group may also
+ * have been granted the same permission directly. That cannot be detected, because both grants are stored in one authorization,
+ * so it counts as coming from the role.
  */
 export function taskListAuthorizations(
   authorizations: readonly Authorization[],

@@ -76,8 +76,9 @@ export const completeJob: UnaryCommand<CompleteJob> = {
     if (access.permissions.kind === 'all' || !isPermitted(access.permissions, UPDATE)) return send(caller);
     return send(caller).catch((error: unknown) => {
       if (!(error instanceof UpgradeNotFinishedError)) throw error;
-      // During an upgrade, an older partition cannot check permissions. Skipping the check is safe, because such a partition has
-      // no native user tasks, and this caller may complete every job.
+      // During a rolling upgrade, an older partition cannot check permissions, so the command is resent without them. That is
+      // safe: this caller may complete every job, and an older partition has no native user tasks that would need another
+      // permission.
       return send({
         access: withAllPermissions(access),
         gone: caller.gone,

@@ -124,9 +124,9 @@ async function deleteWithHistory(
 }
 
 /**
- * Checks whether the caller may delete the history of a resource that is already deleted. Permissions refer to the resource's ID,
- * which only the read model still knows. So the resource is looked up there, with read access to exactly those resources that the
- * caller may delete.
+ * Checks whether the caller may delete the history of a resource that is already deleted. The permission depends on the
+ * resource's ID, which only the read model still knows. The lookup there turns the caller's delete permissions into read
+ * permissions, so it finds the resource only if the caller may delete it.
  */
 async function authorizeForDeleted(
   resourceKey: string,

@@ -26,7 +26,8 @@ export async function startOwnTransport(
 
   const accept = (socket: Socket): void => {
     socket.setNoDelay(true);
-    // The callbacks can use `own` and `watch`, because nothing is read from the socket before this function returns.
+    // The callbacks refer to `own` and `watch`, which are declared below. That is safe, because no callback runs before this
+    // function has returned.
     const connection = new ServerConnection(socket, {
       maxStreams: MAX_CALLS_PER_CONNECTION,
       maxHeaderListBytes: MAX_REQUEST_HEADER_BYTES,

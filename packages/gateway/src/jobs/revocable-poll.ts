@@ -19,7 +19,8 @@ export function serveUntilAccessChanges(
     answer();
   };
   const watched: PollClient = {
-    // Report an ended poll as gone, so that jobs that are still being activated for it are yielded.
+    // Once the poll has ended, its client counts as disconnected. Jobs whose activation is still in flight are then yielded
+    // instead of sent.
     get gone() {
       return hasEnded || client.gone;
     },

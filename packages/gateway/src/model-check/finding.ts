@@ -59,7 +59,9 @@ const SEVERITIES = {
 
 export type FindingKind = keyof typeof SEVERITIES;
 
-/** The kinds of findings that a contract may accept. Findings that make a file unusable cannot be accepted. */
+/**
+ * The kinds of findings that a project may accept in its contract file. Findings that make a file unusable cannot be accepted.
+ */
 export const ACCEPTABLE_KINDS = Object.keys(SEVERITIES).filter(
   (kind) => !['unreadable', 'rejected', 'invalid-contract'].includes(kind),
 );

@@ -20,8 +20,8 @@ export class MembershipGraph {
   }
 
   /**
-   * Follows memberships transitively from the holders, and returns the IDs of the given type, including those of the holders
-   * themselves.
+   * Follows memberships transitively in one direction, starting at the given users, groups or other identities (`holders`).
+   * Returns the IDs of all reached identities of `type`, including the starting ones.
    */
   reach(
     holders: readonly Holder[],

@@ -54,7 +54,7 @@ export interface KeyedCommand<V extends ValueType> {
   readonly keyOfRecord: 'entity' | 'none';
   readonly operationReference?: bigint | undefined;
   valueFor(key: Key): ValueOf<V>;
-  /** The reason with which the engine rejects a key that no entity has. */
+  /** Returns the engine's rejection message for a key that belongs to no entity. */
   unknownKey(keyText: string): string;
   /** The rejection type for a key that no entity has; NOT_FOUND by default. */
   readonly unknownKeyRejection?: RejectionType;

@@ -212,8 +212,8 @@ export class CompletenessCheck {
   }
 
   /**
-   * Reports the caught errors that the FEEL function `caught error()` has yet to read. They would be lost, because only a Grevy
-   * export contains them.
+   * Reports catch events that have caught a BPMN error, but whose output mappings have not read it yet with `caught error()`. The
+   * import would lose such an error, unless the bundle is a Grevy export.
    */
   #lostErrors(
     elements: readonly ImportedElementInstance[],

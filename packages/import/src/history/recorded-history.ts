@@ -92,7 +92,7 @@ function evaluationOf({ key, value, timestamp, intent }: RecordOf<'DECISION_EVAL
 class PastOfHierarchy {
   /** The element instances by key, in the order of their start. The value is undefined while an element instance is active. */
   readonly #elements = new Map<Key, HistoryEntryOf<'ELEMENT_INSTANCE'> | undefined>();
-  /** The starts of the element instances, incidents, jobs and user tasks that have not ended. */
+  /** The start entries of the element instances, incidents, jobs and user tasks that are still open, by key. */
   readonly #starts = new Map<Key, HistoryEntryOf<'START'>>();
   /** The number of children of each scope, by the scope's key. */
   readonly #childCounts = new Map<Key, number>();

@@ -78,9 +78,8 @@ async function firstBatch(access: StreamAccess): Promise<PlacedBatch | undefined
 }
 
 /**
- * Searches for the last stream entry whose batch begins at or below `position`. The stream may contain late writes of deposed
- * leaders, whose log positions are higher than those of the entries after them. Such a write can make the search stop too early,
- * but never too late.
+ * Searches for the last stream entry whose batch begins at or below `position`. A deposed leader's late write can have a higher
+ * log position than the entries after it. The result may therefore be too early an entry, but it is never too late.
  */
 async function lastBeginningAtOrBelow(
   access: StreamAccess,
@@ -149,7 +148,10 @@ function cursorBehind({ entry, batch }: PlacedBatch): LogCursor {
   return { position: lastPosition, epoch, batchNumber, hash, entry };
 }
 
-/** Returns the cursor before a batch. It uses the batch's own epoch, since that epoch's initial entry may have been compacted. */
+/**
+ * Returns the log cursor just before a batch. The cursor gets the batch's own epoch, because the entry with which the leader
+ * began that epoch may have been compacted.
+ */
 function cursorBefore({ entry, batch }: PlacedBatch): LogCursor {
   const { firstPosition, epoch, batchNumber, previousHash } = batch;
   if (batchNumber === 1) return LOG_START;

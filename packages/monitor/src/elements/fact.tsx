@@ -1,4 +1,4 @@
-/** One line of the list that describes an element. A long value, such as a script, scrolls. */
+/** Shows one property of a BPMN element, as a label and a value. A long value, such as a script, scrolls. */
 import type { ComponentChildren } from 'preact';
 import { useScrollArea } from '../parts/scroll-area.js';
 

@@ -10,7 +10,7 @@ export interface PartitionReading {
   readonly nowMs: number;
   /** The position of the last record in the log. */
   readonly position: number;
-  /** Whether the partition will soon stop unless its log is compacted. */
+  /** Whether disk space is so low that the partition will soon stop, unless its log is compacted. */
   readonly isDiskLow: boolean;
 }
 

@@ -33,7 +33,7 @@ export const businessIdClaim = object((field) => ({
 export type BusinessIdClaimValue = Infer<typeof businessIdClaim>;
 
 export const businessIdClaimIntents = {
-  // These intents are written on the partition of the message.
+  // These intents are written on the partition that stores the message which claims the business ID.
   REQUESTED: event(0),
   GRANT: command(1),
   GRANTED: event(2),

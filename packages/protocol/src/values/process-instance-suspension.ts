@@ -34,7 +34,7 @@ const DEFERRED_VALUES = {
 export type DeferredValueType = keyof typeof DEFERRED_VALUES;
 
 export const processInstanceSuspension = object((field) => ({
-  /** A client's command names the instance by its key alone. */
+  /** The key of the process instance. A client's command needs no other field to identify the instance. */
   processInstanceKey: field.key(NO_KEY),
   processDefinitionKey: field.key(NO_KEY),
   bpmnProcessId: field.identifier(''),

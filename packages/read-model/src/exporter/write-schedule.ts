@@ -35,8 +35,8 @@ export class WriteSchedule {
   #awaitedPosition = 0;
   #writesSinceAwaited = 0;
   /**
-   * The log position up to which readers have been told that the changes are in the database. The database may be further ahead,
-   * because the projection also writes by itself before certain records.
+   * The log position that was last announced to readers as written. The database may be further ahead, because some records make
+   * the projection write without this scheduler.
    */
   #publishedPosition: number;
   #announcement: ScheduledTask | undefined;

@@ -17,9 +17,10 @@ export interface Frame {
 }
 
 /**
- * Yields the frames of the write-ahead log that are not in the database file yet, newest first. The caller must keep SQLite from
- * resetting the log meanwhile. Closing a file releases all of the process's locks on it, which is harmless here because SQLite
- * does not lock the log file.
+ * Yields the frames of SQLite's write-ahead log that are not in the database file yet, newest first. The caller must keep SQLite
+ * from resetting the log meanwhile.
+ * This function opens and closes the log file, which releases the process's locks on that file. That is safe, because SQLite
+ * holds none there.
  */
 export function* pendingFrames(file: string, pageBytes: number, counts: FrameCounts): Generator<Frame> {
   const descriptor = openSync(`${file}-wal`, 'r');

@@ -16,7 +16,10 @@ export interface Copies {
 }
 
 interface OpenStructure {
-  /** The offset at which the structure begins in the input. `shownFrom` is its offset in the result. */
+  /**
+   * The offset at which the JSON object or array begins in the input. `shownFrom` is the index of its first piece in the masked
+   * output.
+   */
   readonly from: number;
   readonly shownFrom: number;
   hasCopyAsName: boolean;

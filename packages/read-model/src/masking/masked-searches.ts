@@ -158,9 +158,9 @@ export function checkQuery(kind: EntityKind, { filter, sort }: Query, masked: Ma
 }
 
 /**
- * Returns the keys of the rows that match a search condition only in their masked text, so that finding them would reveal that
- * text. Only the first page of matches is checked, because a pattern with more matches is too vague to reveal anything. An exact
- * search is not checked at all if many rows match it, as they do for a message name.
+ * Returns the keys of the rows that match a search condition only in a masked part of their text. Returning those rows would
+ * reveal that part. Only the first page of matches is checked, because a pattern with more matches is too vague to reveal
+ * anything. An exact search with many matches, such as by a message name, is not checked at all.
  */
 async function keysMatchedByHiddenText(
   kind: EntityKind,
@@ -187,8 +187,8 @@ async function keysMatchedByHiddenText(
     comparison.operator === '$like' && typeof text === 'string'
       ? searchableText(text, comparison.value)
       : text;
-  // A row counts as a visible match if masking has left its text unchanged, or if the masked text still matches. A truncated text
-  // must always match again, because the original match may lie in the cut-off part, which may contain a masked value.
+  // A row still matches if masking has left its text unchanged, or if the masked text matches the condition. A truncated text is
+  // always tested again, because the database may have matched a masked value in the part that was cut off.
   const stillMatches = (row: Row, index: number): boolean =>
     (items[index]?.isTruncated !== true && String(textsOf(row)) === String(textsOf(items[index]))) ||
     textsOf(row).some((text) => matches({ text: searched(text) }));

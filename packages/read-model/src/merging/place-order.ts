@@ -13,7 +13,7 @@ export interface Place {
   readonly shard: number;
 }
 
-/** The place at which a search begins. */
+/** The position in the merged order after which a page begins. */
 export interface StartPlace extends Place {
   /** Whether the last sort value is in descending order when paging forwards. */
   readonly isLastDescending: boolean;

@@ -43,8 +43,9 @@ export function deleteHistory(tables: Tables, deletion: HistoryDeletionValue, de
 }
 
 /**
- * Notes the root process instance of a deleted decision evaluation for the change feed. Which values are masked in a call
- * hierarchy depends on its decisions, and after the deletion an exporter could no longer find the hierarchy.
+ * Tells the change feed which root process instance a decision evaluation belongs to, before the evaluation is deleted. The
+ * masking of that instance's values depends on its decisions, so an exporter must revisit it. After the deletion, the exporter
+ * could no longer find it.
  */
 function noteRootOfEvaluation({ statements, noted }: Tables, evaluation: number): void {
   const row = statements

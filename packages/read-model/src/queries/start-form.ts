@@ -1,4 +1,4 @@
-/** The form of a definition's start event: the newest version of a linked one, or an embedded one. */
+/** Queries the start form of a process definition. It is either embedded in the model, or the newest version of a linked form. */
 import { type Access, withAllPermissions } from '@grevy/protocol';
 import { hasNoValues, type QueryDefinition } from './query-definition.js';
 import { isDefinitionVisible, keyOf, keyTextOf } from './result-rows.js';

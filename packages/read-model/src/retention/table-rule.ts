@@ -32,7 +32,10 @@ interface RuleOptions {
    * first, before the instances' own rows are deleted.
    */
   readonly sharedWithInstance?: readonly string[];
-  /** A condition for the rows that have expired by themselves. `?1` is the time before which everything that ended has expired. */
+  /**
+   * An SQL condition for the rows that expire independently of a process instance. `?1` is the cut-off time: whatever ended
+   * before it has expired.
+   */
   readonly expired?: string;
   /**
    * Whether each cleanup round checks only a part of the table. This is for tables that grow with the history and have no index

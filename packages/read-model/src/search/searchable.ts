@@ -30,7 +30,7 @@ export interface Searchable {
   readonly permission: RowPermission;
   /** An SQL condition that limits searches to some of the table's rows. */
   readonly only?: string;
-  /** The fields of results, which also serve filters and sorting. */
+  /** The fields that appear in results. They can also be used in filters and for sorting. */
   readonly fields: Readonly<Record<string, Field>>;
   /** The field that `find` compares with the key that it is given. */
   readonly keyField: string;
@@ -50,7 +50,7 @@ export interface Searchable {
    * searched.
    */
   readonly tagsOnlyOf?: string;
-  /** The fields that serve only filters and sorting. */
+  /** The fields that can be used in filters and for sorting, but do not appear in results. */
   readonly hidden?: Readonly<Record<string, Field>>;
   /** The fields of related rows. All comparisons on one related table must match the same row. */
   readonly related?: Readonly<Record<string, RelatedField>>;
@@ -67,9 +67,9 @@ export interface Searchable {
   readonly maps?: Readonly<Record<string, string>>;
   /** The filter fields that take one value and build their own condition from it. */
   readonly special?: Readonly<Record<string, (value: Json) => Condition>>;
-  /** The process instance of a row, for filters by variable. */
+  /** Tells a filter by variable which variables belong to a row. */
   readonly variablesOf?: VariablesOf;
-  /** The element instance of a row, for filters by local variable. */
+  /** Tells a filter by local variable which element instance's variables belong to a row. */
   readonly localVariablesOf?: VariablesOf;
   /**
    * A table with precomputed row counts, grouped by some of the fields. If a filter uses only those fields, its exact total is
@@ -113,7 +113,7 @@ export interface VariablesOf {
 
 export interface RelatedField {
   readonly table: string;
-  /** The column with the key of the row that a related row belongs to. */
+  /** The column of the related table that holds the key of the searched row. */
   readonly owner: string;
   /** The index on the column `owner`, if there is one. */
   readonly index?: string;
@@ -126,8 +126,8 @@ export interface RelatedField {
   readonly only?: Condition;
   readonly field: Field;
   /**
-   * Whether every related row has this field. A negative comparison such as `$neq` then needs a related row that meets it, and is
-   * not met just because there is no related row.
+   * Whether every related row has this field. If so, a negative comparison such as `$neq` needs a matching related row. Otherwise
+   * it also matches when there is no related row.
    */
   readonly isQualifier?: true;
   /** Returns a cheaper variant of the field, which reads fewer rows, if the search's other filters allow one. */

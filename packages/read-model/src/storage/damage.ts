@@ -50,8 +50,8 @@ export function replaceReadModel(
   if (keepsReplaced || isMarkedDamaged(file)) moveAside(file, nowMs);
   else removeDatabase(file);
   renameSync(copy, file);
-  // If the copy is complete, no history has to be salvaged from a damaged file. Otherwise the salvage stays pending, because the
-  // damaged file may have history that the copy lacks.
+  // Without `keepsReplaced`, the copy has the complete history, so nothing has to be recovered from a damaged file. Otherwise
+  // that recovery stays pending, because the damaged file may have history that the copy lacks.
   if (!keepsReplaced) endSalvage(file);
 }
 

@@ -3,7 +3,7 @@ import { INDEXED_VALUE_LENGTH } from '../limits.js';
 
 const BEGINNING = `substr(value, 1, ${INDEXED_VALUE_LENGTH})`;
 
-/** The range of characters with which a number can begin. */
+/** The range of first characters of a JSON number, from `-` (inclusive) to `:` (exclusive), which follows `9` in ASCII. */
 export const [FIRST_OF_NUMBERS, AFTER_NUMBERS] = ['-', ':'];
 
 export const IS_NUMERIC = `${BEGINNING} >= '${FIRST_OF_NUMBERS}' AND ${BEGINNING} < '${AFTER_NUMBERS}'`;

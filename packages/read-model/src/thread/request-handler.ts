@@ -103,8 +103,8 @@ export class RequestHandler {
   }
 
   /**
-   * Closes an image, which is a frozen view of the database file. After the last image, the file is closed too. Otherwise this
-   * long-lived thread would keep the old file open if another file replaced it at the same path.
+   * Closes an image, which is a frozen view of the database file. When no image is left, the file is closed too. Otherwise this
+   * thread would keep reading the old file if a new file replaced it.
    */
   #closeImage(id: number): void {
     const pinned = this.#pinned;

@@ -77,8 +77,8 @@ export function electableBrokers({ replicas }: PartitionConfiguration): readonly
 }
 
 /**
- * Returns the tags of a broker's `nats-server`, by which NATS places streams on servers. While a stream moves, its new servers
- * carry the old tag as well. NATS would not add them as replicas otherwise, because the stream still has the old tag (ADR 165).
+ * Returns the tags of a broker's `nats-server`. NATS places a stream on the servers that have the stream's tag. A moving stream
+ * still has its old tag, so its new servers get that tag too. Otherwise NATS would not add them as replicas (ADR 165).
  */
 export function placementTagsOf({ partitions }: ClusterConfiguration, brokerId: number): readonly string[] {
   return partitions.flatMap(({ placement, previousPlacement }) => {

@@ -1,6 +1,7 @@
 /**
- * Finds the workers of all gateways, which no log records. A cluster has no list of its standalone gateways, so a survey is
- * broadcast and waits for a fixed time. A late response counts for the next surveys.
+ * Finds the job workers that are connected to any gateway. The log has no record of them, and the cluster has no list of its
+ * standalone gateways. So a survey is broadcast, and collects responses for a fixed time. A late response is used by the next
+ * surveys.
  */
 import { WORKER_GONE_MS } from '@grevy/api/worker-presence';
 import type { BrokerRequests } from '@grevy/cluster';

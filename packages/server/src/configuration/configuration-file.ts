@@ -1,4 +1,7 @@
-/** Finds the configuration file that the commands read, and the usual places of files that they do not read. */
+/**
+ * Finds the server's configuration file. It also knows the directories in which Camunda users usually keep such files, although
+ * Grevy does not read them there.
+ */
 import { existsSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import type { ConfigurationSources, Environment } from '@grevy/configuration';

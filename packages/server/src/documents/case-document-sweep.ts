@@ -119,8 +119,8 @@ export class CaseDocumentSweep {
     const dueTimes = new Map(references.map((each) => [each, this.#dueTimes.get(idOf(each)) ?? nowMs]));
     const due = [...dueTimes].filter(([, dueMs]) => dueMs <= nowMs).map(([reference]) => reference);
     const holders = await this.#delete(documents, due);
-    // If a removed instance or message still had documents, it is checked again later. The documents may have survived this sweep
-    // only because a lagging replica still listed another user of them.
+    // If a removed instance or message still had documents, check it again later. A document is kept while another instance
+    // refers to it, and a lagging replica may have reported such a reference although it is gone.
     for (const each of due)
       dueTimes.set(each, holders.has(each.holder) ? nowMs + DOCUMENT_SWEEP_PERIOD_MS : Infinity);
     return dueTimes;

@@ -1,7 +1,7 @@
 /**
- * Fills the gap in a read model whose file was lost, or which was switched off while the log continued. It projects the records
- * that the log still has, and takes the instances that were running at the newest checkpoint from the engine's state. If there is
- * a damaged file, it then adds the history that can be read from that file.
+ * Fills a gap in the read model, which arises if its file was lost or if it was switched off while the log continued. The records
+ * that the log still has are projected. Instances that were running at the newest checkpoint are taken from the engine's state.
+ * Finally, any readable history from a damaged file is added.
  */
 import { join } from 'node:path';
 import type { BrokerLogger, PartitionDirectories } from '@grevy/broker';

@@ -83,7 +83,7 @@ export class Trial {
     await this.product.require(deploymentRequest({ kind: 'deploy', caller: '', api: 'grpc', files }));
   }
 
-  /** Sets the job policy, but does nothing in the run without the safeguard. */
+  /** Sets the job policy. In the comparison run, which has its safeguard switched off, this does nothing. */
   async setPolicy(policy: Policy): Promise<void> {
     if (!this.isGuarded) return;
     const body = { jobType: JOB_TYPE, ...policy };

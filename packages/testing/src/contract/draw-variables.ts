@@ -70,8 +70,8 @@ function* candidates(
   if (!hasStructure && typeof drawn === 'number') yield Math.round(drawn);
   yield drawn;
   yield* [field['examples']].flat();
-  // Also try values near the schema's minimum or maximum. If a schema has only one of the two, and it lies outside the
-  // generator's default range, the generator violates it.
+  // Also try values near the schema's minimum or maximum. The random generator ignores a lone minimum or maximum that lies
+  // outside its default range.
   const bound =
     field['minimum'] ?? field['exclusiveMinimum'] ?? field['maximum'] ?? field['exclusiveMaximum'];
   const step = Number(field['multipleOf'] ?? 1);

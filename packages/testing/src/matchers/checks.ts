@@ -121,7 +121,8 @@ export const CHECKS = {
     const { incidents } = instance;
     const { elementId: place } = expected;
     const candidates = place === undefined ? incidents : instance.incidentsAt(place);
-    // The id is validated only if nothing matched, because the incident of an uncaught error has an id that is not in the model.
+    // Check that the element ID exists in the model only if no incident has it. The incident of an uncaught error has a special
+    // element ID, which is not in the model.
     if (place !== undefined && candidates.length === 0) requireElementOrCalled(instance, place);
     const wanted = Object.entries(expected).map(([name, value]) => `${name} ${String(value)}`);
     return {

@@ -75,8 +75,8 @@ export class RecordedResources {
   }
 
   /**
-   * Returns the deployments that a replay test must make before it repeats these log records, so that each definition which they
-   * use is the latest version at that time.
+   * Returns the deployments that a replay test must make before it repeats these log records. After those deployments, the latest
+   * version of each definition is the one that the records use.
    */
   before(events: readonly AnyRecord[]): readonly Deployment[] {
     return [

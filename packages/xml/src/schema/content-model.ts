@@ -14,7 +14,7 @@ import type { SimpleType } from './simple-types.js';
 export interface ContentPart {
   readonly text: string;
   resolve(name: string): { readonly expanded: string; readonly namespace: string };
-  /** A simple type, or the expanded name of a complex one. */
+  /** Resolves a type name to a simple type or, for a complex type, to its expanded name. */
   resolveType(name: string): SimpleType | string;
 }
 
@@ -29,7 +29,10 @@ export interface ContentModel {
   readonly isEmpty: boolean;
   /** The indexes of the leaves that may match the first child. */
   readonly first: readonly number[];
-  /** For each leaf, the indexes of the leaves that may follow it. */
+  /**
+   * A leaf is one element name or wildcard in the content model. For each leaf, this lists the indexes of the leaves that may
+   * match the next child.
+   */
   readonly follow: readonly (readonly number[])[];
   /** Whether the element may have no children. */
   readonly nullable: boolean;

@@ -78,8 +78,8 @@ export class SkippedWrites {
     for (const need of [...this.#version.needs, ...results]) {
       if (need.hasFallback === true) continue;
       const writer = need.writes.find((write) => !write.isDeclaredOptional && outlook.hasPassed(write));
-      // An output mapping from `total` to `total` is taken to read the worker's result. It therefore does not need an earlier
-      // step to have written `total`.
+      // An output mapping from `total` to `total` is assumed to read `total` from the job's result. So the variable need not come
+      // from an earlier step.
       const readsResult =
         need.place.xml?.attribute('target') === need.name &&
         need.point.stage === 'result' &&

@@ -32,8 +32,8 @@ export interface DryRunOptions {
 }
 
 /**
- * Runs the dry run of a migration. If a remedy would evaluate an element's inputs again, a further dry run with that remedy finds
- * the variables that would then be missing.
+ * Runs the dry run of a migration. The result may suggest remedies, such as recreating a job, that evaluate an element's input
+ * mappings again. For each such remedy, a further dry run finds the variables that those mappings would lack.
  */
 export async function dryRunWithRemedies(
   rows: readonly ProcessInstance[],

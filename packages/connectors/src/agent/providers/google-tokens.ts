@@ -109,8 +109,8 @@ function credentialsFile(): string | undefined {
 }
 
 /**
- * Fetches a token from Google's metadata server. It uses its own address guard, because listing this host in `--allow` would let
- * every REST task fetch the token.
+ * Fetches a token from Google's metadata server. The request has its own allowlist with just that host. Adding the host to the
+ * connectors' shared `--allow` list would let every REST task fetch the token.
  */
 async function askMetadataServer(): Promise<Token> {
   const host = process.env.GCE_METADATA_HOST || 'metadata.google.internal';

@@ -12,8 +12,8 @@ import { WebhookRejection } from './webhook-response.js';
 type SignedData = (request: WebhookRequest) => Promise<string | Buffer> | string | Buffer;
 
 /**
- * The functions that extract the signed data from a request. Each key lists the configured signature scopes in alphabetical
- * order, without `TIMESTAMP`.
+ * Maps the configured signature scopes, which are the request parts that a signature covers, to a function that extracts those
+ * parts. A key lists the scopes in alphabetical order, without `TIMESTAMP`.
  */
 const SIGNED_DATA = new Map<string, SignedData>([
   ['', ({ bytes }) => bytes],

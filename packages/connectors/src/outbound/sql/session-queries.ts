@@ -18,8 +18,8 @@ export const SET_FORMATS: BoundStatement = {
 };
 
 /**
- * Queries whether the server is a secondary, which means, as in the JDBC driver, that it accepts no writes. A read-only mode that
- * this connection has set itself is ignored.
+ * Queries whether the PostgreSQL server is a secondary. As in the JDBC driver, that means a server that accepts no writes. A
+ * read-only mode that this connection has set itself does not count.
  */
 export const SELECT_IS_SECONDARY: BoundStatement = {
   text: `SELECT pg_is_in_recovery() OR (setting = 'on' AND source <> 'client') AS "isSecondary"

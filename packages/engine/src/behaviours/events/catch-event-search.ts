@@ -112,9 +112,9 @@ function isOpen(scope: ElementInstance): boolean {
 }
 
 /**
- * Whether the search for a catch event must skip this start event of an event sub-process. That is so if its scope was once
- * interrupted, and a modification has made it active again. Such a scope starts no more event sub-processes, so choosing this
- * event would leave the throwing element stuck.
+ * Whether this is the start event of an event sub-process that can no longer be triggered. That happens if its scope was
+ * interrupted, and a modification has then made the scope active again. The search skips such an event, because choosing it would
+ * leave the throwing element stuck.
  */
 function isDisabled(event: CodedCatchEvent, scope: ElementInstance): boolean {
   const { accepting, interrupted } = scope.eventScope;

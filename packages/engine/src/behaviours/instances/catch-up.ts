@@ -26,8 +26,8 @@ export function beginCatchUp(processing: Processing, processInstanceKey: Key): v
   const value = valueOf(running ?? { rootKey: state.rootOf(processInstanceKey), step: 0 });
   processing.event('CATCH_UP', 'JOINED', processInstanceKey, value);
   if (running === undefined) processing.followUp('CATCH_UP', 'CONTINUE', NO_KEY, value);
-  // A message that was published before a missed timer was due may still be on its way from another partition. The catch-up
-  // therefore waits for the partitions of the open subscriptions.
+  // A message may have been published before a missed timer was due, and still be on its way from another partition. It must be
+  // handled before that timer. So the catch-up waits for each partition on which the instance has an open message subscription.
   for (const element of elementsWithin(state, processInstanceKey)) {
     for (const subscription of state.processMessageSubscriptions.ofElement(element.key)) {
       const partitionId = subscription.value.subscriptionPartitionId;
@@ -56,9 +56,8 @@ export function planFlush(processing: Processing, processInstanceKey: Key, parti
   const catchUp = catchUpOf(processing.state, processInstanceKey);
   if (catchUp === undefined) return;
   const { rootKey, partitionIds, flushCount } = catchUp;
-  // A flush waits until another partition has replied to all earlier commands. The flushes before a missed event are limited, so
-  // that new messages cannot postpone that event for ever. One flush per partition is enough, plus one to fetch the event's
-  // message.
+  // A flush is a wait for another partition's replies. The number of flushes before each missed timer or message is limited, so
+  // that new messages cannot postpone it for ever. One flush per partition is enough, plus one to fetch the missed message.
   if (
     partitionIds.includes(partitionId, flushCount) ||
     partitionIds.length > processing.environment.partitionCount
@@ -82,8 +81,8 @@ export function isTimerOutOfTurn(state: EngineState, { key, value }: Timer): boo
 }
 
 /**
- * Whether a message has to wait because a resumed instance must first process an earlier missed event. An unbuffered message
- * never waits, because it could not be delivered again later.
+ * Whether a message must wait, because a resumed instance first has to handle an earlier timer or message that it missed. A
+ * message without a time to live never waits, because it could not be delivered later.
  */
 export function isMessageOutOfTurn(
   state: EngineState,

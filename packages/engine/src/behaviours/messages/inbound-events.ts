@@ -46,8 +46,8 @@ export function offerOf({ inbound, variables }: MessageValue, fingerprint: strin
   const variants = [{ fingerprints: inbound.fingerprints, variables }, ...inbound.variants];
   const variant =
     variants.find(({ fingerprints }) => fingerprints.includes(fingerprint)) ??
-    // If no connector fingerprint is equal, accept one whose settings differ only in the result expression. A process version
-    // that was deployed after the event arrived can then still receive it.
+    // If no fingerprint matches exactly, accept connector settings that differ only in their result expression. This lets the
+    // message reach a process version that was deployed after the event arrived.
     variants.find(({ fingerprints }) => fingerprints.some((each) => admitTheSame(each, fingerprint)));
   return variant && { variables: variant.variables, offeredTo: fingerprint };
 }

@@ -131,8 +131,8 @@ function instancesOf(state: EngineState, parentKey: Key, { id }: FlowScope): rea
 }
 
 /**
- * Returns the existing inner instances of an ad-hoc sub-process in which the element can be activated. There are some only if the
- * element lies in a nested sub-process that is already running. Otherwise the element gets a new inner instance (spec 30 §4.7).
+ * Returns the inner instances of an ad-hoc sub-process that can be reused to activate the element. An inner instance can be
+ * reused only if the element lies in a nested sub-process, and that sub-process is running in it (spec 30 §4.7).
  */
 function innerInstancesAround(
   state: EngineState,

@@ -92,8 +92,8 @@ function resultOf(
   const result = ownEventTrigger(state, key)?.variables;
   if (result === undefined || result === '{}') return undefined;
   if (resolvedError !== 'IO_MAPPING_ERROR' && resolvedError !== 'EXTRACT_VALUE_ERROR') return result;
-  // The incident may have been raised after the output mappings succeeded. Their target variables then hold values that are
-  // already mapped. These values are not used as input, because they would be mapped twice.
+  // The incident may have been raised after the output mappings had succeeded. The local variables that they wrote are then not
+  // read back as the result, because their values would be mapped a second time.
   const mapped = resolvedError === 'IO_MAPPING_ERROR' ? [] : (element.outputMappings?.targets ?? []);
   const localValueOf = (name: string) =>
     mapped.some((target) => target.name === name) ? undefined : state.localVariable(key, name)?.value;
@@ -135,8 +135,8 @@ function propagatesLocalVariables(context: ElementContext<FlowNode>): boolean {
     case 'BOUNDARY_EVENT':
       return element.eventType !== 'ERROR';
     case 'INTERMEDIATE_CATCH_EVENT':
-      // If the event has start listeners, the variables that they set must stay local. Its local variables are then not
-      // propagated, and its payload is passed on separately, like a job's result.
+      // An event with start listeners does not propagate its local variables, because the listeners' variables must stay local.
+      // Its payload is passed on separately, like a job's result.
       return element.isBehindEventBasedGateway && element.listeners.start.length === 0;
     default:
       return false;

@@ -89,9 +89,8 @@ function highestSemanticsLevel({ state }: Processing): number {
 }
 
 /**
- * Returns the latest version of the process if it has the same content and file name as the resource. It does not count as a
- * duplicate if a new deployment would run with newer execution semantics, because redeploying a file is how a user opts in to
- * those.
+ * Returns the latest version of the process if the deployed file duplicates it, with the same content and file name. The file is
+ * not a duplicate if it would now run with newer execution semantics. Users opt in to newer semantics by redeploying the file.
  */
 export function findDuplicateProcess(
   processing: Processing,

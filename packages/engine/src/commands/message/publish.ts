@@ -40,9 +40,8 @@ export const publishMessage: CommandHandler<'MESSAGE'> = {
   },
 
   /**
-   * Handles a batch overflow for a message that must wait in a queue, and so is written twice. The message is published again in
-   * a compact batch, which stores repeated text only once. Thus any message that is small enough to be buffered can also be
-   * queued.
+   * Handles a message that overflows the record batch. A message that must wait in a queue is written twice, so it may overflow
+   * although it is small enough to be buffered. It is then published again with an encoding that stores repeated text only once.
    */
   onError(processing, command, error) {
     const { value } = command;

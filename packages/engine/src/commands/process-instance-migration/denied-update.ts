@@ -1,6 +1,6 @@
 /**
- * Records the attributes that a task keeps when a listener denies a migration's update, so that later migrations find them (spec
- * 30 §8.8).
+ * When a task listener denies a migration's update of a user task, the task keeps some old attributes. This module records them,
+ * so that later migrations can find them (spec 30 §8.8).
  */
 import { MIGRATION_ACTION, type KeptDeclaration } from '@grevy/protocol';
 import { differingAttributes } from '../../behaviours/user-tasks/user-task-attributes.js';

@@ -10,9 +10,9 @@ import type { ElementPlan } from './element-plan.js';
 const DIGEST_BYTES = 12;
 
 /**
- * Computes a digest of an instance's state, which shows whether it has changed since a migration's dry run. Keys and token counts
- * are left out, so that a busy multi-instance activity does not change it. Texts from the models are left out, because the
- * definition keys determine them, and the client may not be allowed to read them.
+ * Computes a digest of an instance's state, to detect changes since a migration's dry run. Instance keys and token counts are
+ * left out, so that a busy multi-instance activity keeps the same digest. Texts from the models are left out too: the definition
+ * keys already determine them, and the client may not be allowed to read them.
  */
 export function fingerprintOf(
   elements: readonly ElementPlan[],

@@ -23,10 +23,10 @@ const WITHOUT_LISTENERS: DirectTermination = { callsListeners: false };
 
 /**
  * Terminates the element instances, and every enclosing scope that is left empty.
- * An element may already be terminating, for example because of an interrupting event. That event then continues as usual, unless
- * the modification also activates elements: in that case the client has chosen how the process goes on.
+ * An element may already be terminating because an event has interrupted it. That event's path then runs as usual, unless the
+ * modification also activates elements, which then take its place.
  * @param required the scopes in which elements will be activated; they are not terminated
- * @returns the scopes that have lost a token and continue
+ * @returns the scopes that have lost a token and are still active
  */
 export function terminateInstances(
   processing: Processing,

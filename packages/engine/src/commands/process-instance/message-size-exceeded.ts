@@ -8,8 +8,9 @@ import { BatchSizeExceededError } from '../../kernel/errors.js';
 import type { Processing } from '../../kernel/processing.js';
 
 /**
- * Raises an incident if the error says that an element's records exceed the batch size, and returns whether it did. The process
- * element gets no incident, because its command is retried in a compact batch, which stores repeated values only once.
+ * Raises an incident if the error says that an element's records exceed the maximum batch size, and returns whether it did. The
+ * process element itself gets no incident. Its command is retried instead, with an encoding that stores repeated values only
+ * once.
  */
 export function raiseMessageSizeIncident(
   processing: Processing,

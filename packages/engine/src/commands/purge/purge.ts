@@ -70,8 +70,8 @@ export const startPurge: CommandHandler<'PURGE'> = {
 export const clearPartition = distributedStep((processing, command) => {
   const { key: clearKey, value } = command;
   deleteState(processing, 'CLEARED', clearKey, value.changeId);
-  // A FLUSH proves that this partition's earlier commands have arrived. Partition 1 needs none, because the acknowledgement of
-  // CLEAR arrives after those commands and proves the same.
+  // This partition sends a FLUSH to the other partitions, to confirm that its earlier commands have arrived there. Partition 1
+  // needs no FLUSH, because it gets the acknowledgement of CLEAR, which also arrives after those commands.
   const others = otherPartitions(processing).filter((partitionId) => partitionId !== PURGE_PARTITION_ID);
   if (others.length === 0) acknowledgeDistribution(processing, command);
   else distributeStep(processing, 'FLUSH', processing.newKey(), { ...value, clearKey }, others);

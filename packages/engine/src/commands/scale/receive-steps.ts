@@ -16,8 +16,8 @@ export const announcePartitions = distributedStep('ANNOUNCED', (processing, valu
   const { purgeId, purgeKey, clockKey: key, isClockPinned: isPinned, clockMs: valueMs } = value;
   if (value.lowestKeyCounter > 0)
     processing.event('LOWEST_KEY', 'RAISED', NO_KEY, { counter: value.lowestKeyCounter, previousCounter: 0 });
-  // A new partition records the cluster's last purge in its own log. Read models ignore a partition's records until it has
-  // reached that purge, so they would otherwise ignore this partition for good.
+  // A new partition records the cluster's last purge in its own log. After a purge, read models ignore a partition's records
+  // until that purge appears in its log. Without this record, they would ignore the new partition for ever.
   if (purgeId > 0) purgePartition(processing, purgeKey, purgeId);
   if (key !== NO_KEY || isPinned || valueMs !== 0) adoptClock(processing, { key, isPinned, valueMs });
   create(processing, value.entities);

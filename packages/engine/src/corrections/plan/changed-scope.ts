@@ -67,8 +67,8 @@ export interface ChangedScope extends ChangedView {
    */
   readonly hiding: readonly string[];
   /**
-   * The mapped inputs and multi-instance items that are out of date because of an earlier change of their source variables, which
-   * this request does not make up for.
+   * The names of the mapped inputs and multi-instance items that were already out of date, because their source variables changed
+   * earlier. This request does not update them.
    */
   readonly outdated: readonly string[];
 }
@@ -321,8 +321,8 @@ class CopyChanges {
       if (!copy.isLoopItem || followed.stale === undefined || !mayUpdate(scope)) return followed;
       const row = item()?.after;
       if (row === undefined) return { ...followed, stale: { isRefreshable: false, isMovedItem: true } };
-      // The request may set a list to its current value, because the list was already corrected earlier. If this iteration's item
-      // still has the value from before that correction, it is updated from the list.
+      // A user may correct a list first, and later send the same list again. If this iteration's item still has the value from
+      // before the first correction, the repeated request updates the item from the list.
       const isBehind = inherited.isRepeated && inherited.stale === undefined && row === item()?.before;
       return isBehind && runsOnlyItsJob(scope) ? { ...followed, value: row, stale: undefined } : followed;
     };
@@ -344,8 +344,8 @@ class CopyChanges {
       );
     }
 
-    // Returns the variable's value for later input mappings to read. If its JSON text equals the mapping's result, that FEEL
-    // result is returned instead of the parsed text, because JSON would turn a date into a string.
+    // Returns the FEEL value that later input mappings read for this variable. If the variable's JSON text matches the mapping's
+    // result, that result is used directly. Parsing the JSON would turn a date into a string.
     const typed = (text: JsonText | undefined, value: FeelValue = null): FeelValue =>
       text === undefined || text === textOf(scope, value) ? value : parsed(scope.processing, text);
     const valueBefore = once(() => typed(current(), computed.before()));

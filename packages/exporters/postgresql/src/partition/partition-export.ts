@@ -132,7 +132,10 @@ export class PartitionExport {
     return Math.min(Math.max(this.context.settings.maxOutageMs, MIN_OUTAGE_GRACE_MS), MAX_OUTAGE_GRACE_MS);
   }
 
-  /** Stops the change feed, so that retention can shrink the read model. A full disk would stop the engine. */
+  /**
+   * Stops the change feed, so that retention no longer waits for the export and can remove old history. Otherwise the disk could
+   * fill up, which would stop the engine.
+   */
   #giveUpBacklog(): void {
     this.feed.stop();
     this.#due.feed = SYSTEM_RUNTIME.monotonicMs() + this.#graceMs;

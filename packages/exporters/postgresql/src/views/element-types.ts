@@ -16,8 +16,8 @@ const listOf = (types: readonly string[]): string => `(${types.map(quoteString).
 export const LOGGED_TYPES = listOf([...ACTIVITIES, ...EVENTS]);
 
 /**
- * The element types that represent work, for the reports. An event sub-process is excluded, because it is meant to run once per
- * event.
+ * The element types that the rework report examines for repeated runs. Event sub-processes are left out, because they are meant
+ * to run again for each event, which is not rework.
  */
 export const WORK_TYPES = listOf([...ACTIVITIES, 'SUB_PROCESS', 'AD_HOC_SUB_PROCESS', 'MULTI_INSTANCE_BODY']);
 

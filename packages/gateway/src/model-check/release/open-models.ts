@@ -19,8 +19,9 @@ export class OpenModels {
   ) {}
 
   /**
-   * Returns the forms and called processes that running instances still have open and that differ from those that the new process
-   * version would use. Files are compared by content, because with a deployment binding even an unchanged file gets a new key.
+   * Compares the forms and called processes that running instances have open with those of the new process version, and returns
+   * the ones that differ. Files are compared by content, because a redeployment with the `deployment` binding gives even an
+   * unchanged file a new key.
    * @throws Error if such a form or process cannot be analysed
    */
   keptAgainst({ process, targets, files: current }: Linked, links: readonly OpenLink[]): readonly KeptLink[] {

@@ -28,11 +28,11 @@ export type GapCause = 'beginning' | 'loss' | ValueType;
 
 export interface PartitionEvidence {
   /**
-   * For each cause of gaps in the records, the first key that the partition issued after the latest gap with that cause. It is
-   * NO_KEY until a new key has been seen after the gap.
+   * Maps each cause of gaps to the first key that the partition issued after the latest such gap in its records. The value is
+   * NO_KEY until a new key has been seen.
    */
   readonly gaps: Map<GapCause, Key>;
-  /** The last batch that had a record of each value type. */
+  /** For each value type, the position of the last command that produced a record of that type. */
   readonly lastBatches: Map<ValueType, number>;
   /**
    * The position of the command whose events are being read. The next field, `expected`, has the value types that must occur

@@ -54,8 +54,8 @@ export async function reportMigratedLoop(body: SearchedElement, derivation: Deri
 }
 
 /**
- * Reports an event that may have been migrated. It would keep its signal name, condition or due date, whereas an import takes
- * these from the current model.
+ * Reports a catch event whose instance may have been migrated. After a migration, the event still waits for its old signal name,
+ * condition or due date. The import can only take these from the current model, so they may be wrong.
  */
 export async function reportMigratedEvent(
   owner: SearchedElement,

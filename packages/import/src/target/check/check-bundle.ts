@@ -93,8 +93,8 @@ class BundleCheck {
     clusterVariables: readonly BundleLists['clusterVariables'][],
   ) {
     const { partitions, routingPartitionCount } = bundle.source;
-    // If the server has too few partitions, that is reported once. The dry run then uses the source's partition count, so that it
-    // does not reject every instance for the same reason.
+    // A server with too few partitions is reported once, elsewhere. The dry run then pretends that the server has as many
+    // partitions as the source, so that it does not reject every instance for that reason.
     const fits = state !== undefined && state.status.partitions.length >= partitions.length;
     this.#dryRun = startImportDryRun({
       ...state?.status,
@@ -214,8 +214,8 @@ class BundleCheck {
   }
 
   /**
-   * Returns the findings about the source system. If the user has told this check how many instances run in the source, that
-   * number is compared with the bundle. The result replaces any findings about that number from when the bundle was written.
+   * Returns the findings about the source system. If the user has given the number of running instances in the source, it is
+   * compared with the bundle. That comparison replaces the bundle's own findings about uncounted or missing instances.
    */
   #sourceFindings(): readonly Finding[] {
     const { findings } = this.bundle.source;

@@ -12,7 +12,7 @@ import {
 } from '@grevy/protocol';
 
 export interface AuditRule<V extends ValueType> {
-  /** The operation of each command that is audited. */
+  /** Maps the intent of each audited command to the operation type that its audit entry shows. */
   readonly operations: { readonly [Intent in CommandIntentOf<V>]?: AuditedOperation };
   readonly entityType: AuditedEntity;
   /** A more specific kind than `entityType`, for entities that have no type of their own in the published API. */
@@ -25,8 +25,8 @@ export interface AuditRule<V extends ValueType> {
    */
   readonly isRoutine?: (command: RecordOf<V>) => boolean;
   /**
-   * If set, the audit entry waits for the event of the command's own value type, because only that event names the created
-   * entity. By default, the first record that results from the command completes the entry.
+   * If set, the audit entry is completed by the first resulting event that has the command's value type, because only that event
+   * names the created entity. By default, the first resulting record of any type completes it.
    */
   readonly awaitsOwnEvent?: true;
 }

@@ -17,8 +17,8 @@ export const INCIDENT_RETENTION: TableRules<IncidentTables> = {
   incidentResolutions: {
     partition: partitionOf('incident'),
     ofInstance: `incident IN (SELECT key FROM incidents WHERE instance ${IN_INSTANCES})`,
-    // A resolution expires once its incident is gone. It is left behind when the history of a running instance is trimmed, or
-    // when an older release removes the incident.
+    // The row about an incident's resolution expires once the incident's own row is gone. Such an orphan remains when the history
+    // of a running instance is trimmed, or when an older release removes the incident.
     expired: 'NOT EXISTS (SELECT 1 FROM incidents WHERE key = incident)',
     isCheckedInParts: true,
   },

@@ -1,6 +1,6 @@
 /**
  * Counts the instances of each definition by hour (ADR 189). An instance counts once in the hour of its start, and once in the
- * hour of its end. A completed instance counts in the bucket of its duration, so that the same rows give throughput and
+ * hour of its end. Completions are also grouped by duration, so the same rows give both the throughput and the duration
  * percentiles.
  */
 import { HOUR_MS } from '../../storage/column-values.js';

@@ -47,7 +47,10 @@ export class StartOrder {
     return this.#backMs;
   }
 
-  /** Updates the bound for instances that have just been written, whether they are new or changed. */
+  /**
+   * Updates `backMs`, the bound on how far start order and key order differ, for process instances that were just inserted or
+   * changed.
+   */
   add(rows: Iterable<Pick<ProcessInstanceRow, 'key' | 'startedMs'>>): void {
     for (const { key, startedMs } of rows) {
       if (startedMs === 0) continue;
@@ -55,8 +58,9 @@ export class StartOrder {
         this.#backMs = Math.max(this.#backMs, this.#latestMs - startedMs);
         this.#highestKey = key;
       } else {
-        // This instance arrives out of key order. `#backMs` bounds how much earlier an instance can have started than one with a
-        // lower key. Raise it by the time by which this instance is out of order with its two neighbours by key.
+        // This instance arrives after one with a higher key. `#backMs` is the most by which an instance may have started before
+        // one with a lower key. Compare the start time with those of the previous and the next key, and add any inversion to
+        // `#backMs`.
         const before = this.#before.get(key, this.#range[0])?.startedMs ?? startedMs;
         const behind = this.#behind.get(key, this.#range[1])?.startedMs ?? startedMs;
         this.#backMs += Math.max(0, before - startedMs) + Math.max(0, startedMs - behind);

@@ -49,8 +49,8 @@ export const MESSAGES_OF_ADDRESS = `SELECT *, (SELECT businessId FROM messageBus
     AND correlationKey = ?1 AND messageName = ?2 AND tenantId = ?3 AND rejection IS NOT 'DUPLICATE_ID'`;
 
 /**
- * Selects the messages with a given name, correlation key and tenant. Of those published after the case has ended, only the first
- * is selected, because later ones may be meant for another case with the same key.
+ * Selects the messages with a given name, correlation key and tenant. Of those published after the process instance ended, only
+ * the first is selected. Later ones may be meant for another instance with the same correlation key.
  */
 const MESSAGES = `
   SELECT * FROM (${MESSAGES_OF_ADDRESS} AND publishedMs BETWEEN ?4 AND ?5 ORDER BY publishedMs DESC LIMIT ${MAX_MESSAGES_OF_ADDRESS})

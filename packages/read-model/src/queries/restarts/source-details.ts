@@ -1,6 +1,6 @@
 /**
- * For the restart of an ended process instance, reads which of its work the restart would repeat or lose, and which cancel
- * listeners have run (ADR 320).
+ * Reads the history that is needed to restart an ended process instance (ADR 320). It shows which work the restart would repeat
+ * or lose, and which cancel listeners have run.
  */
 import type { AwaitedMessage, CanceledElement, SourceDetails, SourceStep } from '@grevy/api';
 import {
@@ -107,7 +107,8 @@ export function detailsOf(
   const inherited = JSON.parse(restoredActivities ?? '[]') as readonly RestoredActivity[];
   const steps = elements.length === 0 ? [] : read<SourceStep>(STEPS);
   return {
-    // The original instance is taken to have stopped when its cancellation first ended an element or created a listener's job.
+    // The time at which the canceled instance stopped. That is when its cancellation first ended an element or created a listener
+    // job, whichever came first.
     stoppedMs: Math.min(firstEnd?.ms ?? endedMs ?? 0, ...listeners.map(({ createdMs }) => createdMs)),
     changedWhileSuspended:
       suspendedAt === null

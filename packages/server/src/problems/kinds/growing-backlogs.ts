@@ -17,8 +17,8 @@ const HOUR_MS = 3_600_000;
  */
 const PERIOD_MS = { min: 4 * 60_000, max: HOUR_MS };
 /**
- * Jobs that arrive within this time count as one burst. A queue's growth is measured only after the burst that its oldest job
- * belongs to.
+ * Jobs that arrive within this time count as one burst. The growth of a job queue is measured only from the end of the burst in
+ * which its oldest job arrived.
  */
 const BURST_MS = 60_000;
 const OLD_MS = PERIOD_MS.min + BURST_MS;

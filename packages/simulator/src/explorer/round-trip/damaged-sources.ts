@@ -39,8 +39,8 @@ export function drawDamage(records: readonly AnyRecord[], random: () => number):
       record.partitionId === partitionId ? record.position < position : record.timestamp < timestamp;
     return { name: `nothing before position ${position} of partition ${partitionId}`, isNumbered, isDeleted };
   }
-  // A record is deleted only if a later record has the same value type. Sequence numbers count per value type, so without such a
-  // record the import could not notice the gap.
+  // Delete a range of records, but only those whose value type occurs again later. The import detects a gap by the sequence
+  // numbers of each value type, so it could not notice that a type's last records are missing.
   const end = position + Math.ceil(random() * MAX_PAGE_RECORDS);
   const laterTypes = new Set(
     records

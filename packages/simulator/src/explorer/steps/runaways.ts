@@ -1,6 +1,6 @@
 /**
- * Provides models that loop without waiting: a known runaway model that starts a scenario, and generated models whose waiting
- * tasks are replaced with scripts.
+ * Provides process models that loop without waiting, to test the protection against endless loops. A scenario can start a
+ * predefined model of that kind, or replace the waiting tasks in its generated loops with script tasks.
  */
 import { RUNAWAY_MODELS } from '../../runaway-models.js';
 import { replayedRowsOf } from '../engine-rows.js';

@@ -12,7 +12,10 @@ import {
 } from '@grevy/protocol';
 
 export interface RecordedBatch {
-  /** The batch's events. An input that the engine writes after its effects is moved to the front. */
+  /**
+   * The batch's events. If the engine wrote the event of a client's command after that command's effects, as for a migration,
+   * that event is moved to the front.
+   */
   readonly events: readonly [AnyRecord, ...AnyRecord[]];
   readonly inputs: ReadonlySet<AnyRecord>;
   /** Whether the recorded engine had processed all follow-up commands of the instance when this batch began. */
@@ -45,8 +48,8 @@ const WITHOUT_EFFECT: ReadonlySet<string> = new Set([
     (intent) => `JOB ${intent}`,
   ),
   ...['CREATED', 'DELETED'].map((intent) => `PROCESS_MESSAGE_SUBSCRIPTION ${intent}`),
-  // Exporters do not get this event. A replay does not need it, because the preceding update has already set the value that
-  // expressions see.
+  // Exporters do not receive VARIABLE DELETED. A replay does not need it, because an update precedes it and has already set the
+  // value that expressions see.
   'VARIABLE DELETED',
 ]);
 
@@ -82,8 +85,8 @@ export function batchesOf(events: readonly AnyRecord[]): readonly RecordedBatch[
   );
   const jobKeys = new Set(events.filter(({ valueType }) => valueType === 'JOB').map(({ key }) => key));
   const batches: RecordedBatch[] = [];
-  // The batches are visited from last to first. This is the log position of the earliest follow-up command that was processed by
-  // one of the batches visited so far.
+  // The loop runs from the last batch to the first. `firstFollowUp` is the log position of the earliest follow-up command that
+  // the batches seen so far have processed.
   let firstFollowUp = Infinity;
   for (const group of groups.toReversed()) {
     const last = group.filter((event) => isWrittenLast(event, group) && !taskUpdates.has(event.key));
@@ -107,8 +110,8 @@ function isWrittenLast(event: AnyRecord, batch: readonly AnyRecord[]): boolean {
     case 'VARIABLE_DOCUMENT UPDATED':
       return true;
     case 'AD_HOC_SUB_PROCESS_INSTRUCTION ACTIVATED':
-      // If a completed job has activated the ad-hoc elements, a replay repeats the job's completion. This event then follows from
-      // that, and is not an input itself.
+      // If the batch has a job completion, that job's result has activated the ad-hoc elements. Replaying the completion produces
+      // this event again, so the event is not replayed separately.
       return !batch.some((other) => kindOf(other) === 'JOB COMPLETED');
     case 'SIGNAL BROADCASTED':
       return partitionOfKey(event.key) !== event.partitionId;
@@ -128,8 +131,8 @@ const ALWAYS_INPUTS: ReadonlySet<string> = new Set([
 ]);
 
 /**
- * The events that count as inputs from outside only if they come first in a batch. The engine also writes them as the effect of
- * other events, but then never first.
+ * The log events that count as outside inputs, which a replay must repeat, only if they are first in their batch. Later in a
+ * batch, they are an effect of another event.
  */
 const LEADING_INPUTS: ReadonlySet<string> = new Set([
   'USER_TASK ASSIGNING',

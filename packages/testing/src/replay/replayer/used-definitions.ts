@@ -134,7 +134,10 @@ function formKeyOf(event: AnyRecord): Key {
   return keyFromText(header?.[1] ?? '') ?? NO_KEY;
 }
 
-/** The engine never reads a form or a linked resource; it only needs one to exist. */
+/**
+ * Loads an empty placeholder for a form or a linked resource. That is enough, because the engine checks only that it exists and
+ * never reads its content.
+ */
 function loadPlaceholder(
   { kind, targetId, binding }: Reference & { readonly targetId: string },
   { tenantId, deploymentKey }: ValueOf<'PROCESS'>,

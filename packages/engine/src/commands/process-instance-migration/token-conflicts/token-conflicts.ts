@@ -107,8 +107,8 @@ function passedIn(scopes: readonly ReadonlyMap<string, Progress>[]): ReadonlySet
 }
 
 /**
- * Returns the element at which to add the missing token of the parallel branch that leads to `flow`. To avoid repeating work, it
- * is the first element after all those in the branch that may already have run.
+ * A parallel branch that leads to `flow` lacks a token. Returns the element at which to add one. It is the first element after
+ * the branch's steps that may already have run, so that no work is repeated.
  */
 function startOfBranch(
   flow: TokenNode,

@@ -79,9 +79,9 @@ class AccessOracle implements Oracle {
     const countsAllRights =
       request.operation in READ_RULES ||
       isOfTaskList(request, { ...context, product: this.#product, directory: this.#directory });
-    // Some permissions count only for requests that the task list makes. If the oracle cannot tell whether this is such a
-    // request, it assumes that the server was right: it counts those permissions if the request was accepted, and ignores them
-    // otherwise.
+    // The permissions of the roles `requester` and `clerk` count only for requests of the kind that the task list sends. If the
+    // oracle cannot tell whether this is such a request, it trusts the server: the permissions count exactly if the request was
+    // accepted.
     const counted = (countsAllRights ?? isAccepted(response)) ? rights : unlimited;
     const verdict = rule({ ...context, rights: counted });
     checkEffects(exchange, counted, this.#entities);

@@ -11,8 +11,9 @@ export type ItemRule = (item: JsonObject, rights: Rights, entities: Entities) =>
 const READ = 'READ_PROCESS_INSTANCE';
 
 /**
- * The rule for each kind of item. The first of these fields that an item has determines its kind. The item's other keys are only
- * references, which may point to entities that the caller cannot read.
+ * The access rule for each kind of response item, with the field that identifies the kind. The first listed field that an item
+ * has selects the rule. The item's other key fields are not checked, because they may refer to entities that the caller cannot
+ * read.
  */
 const ITEM_RULES: readonly (readonly [field: string, ItemRule])[] = [
   ['processInstanceCount', readsAuditGroup],
