@@ -48,7 +48,7 @@ function citePolicy(policy: JobPolicy, fields: Partial<JobPolicy>): string {
   return `job policy ‘${formatPolicyName(policy)}’ (${formatPolicy(fields)})`;
 }
 
-/** Cites the limits and rates that govern a job, whether they are reached or not. */
+/** Describes each policy that gives a job a concurrency limit or a rate limit, whether or not that limit is reached. */
 export function citeLimits(governing: readonly JobPolicy[] = []): readonly string[] {
   return governing
     .filter(({ maxActive, rate }) => maxActive !== null || rate !== null)

@@ -131,7 +131,7 @@ export const MAX_ERROR_MESSAGE_LENGTH = 20_000;
 export const MAX_RESPONSE_WINDOW_BYTES = 2 * 1024 * 1024;
 
 /**
- * The period, in ms, over which a job stream counts the jobs that it has delivered. It lets the gateway send at most that many
- * jobs ahead.
+ * The period, in ms, over which a job stream measures its throughput. If the stream delivered N jobs in this period, the gateway
+ * may send up to N further jobs in advance.
  */
 export const READ_AHEAD_MS = 500;

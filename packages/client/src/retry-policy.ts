@@ -1,8 +1,7 @@
 /**
- * Decides which failed calls are retried, and when. For other clients, see spec 02 §5.5.
- *
- * Invariants: a non-idempotent call is retried only if it was never sent, or a busy gateway rejected it. The attempts and the
- * total time are limited.
+ * Decides which failed calls are retried, and when. Spec 02 §5.5 describes what other Zeebe clients do.
+ * Invariants: a non-idempotent call is retried only if it was never sent, or if a busy gateway rejected it. The number of
+ * attempts and the total time are limited.
  */
 import type { Backoff } from './backoff.js';
 import { exponentialBackoff } from './backoff.js';
@@ -47,8 +46,8 @@ const REPEATABLE_CALLS: ReadonlySet<keyof UnaryCalls> = new Set([
   'ResolveIncident',
   'EvaluateDecision',
   'CompleteJob',
-  // A repeated FailJob may take the job away from a worker that has activated it since. That is accepted, because an expiring
-  // lease can do the same.
+  // A retried FailJob may fail the job after another worker has activated it. That risk is accepted, because a worker can also
+  // lose its job when its lease expires.
   'FailJob',
   'ThrowError',
   'UpdateJobRetries',
@@ -92,8 +91,9 @@ export function isRetryable(error: GatewayError, isRepeatableRequest: boolean): 
 }
 
 /**
- * Whether a start with an idempotency key may be retried. A repetition gets the original response, so an unknown outcome is
- * retried too. A wait for a result that timed out at the gateway is not retried, because the caller's time is used up.
+ * Whether a failed request to create a process instance may be retried, given that it has an idempotency key. The key prevents
+ * duplicates, so it is retried even if its outcome is unknown. It is not retried if it timed out at the gateway while awaiting
+ * the instance's result.
  */
 export function isKeyedStartRetryable(error: GatewayError): boolean {
   const isWaitOver =
@@ -104,7 +104,8 @@ export function isKeyedStartRetryable(error: GatewayError): boolean {
 }
 
 /**
- * Whether the error is about the message size limit. It has the same code as a busy gateway, but the call may have taken effect.
+ * Whether the error reports a message that exceeds the size limit. It has the code RESOURCE_EXHAUSTED, like the rejection by a
+ * busy gateway, but unlike that rejection, the call may have taken effect.
  */
 export function isTooLarge({ description }: GatewayError): boolean {
   return /larger than|exceeds maximum size/i.test(description);

@@ -1,6 +1,6 @@
 /**
- * Finds the setting that a written name means: names match whatever their case and dashes, the gateway's settings
- * have a second prefix, and many settings have a unified name too.
+ * Finds the setting that a name in the user's configuration refers to. Case and dashes are ignored. The gateway's settings are
+ * accepted under two prefixes, and many settings also under their name in Camunda's unified configuration.
  */
 import { distance } from 'fastest-levenshtein';
 import { MAX_SUGGESTION_EDITS_PER_TEN } from './limits.js';

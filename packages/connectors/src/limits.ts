@@ -31,7 +31,8 @@ export const WAITING_JOBS_SHARE = { max: 1 / 2, polling: 1 / 4 } as const;
 /** A process counts as stalled when one of its jobs has waited this long for a slot. */
 export const STALLED_AFTER_MS = 1_000;
 /**
- * The backoff of a job that the connector worker yields, because the jobs of its process have waited too long for a free slot.
+ * The range of the backoff with which the connector worker yields a job to the engine. It does so when the jobs of one process
+ * have waited too long for a free slot.
  */
 export const YIELD_BACKOFF_MS = { min: 2_000, max: 10 * 60_000 } as const;
 /** How long a job is locked. The lock is renewed while the job runs, so this is how long a killed worker delays it. */
@@ -184,8 +185,8 @@ export const MAX_TOOL_CALLS_PER_ANSWER = 128;
 /** The longest name of a tool that all providers take. */
 export const MAX_TOOL_NAME_CHARACTERS = 64;
 /**
- * The largest AI agent conversation that is stored in a variable. A job's result may contain it twice, together with the last
- * answer, and must stay within `MAX_RESULT_BYTES`.
+ * The largest AI agent conversation that is stored in a variable. The limit leaves room for a job result that contains the
+ * conversation twice plus the model's last answer, within `MAX_RESULT_BYTES`.
  */
 export const MAX_CONVERSATION_VARIABLE_BYTES = 700_000;
 /** The largest total size of the documents in one call of a language model. */

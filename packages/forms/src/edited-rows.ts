@@ -24,7 +24,7 @@ interface Row {
 
 /**
  * Returns why the rows of an edited list cannot safely keep their masked values, or undefined if they can.
- * @param maskedRows the indexes of the edited rows that have a placeholder
+ * @param maskedRows the indexes of the edited rows that contain the placeholder for a masked value
  */
 export function problemOfRows(
   before: readonly FeelValue[],
@@ -57,7 +57,8 @@ export function problemOfRows(
 }
 
 /**
- * Returns a test of whether a row's unchanged fields identify it, which means that no other stored row has all of these fields.
+ * Returns a function that checks whether an edited row can still be recognized. It can if no other stored row has all the field
+ * values that the edit left unchanged.
  */
 function identifierOf(before: readonly FeelValue[]): (row: Row) => boolean {
   const all = before.map((value): Fields => new Set(fieldsOf(value, () => false)));

@@ -34,8 +34,8 @@ export function scopedKeyOf({ idempotencyHeader, access }: Caller, tenantId: str
 }
 
 /**
- * Hashes the request fields that define the new instance, ignoring whether the caller waits for its result. The idempotency key
- * is included, so that the stored hash cannot be used to guess the variables of an erased instance.
+ * Hashes the fields of a request that define the new process instance. Whether the caller waits for the result is ignored. The
+ * idempotency key acts as a salt, so that nobody can guess an erased instance's variables from the stored hash.
  */
 export function requestHashOf({ key }: ScopedKey, start: ValueOf<'PROCESS_INSTANCE_CREATION'>): string {
   const { bpmnProcessId, version, versionTag, processDefinitionKey } = start;

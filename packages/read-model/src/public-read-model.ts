@@ -1,6 +1,6 @@
 /**
- * The read model as applications get it from `startServer`. Its queries name their tenants in place of an `Access`: the
- * application runs the server, so it may see everything.
+ * The read model's interface for applications that embed a server with `startServer`. Such an application may see everything, so
+ * its queries take only an optional list of tenants, and no permissions.
  */
 import { type Access, FULL_ACCESS, listedTenants } from '@grevy/protocol';
 import type { Change, Progress } from './progress.js';

@@ -1,4 +1,4 @@
-/** The stores' end of a writer thread, and the choice of the thread that writes a checkpoint (ADR 4). */
+/** Manages the worker threads that write the checkpoints of stores, and chooses a thread for each checkpoint (ADR 4). */
 
 import { Worker } from 'node:worker_threads';
 import type { FromWriterThread, ToWriterThread, WriterReply, WriterRequest } from './writer-protocol.js';
@@ -102,7 +102,9 @@ class WriterThreads {
     return thread;
   }
 
-  /** Called by a store that has closed and has no checkpoint. The threads exit with the last store. */
+  /**
+   * Unregisters a store that has closed and is writing no checkpoint. When the last store is released, all writer threads exit.
+   */
   async release(store: object): Promise<void> {
     if (!this.#stores.delete(store) || this.#stores.size > 0) return;
     const exits = [...this.#threads].map((thread) => thread.exit());

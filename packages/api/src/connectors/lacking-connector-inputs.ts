@@ -135,8 +135,9 @@ export function problemOfValue(
 }
 
 /**
- * Returns the messages about the unsupported inputs that can be found in a model without running it.
- * @param settings the sources of input mappings by their targets, or the values of properties by their names
+ * Returns an error message for each unsupported connector input that an element uses. Only the model is inspected; nothing is
+ * run.
+ * @param settings pairs of an input mapping's target and source, or of a property's name and value
  */
 export function problemsOfSettings(
   type: string,

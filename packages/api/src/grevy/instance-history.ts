@@ -87,7 +87,7 @@ export type InstanceAt = Result<typeof instanceAt>;
 export const variableChange = object({
   /** The variable's value as JSON text. */
   value: text,
-  /** Whether `value` is only the beginning of the value, because no more was kept or is returned. */
+  /** Whether `value` is truncated, either when it was stored or for this response. */
   isTruncated: flag,
   date,
   /** The position of the record that set the value. */

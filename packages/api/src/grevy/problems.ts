@@ -44,7 +44,7 @@ const details = object({
   causeId: optional(text),
   /** The versions that have the incidents. */
   processDefinitionKeys: optional(listOf(key)),
-  /** The number of instances with the incidents. */
+  /** The number of process instances that have this problem's incidents. */
   instances: optional(int64),
   /** When the newest incident was created. */
   lastDate: optional(date),

@@ -35,8 +35,8 @@ export const processInstanceResource = resource(
     endDate: { result: nullable(date), filter: dateComparisons, sort: true },
     state: { ...choiceField(PROCESS_INSTANCE_STATES), sort: true },
     /**
-     * A Grevy extension: whether the instance ended during a gap in the history. The published API has no such state, so the
-     * state is `TERMINATED`.
+     * A Grevy extension: whether the instance ended while the read model was missing records, so that its outcome is unknown.
+     * Camunda's API has no state for this, so `state` is `TERMINATED`.
      */
     isOutcomeUnknown: { result: flag, filter: flag },
     hasIncident: { result: flag, filter: flag, sort: true },

@@ -1,6 +1,6 @@
 /**
- * The name of a case, by which people tell a process instance from the others of its process. The task list, the monitor and
- * their searches all follow this rule (ADR 189).
+ * Derives the display name that lets people tell one process instance from the others of the same process. The task list, the
+ * monitor and their searches all use this name (ADR 189).
  */
 import { mayHaveHiddenPart } from '@grevy/protocol/masked-placeholder';
 import { MAX_CASE_NAME_LENGTH, MAX_IDENTIFIER_LENGTH } from '../limits.js';
@@ -9,7 +9,7 @@ import { BUSINESS_KEY } from './instance-terms.js';
 /** The JSON text that the server writes instead of a masked value. */
 export const HIDDEN = '"(hidden)"';
 
-/** The variable with which a model names its cases. */
+/** The variable in which a model stores the display name of a process instance. */
 export const DISPLAY_NAME = 'taskContextDisplayName';
 
 /** The suffixes that mark a variable's name as an identifier. */

@@ -24,8 +24,8 @@ const PLAIN_FORMS: Readonly<Record<string, string>> = {
 const HAS_PLAIN_FORM = new RegExp(`[${Object.keys(PLAIN_FORMS).join('')}]`, 'g');
 
 /**
- * The pattern for each letter of a search word. A letter such as Ä matches both A and AE, but A and AE do not match each other.
- * Otherwise `michael` would find Michal, and `joe` would find John.
+ * The pattern for each letter of a search word. The letter Ä matches both A and AE, but A and AE do not match each other. If they
+ * did, a search for `michael` would find Michal. The same applies to Å, Ö and Ü.
  */
 const PATTERNS: Readonly<Record<string, string>> = {
   ...{ A: '[AÄÅ]', Ä: '[AÄÅ]E?', AE: '(?:[AÄÅ]E|Ä)', Å: '[AÄÅ]A?', AA: '(?:[AÄÅ]{2}|Å)' },

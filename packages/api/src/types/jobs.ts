@@ -12,7 +12,10 @@ import { TASK_LISTENER_RESULT, userTaskProperties } from './user-tasks.js';
 /** The lease token of a job. `leaseToken` is the name that a pre-release of Camunda 8.10 used. */
 const LEASE_TOKEN = { jobLeaseToken: optional(text), leaseToken: optional(text) };
 
-/** `ignoreLease` is Grevy's own: with it, an operator reports on a leased job without the token. */
+/**
+ * The lease fields of a request that reports a job's outcome. `ignoreLease` is a Grevy extension, which lets an operator report
+ * the outcome without the lease token.
+ */
 const LEASE_OF_REPORT = { ...LEASE_TOKEN, ignoreLease: optional(flag) };
 
 export const activatedJobResult = named(

@@ -260,7 +260,8 @@ export class Inference {
   #comparison(node: ComparisonNode, scope: Scope): Shape {
     const isEquality = node.operator === '=' || node.operator === '!=';
     const literals = [node.left, node.right].filter((side) => side.kind === 'literal');
-    // A comparison with null or a boolean expects null, because `paid = true` is the usual way to read a flag that may be absent.
+    // A variable that is compared with null or with a boolean is allowed to be null, because `paid = true` is the usual way to
+    // read a flag that may be absent.
     const expectsNull =
       isEquality && literals.some(({ value }) => value === null || typeof value === 'boolean');
     const [left, right] = this.#assuming(
@@ -316,8 +317,8 @@ export class Inference {
       isOpen ||= each.isOpen === true;
     }
     const { nonNull, tested, expectsNull, handlesNull } = this.#assumed;
-    // In `if express then fee else 0`, reading `fee` counts as safe if `express` also decided whether `fee` was written. This
-    // applies to any variable that was tested both before the write and before the read.
+    // Suppose that `fee` is written only if `express` is true. Then reading it in `if express then fee else 0` is safe. In
+    // general, a read counts as safe if the same variable was tested before the write and before the read.
     const isChosen = value?.chosenBy.some((each) => tested.includes(each)) === true;
     const isGuarded = expectsNull || isChosen || nonNull.some(([first]) => first === name);
     this.readNames.push(name);

@@ -171,10 +171,7 @@ export class ReachingWrites {
   }
 }
 
-/**
- * Some writes of a variable may not happen, as when a form field is not submitted. This returns what is known about the variable
- * in that case.
- */
+/** Returns the state of a variable for the case that an optional write does not happen, as when a form field is not submitted. */
 function omitted({ isDeclaredOptional, by }: Write): Origins {
   if (isDeclaredOptional === true) return unwritten('optional');
   return by.form === undefined ? unwritten('uncertain') : unwritten('uncertain', 'unsubmitted');

@@ -55,8 +55,8 @@ export class Semantics {
   ) {}
 
   /**
-   * Returns whether a feature that the file uses is executed at the file's semantics level, and records that the file uses it.
-   * Call this before adding any feature to the model, because `requiredLevel` is computed from the recorded features.
+   * Records that the file uses a feature, and returns whether the file's semantics level is high enough to execute it. Every
+   * feature must go through this method, because `requiredLevel` is computed from the recorded features.
    */
   enables(feature: ModelFeature): boolean {
     this.#found.add(feature);

@@ -18,8 +18,8 @@ import type { Moment } from './moment.js';
 import { Period } from './period.js';
 
 /**
- * The items of a batch operation are selected in chunks. This is the last chunk that the scheduler has seen, and since when. The
- * time is monotonic, so that a change of the wall clock cannot cause a timeout.
+ * The latest chunk of a batch operation's items that the scheduler has seen, and when it first saw that chunk. The time is
+ * monotonic, so that a change of the wall clock cannot make the selection of items time out.
  */
 interface SeenChunk {
   readonly chunkNumber: number;
@@ -37,8 +37,9 @@ export class BatchOperationScheduler {
     private readonly outlet: CheckOutlet,
     at: Moment,
   ) {
-    // This code runs when the partition gets a leader. Another partition may coordinate a running batch operation, and may have
-    // accepted its suspension or cancellation meanwhile. The first step is delayed, so that this command can arrive first.
+    // This code runs when the partition gets a new leader. Meanwhile, the partition that coordinates a running batch operation
+    // may have accepted a command to suspend or cancel it. The first step is delayed, so that such a command can arrive before
+    // more items are processed.
     const mayHaveMissedStop = [...state.batchOperations.withDuty('execute')].some(
       ({ value }) => partitionOfKey(value.batchOperationKey) !== state.partitionId,
     );

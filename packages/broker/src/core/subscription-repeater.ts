@@ -23,11 +23,17 @@ import type { DeliveryBarrier } from './command-exchange.js';
 import { passedMs, type Moment } from './moment.js';
 import { Period } from './period.js';
 
-/** One pass over all unanswered commands. The limit of commands per check may split a pass into several checks. */
+/**
+ * One pass over all unanswered subscription commands. Each periodic check handles a limited number of commands, so a pass may
+ * take several checks.
+ */
 interface Pass {
   readonly begunAt: Moment;
   readonly pending: ReturnType<typeof pendingSubscriptions>;
-  /** The send time of each command that this pass has seen. */
+  /**
+   * The time at which each unanswered command was sent, by the command's ID. It covers the commands that this pass has visited so
+   * far.
+   */
   readonly sentAt: Map<string, Moment>;
   readonly repeats: boolean;
 }
@@ -38,8 +44,8 @@ export class SubscriptionRepeater {
   /** The send time of each command that the last pass has seen, by the command's ID. */
   #sentAt: ReadonlyMap<string, Moment> = new Map();
   /**
-   * Tells whether another partition has processed all commands that were sent to it up to the last pass over the subscriptions,
-   * and whether its responses have been processed here.
+   * Tells whether another partition has caught up with the last pass over the subscriptions. It has if it has processed all
+   * commands sent until then, and this partition has processed its responses.
    */
   #barrier: DeliveryBarrier;
   #pass: Pass | undefined;

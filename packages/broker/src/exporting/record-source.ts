@@ -17,8 +17,8 @@ export interface RebuildOptions {
   readonly committedPosition: () => number;
   readonly logger: ExporterLogger;
   /**
-   * Whether the log is only in memory. Such a log is small and does not survive a restart. All full values then stay cached, so
-   * the log need not retain the earlier records from which they could be rebuilt.
+   * Whether the log is only in memory, and so is small and does not survive a restart. In that case all variable values stay
+   * cached, and the log need not keep earlier records to rebuild them.
    */
   readonly isLogInMemory: boolean;
 }

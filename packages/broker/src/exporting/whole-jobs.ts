@@ -12,7 +12,8 @@ import type { StoredPosition } from './position-store.js';
 import type { RebuildOptions } from './record-source.js';
 
 /**
- * Records how far back the log is needed at one position: no record after `position` refers to a record before `basePosition`.
+ * Tells how much of the log an exporter still needs at `position`. Later job records refer back at most to `basePosition` for
+ * their variable values.
  */
 interface NotedBase {
   readonly position: number;
@@ -39,7 +40,7 @@ export class WholeJobs {
    * exporter's acknowledged position lags behind what has been read.
    */
   #bases: NotedBase[] = [];
-  /** The position from which earlier records must be reread before the first batch is handled. */
+  /** The log position from which records are reread after a restart, to recover the variable values that later jobs refer to. */
   #resumePosition: number | undefined;
   /** Whether the reader has already gone back to the oldest record that a job may refer to. */
   #hasReadAll = false;
@@ -50,7 +51,8 @@ export class WholeJobs {
   }
 
   /**
-   * Resumes after a restart, from the exporter's stored position and the position of the oldest record that later jobs refer to.
+   * Resumes after a restart. `position` is the exporter's stored log position. Job records after it may refer to earlier records,
+   * and `jobsBasePosition` is the position of the oldest of those.
    */
   restore({
     position,
@@ -142,8 +144,8 @@ export class WholeJobs {
   #noteBase(position: number): void {
     const { basePosition } = this.#reader;
     const last = this.#bases.at(-1)?.basePosition;
-    // The base position (the oldest record that jobs still refer to) is not recorded if it is unchanged or the list is full. That
-    // is safe: base positions only grow, so relying on an older one merely keeps more of the log.
+    // The base position is that of the oldest record to which jobs still refer. It is not added if it is unchanged or the list is
+    // full. Skipping it is safe, because the previous, lower base position only keeps more of the log.
     if (last === basePosition || (last !== undefined && this.#bases.length >= MAX_NOTED_BASES)) return;
     this.#bases.push({ position, basePosition });
   }

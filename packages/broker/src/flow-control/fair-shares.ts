@@ -19,7 +19,10 @@ export class Share {
 
   constructor(private readonly whole?: Share) {}
 
-  /** Whether a process is among the largest of its tenant, and that tenant among the largest of the partition. */
+  /**
+   * Whether this process is among those that cause the most load in its tenant, and the tenant is among those that cause the most
+   * load on the partition.
+   */
   get isHeavy(): boolean {
     const { whole } = this;
     return whole === undefined || (whole.isHeavy && this.#work >= whole.#workOfLargestPart * HEAVY_SHARE);

@@ -69,8 +69,8 @@ export class DeploymentCatchUp {
   }
 
   /**
-   * Whether a request has to wait until this partition has checked that it has missed no deployment. The result of a check is
-   * valid for a limited time. Shortly before it expires, this call starts the next check, so under steady load no request waits.
+   * Whether a request must wait while this partition checks that it has not missed a deployment. A check stays valid for a
+   * limited time. This method starts the next check shortly before the last one expires, so under steady load no request waits.
    */
   mustWait(valueType: ValueType): boolean {
     if (this.core.partitionId === DEPLOYMENT_PARTITION_ID || !USES_DEFINITIONS.has(valueType)) return false;

@@ -408,8 +408,8 @@ export class Partition {
   }
 
   /**
-   * A batch may be kept open while gateways answer offers of its new jobs. This appends such a batch to the log at once, without
-   * waiting for the answers.
+   * Appends the open batch to the log at once, if there is one. A batch is open while it waits for gateways to accept or decline
+   * its new jobs.
    */
   #endBatch(): void {
     const { openBatch } = this.#offers;

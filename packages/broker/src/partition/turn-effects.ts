@@ -16,7 +16,7 @@ export class TurnEffects {
     private readonly listener: PartitionListener,
   ) {}
 
-  /** Sends the responses and runs the post-commit tasks of the turns up to a durable position. */
+  /** Sends the responses and runs the post-commit tasks of all batches up to `position`, which the log has made durable. */
   release(position: number, commitMs: number): void {
     const { runtime, listener } = this;
     const startedAt = runtime.monotonicMs();
@@ -53,7 +53,7 @@ export class TurnEffects {
       // Nothing needs to be done, because `PartitionCore` handles changed due dates itself.
       case 'due-date':
         break;
-      // Nothing needs to be done, because this task exists only for the metrics, which count it elsewhere.
+      // Nothing needs to be done. The side effect `jobs-skipped` exists only for the metrics, which count it elsewhere.
       case 'jobs-skipped':
         break;
     }

@@ -13,7 +13,7 @@ import { formatText } from '../terminal/format-text.js';
 export class ProblemReport {
   readonly #startedMs = Date.now();
   #applicationStartedMs = -Infinity;
-  /** The identities of the entries that the previous poll has found. */
+  /** The identifiers of the problems and failed jobs that the previous poll found, so that they are not printed again. */
   #printed: ReadonlySet<string> = new Set();
 
   constructor(

@@ -32,7 +32,10 @@ export type JobHandler<
 
 type HandlerResult<Output> = Variables extends Output ? unknown : Output | Nothing;
 
-/** The type that the schema declares, or the model's type if there is no schema. */
+/**
+ * The type of a job's variables. It comes from the worker's validation schema if there is one, and otherwise from the types
+ * generated for the model.
+ */
 type Inferred<OfSchema, OfModel> = unknown extends OfSchema ? OfModel : NotInferred<OfSchema>;
 
 type Resolving<Expected> = unknown extends Expected ? unknown : (...args: never) => Promise<Expected>;
@@ -101,7 +104,7 @@ export interface JobWorkerOptions<
   readonly pollIntervalMs?: number;
   /** The worker polls when its active jobs are at most this fraction of `maxJobsActive`. */
   readonly pollThreshold?: number;
-  /** How long a poll waits at the gateway, in ms. With a stream it does not wait. */
+  /** How long a poll waits for jobs at the gateway, in ms. If the worker uses a job stream, its polls do not wait. */
   readonly requestTimeoutMs?: number;
   readonly fetchVariables?: readonly IfTyped<
     JobTypes<T>['variableName'] | (keyof NotInferred<Input> & string),

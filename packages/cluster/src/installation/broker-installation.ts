@@ -55,14 +55,17 @@ export async function installationOfBroker(
   return { restoreId: found?.restoreId, isBound: false };
 }
 
-/** Records the installation in the directory. Must be called before the server first starts JetStream. */
+/**
+ * Records in the directory that the broker belongs to the restored cluster with this restore ID, if any. It must be called before
+ * the `nats-server` first starts JetStream.
+ */
 export async function bindToInstallation(directory: string, restoreId: string | undefined): Promise<void> {
   if (restoreId !== undefined) await writeFileAtomically(join(directory, FILE), `${restoreId}\n`);
 }
 
 /**
- * Throws if a contact point is a broker that does not take part in this restore. The restore would otherwise wait for that broker
- * forever.
+ * Throws if one of the configured contact points is a broker that does not take part in this restore. The restore needs all
+ * brokers, so it would wait for that broker forever.
  */
 async function refuseRunningInstallation(settings: ClusterSettings, waiting: WaitingOptions): Promise<void> {
   const running = (await readGreetings(settings, waiting.runtime)).find(

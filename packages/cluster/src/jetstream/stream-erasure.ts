@@ -113,8 +113,9 @@ export class StreamErasure {
     ifUnchanged.set('Nats-Expected-Last-Subject-Sequence', String(sequence));
     await this.#publish(subject, bytes, ifUnchanged).catch(async (error: unknown) => {
       const isOutdated = error instanceof JetStreamError && error.code === WRONG_LAST_SEQUENCE;
-      // The sequence check fails in two cases. If a newer message has superseded this one, there is nothing to move. If the
-      // message was purged meanwhile, the error is thrown, and the next attempt no longer finds the message.
+      // The message is republished only if it is still the last one on its subject. If a newer message has superseded it, the
+      // failure is ignored, because no copy is needed. If it was purged meanwhile, the error is thrown, and the next attempt no
+      // longer finds the message.
       if (!isOutdated || (await this.#next(subject, sequence + 1)) === undefined) throw error;
     });
     await this.#request('PURGE', { filter: subject, seq: sequence + 1 });

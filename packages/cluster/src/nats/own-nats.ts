@@ -99,8 +99,8 @@ export async function startOwnNats(
     isAlone ||
     (isConfirmed && configured !== undefined && configured.name === (dataOwner ?? configured.name));
   const assumed = configured ?? brokerRole(settings);
-  // Until the broker is admitted, the NATS server keeps the name under which its data was written. That name is recorded only in
-  // the server's configuration file, and would be lost if it were overwritten.
+  // Until the broker is admitted to the cluster, its `nats-server` keeps the server name under which its data was written. Only
+  // the server's configuration file records that name, so starting under another name would lose it.
   const role = { ...assumed, name: dataOwner ?? assumed.name };
   const onRestart = (): void => catchUp.again();
   const store = new StreamStore(directory, waiting);

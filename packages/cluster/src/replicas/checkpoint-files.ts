@@ -27,8 +27,10 @@ export class CheckpointFiles implements ReplicaDisk {
   #copying: Promise<unknown> = Promise.resolve();
 
   /**
-   * @param onQuarantine allows a damaged checkpoint to be moved aside; pass it only if other replicas have the state
-   * @throws when the checkpoint is damaged, and may not be moved aside
+   * Opens the checkpoint in a directory.
+   * @param onQuarantine if given, a damaged checkpoint is moved aside and reported to it. Pass it only if other replicas have the
+   * state.
+   * @throws if the checkpoint is damaged and `onQuarantine` is not given
    */
   constructor(
     private readonly directory: string,

@@ -5,8 +5,8 @@ import { GONE_AFTER_MS, TRANSFER_SILENCE_MS } from '../limits.js';
 import type { NodeHeartbeat, PartitionHeartbeat } from '../roles/node-heartbeat.js';
 
 /**
- * Whether a replica is downloading a snapshot. A replica that cannot begin, for example for lack of space, must not delay
- * snapshots or compaction.
+ * Whether a replica has begun to receive a snapshot. A download delays new snapshots and log compaction, so it counts only once
+ * bytes have arrived. A replica that cannot begin, for example for lack of space, then delays nothing.
  */
 export function isDownloading({ role, transfer }: PartitionHeartbeat): boolean {
   return role === 'follower' && transfer !== undefined && transfer.doneBytes > 0;

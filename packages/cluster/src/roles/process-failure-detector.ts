@@ -1,8 +1,8 @@
 /**
- * Detects quickly that a broker's process has ended (ADR 35). It sends a probe to a subject to which that broker subscribes, and
- * `nats-server` responds if there is no subscriber. A hanging broker keeps its subscription, so only missing heartbeats reveal
- * it. If NATS reports closed connections, probes are sent only after such an alert, or when heartbeats are overdue.
- * `node.<id>` is the subject of the probe, and `ended.<member>.<id>` that of the response.
+ * Detects quickly that a broker's process has ended (ADR 35). Each broker subscribes to the NATS subject `node.<id>`. If a probe
+ * to that subject finds no subscriber, `nats-server` reports this on `ended.<member>.<id>`. A hanging broker stays subscribed, so
+ * only missing heartbeats reveal it. If NATS reports closed connections, the detector probes only after such a report or an
+ * overdue heartbeat.
  */
 import { NO_BYTES, type Runtime, type Timer } from '@grevy/protocol';
 import type { ClusterChannel } from '../cluster-channel.js';
@@ -96,8 +96,8 @@ export class ProcessFailureDetector {
   }
 
   /**
-   * Probes the monitored brokers if a heartbeat is overdue. This is a fallback for the alert about a closed connection, which may
-   * have been lost, or may have come before that broker was monitored.
+   * Probes the monitored brokers if a heartbeat is overdue. Probing normally starts when a broker's connection is reported as
+   * closed. This is the fallback in case that report was lost, or arrived before the broker was monitored.
    */
   probeIfSilent(): void {
     const overdueMs = this.#options.runtime.monotonicMs() - IDLE_HEARTBEAT_MS - HEARTBEAT_MS;

@@ -170,8 +170,8 @@ export class SecretRotation {
     const text = messageOf(step);
     const rounds = this.#lastStep?.text === text ? this.#lastStep.rounds + 1 : 1;
     this.#lastStep = { text, rounds };
-    // A wait is returned only once, so that it is logged once. An action is returned in every round, so that it is retried after
-    // a failure.
+    // A `wait` step is returned only once, so that it is logged only once. Any other step is returned in every round, so that it
+    // is retried after a failure.
     const isDue = step.kind === 'wait' ? rounds === ROTATION_STEADY_ROUNDS : rounds >= ROTATION_STEADY_ROUNDS;
     return isDue ? step : undefined;
   }
@@ -202,8 +202,8 @@ export class SecretRotation {
   }
 
   /**
-   * Loads the current passwords and routes into the `nats-server`. It does nothing before the password rotation has begun. A
-   * cluster that is still bootstrapping relies on the number of configured routes, which loading could change.
+   * Loads the current passwords and routes into the `nats-server`, but only once the password rotation has begun. Loading can
+   * change the number of configured routes, and a cluster that is still bootstrapping relies on that number.
    */
   async #load({ server, system, connection }: RotatedServer): Promise<void> {
     if (!this.#hasBegun || this.#ended.signal.aborted) return;

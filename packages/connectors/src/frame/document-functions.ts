@@ -69,8 +69,8 @@ export async function callDocumentFunctions(
   if (typeof value !== 'object' || value === null) return value;
   const entries: [string, JsonValue][] = [];
   for (const [key, item] of childrenOf(value)) {
-    // Function calls in the field for the document type are not evaluated. Otherwise, untrusted data could compute the type
-    // `external` and so bypass `markUntrusted`.
+    // A function call in a document's type field is not evaluated. Untrusted data must not refer to `external` documents, and a
+    // computed type would escape that check in `markUntrusted`.
     entries.push([
       key,
       key === TYPE_KEY ? item : await callDocumentFunctions(item, `${path}.${key}`, documents, runtime),

@@ -128,7 +128,8 @@ class Poller {
   }
 
   /**
-   * Describes a lasting failure of polling. It names only one instance, so that the text does not change with each further one.
+   * Returns a description if polling has kept failing for some process instance. It names only the first such instance, so the
+   * text stays the same when more instances fail.
    */
   lastingFailure(): string | undefined {
     const now = performance.now();

@@ -1,6 +1,6 @@
 /**
- * Detects a server that is a restored copy. No listener runs for a copy, because it would take e-mails, Kafka offsets and
- * webhooks away from the original (ADR 76).
+ * Detects whether the server is a copy that was restored from a backup. Inbound connectors do not listen on such a copy, because
+ * they would take e-mails, Kafka messages and webhooks away from the original server (ADR 76).
  */
 import { GatewayError } from '@grevy/client';
 import { COPY_NOTICE } from '@grevy/protocol/restored-copy';

@@ -12,10 +12,10 @@ const LOGIN = /^(authentication|connection)$/;
 const REQUEST_FIELDS = /^(headers|queryParameters)$/;
 
 /**
- * Rejects an unreplaced secret placeholder in a credential or an address.
+ * Throws if a credential or an address still contains a secret placeholder.
  * @param value the value of the input or property `name`, after its secrets were replaced
- * @param fields the paths that the BPMN element sets directly. Values nested below these paths are data, and may contain any
- * text.
+ * @param fields the input paths that the BPMN element sets directly. Values nested below these paths are user data, and may
+ * contain any text.
  */
 export function rejectLeftPlaceholders(
   name: string,

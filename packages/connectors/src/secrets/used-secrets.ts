@@ -87,9 +87,9 @@ export class UsedSecrets {
   }
 
   /**
-   * Returns the mask for the incident message of a failed HTTP call. It hides more than `mask` does: also credentials from the
-   * model or from variables, and the parts of a secret URL. `mask` has to leave those visible, because it applies to errors that
-   * the model's expressions read.
+   * Returns the mask for the incident message of a failed HTTP call. Unlike the field `mask`, it also hides credentials from the
+   * model or from variables, and the parts of a secret URL. `mask` must leave those visible, because expressions in the model
+   * read the errors that it masks.
    */
   incidentMask(): SecretMask {
     const sent = [...this.credentials.sent].filter(({ length }) => length <= MAX_CREDENTIAL_CHARACTERS);
@@ -139,9 +139,9 @@ export class UsedSecrets {
 }
 
 /**
- * Returns the texts to mask in error messages for a secret that is used in a URL. If the secret is a whole URL, these are its
- * path, its query and their long segments, because a server may quote them. Any other secret may be a host name, which appears in
- * lower case, so it is returned in lower case.
+ * Returns the texts to mask in error messages when a secret is used in a URL. If the secret is a whole URL, they are its path,
+ * its query and their long segments, which a server may quote. Otherwise the secret is returned in lower case, because it may be
+ * a host name, and URLs normalize those.
  */
 function urlPiecesOf(secret: string): readonly string[] {
   const [, target] = /^https?:\/\/[^/?#]*(.*)/i.exec(secret.trim()) ?? [];

@@ -36,7 +36,10 @@ export function dueKeysOf(command: DueCommand | AnyRecord): readonly Key[] {
   return command.valueType === 'MESSAGE_BATCH' ? command.value.messageKeys : [command.key];
 }
 
-/** Returns up to `limit` due keys, and whether more are due. It skips keys whose command is already in the log. */
+/**
+ * Returns up to `limit` keys of entities that are due, such as timers, and whether more are due. An entity is skipped if the
+ * command that handles it has already been scheduled.
+ */
 export function takeDueKeys(
   dueKeys: Iterable<number>,
   limit: number,

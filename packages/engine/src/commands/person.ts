@@ -74,7 +74,7 @@ export const deleteExpiredPeople: CommandHandler<'PERSON'> = {
 };
 
 /**
- * Returns the next page of the directory entries that have changed after `query.lastKey`.
+ * Returns the next page of changed entries in the directory of people, after the change with the key `query.lastKey`.
  * @param leadership identifies the current leader. After a leader change, paging starts over, because the new leader may use the
  * same keys for other changes.
  */

@@ -26,8 +26,8 @@ export interface ElementContext<E extends ExecutableElement = ExecutableElement>
   readonly value: ProcessInstanceValue;
   readonly elements: ElementRegistry;
   /**
-   * The values that the element had evaluated in the ended process instance that is being restarted. It is set only while the
-   * restart restores the element.
+   * The values that this element had evaluated in the original process instance. It is set only while a restart of that instance
+   * recreates the element.
    */
   readonly restored?: RestoredElement;
 }

@@ -13,8 +13,8 @@ export function rememberRejection(
   { messageSubscriptions }: EngineState,
   { valueType, intent, value }: AnyRecord,
 ): void {
-  // A rejected DELETE has found no subscription. The command that opens that subscription may still be on its way, so the
-  // deletion is remembered.
+  // A DELETE command is rejected if the subscription does not exist. The command that opens the subscription may still arrive
+  // later, so the state remembers that the subscription has already ended.
   if (valueType === 'MESSAGE_SUBSCRIPTION' && intent === 'DELETE')
     messageSubscriptions.ended.endUnopened(value.elementInstanceKey, value.messageName);
 }

@@ -42,7 +42,7 @@ export type PostCommitTask =
   | { readonly kind: 'send-command'; readonly command: CommandRequest }
   /** Report the first incident of an endless loop in the server's log (ADR 266). */
   | { readonly kind: 'loop-stopped'; readonly rootKey: Key; readonly errorMessage: string }
-  /** The partition's clock has changed, with effect from its next turn (ADR 154). */
+  /** The partition's clock has changed. The new time applies from the next iteration of the processing loop (ADR 154). */
   | { readonly kind: 'clock-changed' }
   /** The scheduled checks may have new work that is due at this time (epoch ms). */
   | { readonly kind: 'due-date'; readonly dueDate: number };

@@ -8,8 +8,8 @@ import { object, STORED_ONLY_SINCE_1_1 } from '@grevy/protocol/schema';
 export const deletedResource = object((field) => ({
   resourceKey: field.key(),
   /**
-   * The key of a command distribution to other partitions. The record of the deleted resource is kept until that distribution and
-   * all earlier ones have finished.
+   * The key of a command distribution to the other partitions. This entry for the deleted resource stays in the state until that
+   * distribution and all earlier ones have finished.
    */
   distributionKey: field.key(NO_KEY, STORED_ONLY_SINCE_1_1),
 }));

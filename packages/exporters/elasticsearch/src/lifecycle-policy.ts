@@ -47,8 +47,8 @@ export function lifecyclePolicy(retention: SearchConfiguration['retention']): Re
 }
 
 /**
- * Groups the exporter's indices by lifecycle policy. It logs a warning for each policy other than the configured one, because
- * that may be the exporter's own policy from before `policyName` was changed.
+ * Groups the exporter's indices by lifecycle policy. It warns about indices that have a policy other than the configured one, as
+ * happens after `policyName` was changed.
  */
 async function indicesByPolicy({ client, configuration, names, logger, signal }: ServerPreparation) {
   const { policyName } = configuration.retention;

@@ -41,8 +41,9 @@ export class OpenTelemetryExporter implements BatchExporter {
   #endpoint: OtlpEndpoint | undefined;
   #startTimes = new StartTimes();
   /**
-   * The outcome for each position of the current batch: undefined if its span was accepted, or the reason for its rejection. A
-   * retry resends neither kind, because accepted spans would be duplicates and OTLP forbids retrying rejected ones.
+   * The outcome of each sent span of the current batch, by log position: undefined if it was accepted, or the reason for its
+   * rejection. A retry of the batch skips these spans, because accepted ones would be duplicated and OTLP forbids resending
+   * rejected ones.
    */
   #outcomes = new Map<number, string | undefined>();
 
@@ -84,8 +85,8 @@ export class OpenTelemetryExporter implements BatchExporter {
   }
 
   /**
-   * Sends spans, and splits a request that is too large. During an operator's retry it also splits a request with bad data, to
-   * isolate the faulty spans.
+   * Sends spans, and splits the request if it is too large. When an operator retries refused records, any rejected request is
+   * split, to isolate the faulty spans.
    */
   async #send(endpoint: OtlpEndpoint, ended: readonly EndedSpan[], batch: RecordBatch): Promise<void> {
     const rejection = await endpoint.send(

@@ -15,7 +15,7 @@ interface Relation {
   readonly pointAndRange?: (point: Point, range: FeelRange) => boolean;
   readonly rangeAndPoint?: (range: FeelRange, point: Point) => boolean;
   readonly ranges?: (left: FeelRange, right: FeelRange) => boolean;
-  /** The constant result for a point and a range, used if the relation has no function for that combination. */
+  /** The fixed result for comparing a point with a range. It is used if `pointAndRange` or `rangeAndPoint` is missing. */
   readonly mixed?: boolean;
 }
 

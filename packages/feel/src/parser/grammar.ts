@@ -81,8 +81,8 @@ function failureAt(parser: Parser, isUnaryTests: boolean): ParseFailure {
     : position === 0
       ? 'an expression'
       : 'an operator or the end';
-  // The message names the place of the likely mistake. The returned `position` may differ, because it has to be where Zeebe's
-  // parser stops.
+  // The error message points to the likely mistake. The returned `position` may be elsewhere, because for compatibility it is the
+  // place at which Zeebe's parser stops.
   const cause = hint?.position ?? position;
   const before = text.slice(0, cause).split('\n');
   const place = `line ${before.length}, column ${(before.at(-1) ?? '').length + 1}`;

@@ -24,7 +24,8 @@ export function quotedText(value: FeelValue): string {
 }
 
 /**
- * Formats a value for a message. Strings are quoted but not escaped, and are unquoted inside a context that came from a variable.
+ * Formats a value for a warning or an error message. Strings are quoted but not escaped. Strings inside a FEEL context that came
+ * from a variable are not quoted.
  */
 export function textOf(value: FeelValue): string {
   return write(value, 'as in messages', 0);

@@ -120,8 +120,8 @@ export class IssuerKeys {
   }
 
   /**
-   * Schedules the periodic check of the keys of open calls. An open call never sends its token again, so nothing else would
-   * refresh the keys.
+   * Schedules a periodic check that the issuer still publishes the keys which signed the tokens of open calls. An open call, such
+   * as a job stream, sends its token only once, so nothing else would notice a withdrawn key.
    */
   #scheduleCheck(): void {
     if (this.#isCheckScheduled) return;

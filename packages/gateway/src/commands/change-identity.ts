@@ -137,8 +137,8 @@ export const changeMembership: UnaryCommand<Membership & { readonly intent: 'CRE
       );
     const entity = { type: 'MEMBERSHIP', value } as const;
     check(intent, entity, caller, services);
-    // A user is treated like an external member, whose existence is not checked, because a user may be added as a member before
-    // being created.
+    // A user may be added as a member before the user is created. So a user counts as an external member, for which the existence
+    // check is skipped.
     const isExternal = memberType === 'USER' || isUnstored(memberType, services);
     await send(intent === 'CREATE' ? 'ADD_ENTITY' : 'REMOVE_ENTITY', entity, caller, services, isExternal);
   },

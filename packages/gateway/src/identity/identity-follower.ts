@@ -1,10 +1,11 @@
 /**
- * Keeps a gateway's copy of the identity data up to date, and gives partition 1 the initial data (spec 32 §6, ADR 145).
- *
+ * Keeps a gateway's copy of the identity data up to date, and sends the initial identity data to partition 1 (spec 32 §6, ADR
+ * 145).
  * Invariants:
- *  1. Nothing is sent before the data is needed or there is initial data, and nothing is polled before `data` is used.
- *  2. `data` is a whole version, which the leader has confirmed within `MAX_IDENTITY_AGE_MS`.
- *  3. One synchronization runs at a time.
+ * 1. No request is sent until the data is needed, unless there is initial data to store. Polling begins when `data` is first
+ *    used.
+ * 2. `data` is one complete version, and the partition's leader has confirmed it within the last `MAX_IDENTITY_AGE_MS`.
+ * 3. One synchronization runs at a time.
  */
 import { assignmentOfEntity, IDENTITY_PARTITION_ID, type IdentityData } from '@grevy/identity';
 import {
@@ -88,8 +89,8 @@ export class IdentityFollower implements IdentityDirectory {
   }
 
   /**
-   * Returns the newest data. Once an outage has lasted longer than the timeout, it fails after a single attempt, so that the
-   * client gets the reason before its own deadline expires.
+   * Returns the newest identity data, retrying until the timeout. If partition 1 has already been failing for longer than that,
+   * only one attempt is made, so that the client gets the error before its own deadline expires.
    */
   current(): Promise<IdentityData> {
     return this.#synchronizeUntil(() => this.#trustedData, this.#failingSinceMs);
@@ -231,8 +232,8 @@ export class IdentityFollower implements IdentityDirectory {
     if (!this.#report(outcome)) return this.#copy.isUnwritten ? undefined : [];
     const { version } = this.#copy;
     if (!(await this.#fetch())) return undefined;
-    // If the identity data has a new version but is still empty, store the initial data again. A purge of several partitions
-    // deletes the data twice, and the second deletion may have removed the entries that were just stored.
+    // If the identity data has a new version but is still empty, the initial data must be stored again. Purging a cluster with
+    // several partitions deletes the identity data twice, and the second deletion may have removed what was just stored.
     if (this.#copy.isUnwritten && this.#copy.version !== version) return undefined;
     if (this.#copy.isUnwritten) this.#initialization = 'rejected';
     else this.#initialization = isUpgrading ? 'due' : 'stored';

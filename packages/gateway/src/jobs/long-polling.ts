@@ -219,8 +219,8 @@ export class LongPolling {
   }
 
   /**
-   * Handles a partition's offer of a new job, and returns whether a waiting poll takes it. A declined offer is not remembered:
-   * either another gateway takes the job, or it is announced after its commit.
+   * Handles a partition's offer of a new job, and returns whether a waiting poll takes the job. A declined offer need not be
+   * remembered: if no other gateway takes the job, the partition announces it again once it is committed.
    */
   #offered(scope: PollRequest, partitionId: number): boolean {
     const queue = this.#queues.get(scope);

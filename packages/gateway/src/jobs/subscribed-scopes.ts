@@ -30,7 +30,8 @@ export class SubscribedScopes {
 
   pollWaits(request: PollRequest): void {
     if (this.bus.offersJobs !== true || this.#subscriptions.has(scopeIdOf(request))) return;
-    // Drop the peer, because the subscription outlives its first request and must not keep that request's connection in memory.
+    // The subscription outlives the poll request that opened it. The request's `peer` is dropped, so that the subscription does
+    // not keep the client's connection in memory.
     const scope = { ...request, peer: undefined };
     const { jobType, tenantIds, restriction, withLease } = scope;
     const jobs = { jobType, tenantIds, processIds: restriction?.processIds, withLease };

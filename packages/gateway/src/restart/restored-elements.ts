@@ -125,9 +125,9 @@ function settleRerun({ canceled, element: { id }, source, findings, rerunElement
 }
 
 /**
- * Whether one of the element's conditional events reads a variable that changed while the instance was suspended. That change has
- * not been evaluated yet, so the restart must evaluate the conditions. Otherwise it must not, because an event could then fire a
- * second time for the same values.
+ * Whether one of the element's conditional events reads a variable that changed while the instance was suspended. Only then does
+ * the restart evaluate the conditions, because that change is still pending. In any other case, an evaluation could fire an event
+ * twice for the same values.
  */
 function hasDeferredCondition({ element, source }: Step): boolean {
   const changed = source.details?.changedWhileSuspended;
@@ -141,8 +141,8 @@ function hasDeferredCondition({ element, source }: Step): boolean {
 }
 
 /**
- * Whether the history lacks the event that started a scope. That is so if the scope was canceled before its start event was
- * activated, because until then the event and its variables exist only in the engine's state.
+ * Whether the history lacks the event, such as a message, that started a scope. The history gets that event and its variables
+ * only when the start event is activated, so they are missing if the scope was canceled earlier.
  */
 function lacksItsEvent({ element }: Step, found: ReturnType<typeof phaseOf>): boolean {
   if (found !== 'BEFORE_INPUTS' && found !== 'START_LISTENERS') return false;

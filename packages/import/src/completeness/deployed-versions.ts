@@ -1,4 +1,7 @@
-/** The versions of processes, decisions, forms and scripts, and the one to which a reference of a model is bound (spec 30 §6.2). */
+/**
+ * Lists the deployed versions of processes, decisions, forms and scripts, and resolves a model's reference to one of these
+ * versions according to its binding type (spec 30 §6.2).
+ */
 import { type ExecutableProcess, type Reference, type ReferenceKind, referencesOf } from '@grevy/bpmn';
 import { type Key, NO_KEY, type ValueOf } from '@grevy/protocol';
 import { groupBy } from '@grevy/protocol/group-by';

@@ -129,7 +129,8 @@ class SearchedHistory {
   ): Promise<readonly HistoryEntry[]> {
     const { processInstanceKey, processDefinitionId } = instance;
     const key = keyOf(processInstanceKey);
-    // A search result does not name its scope, so the children of each scope are searched for instead.
+    // The search results do not tell an element instance's parent scope. The parents are found by searching for the children of
+    // each scope.
     const scopeKeys = new Map<string, Key>();
     const childCounts = new Map<string, number>();
     for (const { elementInstanceKey: elementInstanceScopeKey } of elements.filter(({ type }) =>

@@ -4,7 +4,10 @@ import { ROUNDED_KEYS, UnreadableSource } from './record-source.js';
 
 const FIRST_ROUNDED_PARTITION_ID = 4;
 
-/** Detects rounded keys. A sequence flow and its target take consecutive keys, so one of the two must be odd. */
+/**
+ * Detects keys that were rounded to even numbers by being read as doubles. A sequence flow and its target element get consecutive
+ * keys, so intact records that contain both must have an odd key.
+ */
 export class RoundingCheck {
   #hasFlow = false;
   #hasTarget = false;

@@ -41,7 +41,7 @@ export interface InstanceFacts {
   readonly runningElements: readonly MovedElement[];
 }
 
-/** The facts that are loaded first. The history is loaded separately, because it may be long. */
+/** The data about a process instance that the page loads first. The history is loaded separately, because it may be long. */
 export type FactsWithoutHistory = Omit<
   InstanceFacts,
   'history' | 'runningElements' | 'jobTypes' | 'problems'
@@ -76,8 +76,8 @@ export async function instanceFacts(key: string, signal: AbortSignal): Promise<F
     get<Items<WaitState>>(`/grevy/process-instances/${of}/waiting-reasons`, signal),
     momentAt(key, undefined, signal),
     get<InstanceSteps>(`/grevy/process-instances/${of}/steps`, signal),
-    // The links between this instance and its restarts are optional, so a failure is ignored. For an ended instance they are read
-    // from all partitions, and the page must work while an unrelated partition is down.
+    // A failure to load the links between this instance and its restarts is ignored. For an ended instance they are read from all
+    // partitions, and the page must still work while an unrelated partition is down.
     get<RestartLinks>(`/grevy/process-instances/${of}/restart`, signal).catch(() => undefined),
     found.then(({ processInstanceKey }) =>
       post<SearchPage<ListedInstance>>(

@@ -185,7 +185,8 @@ function needsToEnd(processId: string | undefined, reason: WaitState['reason']):
 function isInGroup({ elementId, reason }: WaitState, group: IncidentGroup): boolean {
   if (reason.kind !== 'INCIDENT' || group.elementId !== elementId || group.errorType !== reason.errorType)
     return false;
-  // The messages are compared too, because causes that version 1.1.0 stored lack the status code that `causeOf` includes.
+  // Version 1.1.0 stored an incident's cause without the status code, so such a cause may differ from the result of `causeOf`.
+  // Equal error messages therefore count as a match too.
   return group.cause === causeOf(reason.errorMessage) || group.errorMessage === reason.errorMessage;
 }
 

@@ -90,8 +90,8 @@ export async function findInstances(
 }
 
 /**
- * Whether the result list shows one row per business case instead of every matching instance. It does so for a free-text search,
- * unless a term such as `process:`, `at:` or `state:incident` asks for specific instances.
+ * Whether the result list shows one row per case (a process instance with its called instances) instead of one row per instance.
+ * It does so for a free-text search, unless a term such as `process:`, `at:` or `state:incident` asks for specific instances.
  */
 export function isSearchForCases(line: string, within: Filter): boolean {
   const terms = termsOf(line, INSTANCE_TERMS);
@@ -106,8 +106,8 @@ export function isSearchForCases(line: string, within: Filter): boolean {
 }
 
 /**
- * Whether the search text has a `contains:` term, so that it has only substring matches and no exact ones. The REST filter for
- * such a text lacks that term, so it must not be used to select instances.
+ * Whether the search text has a `contains:` term, and so asks only for substring matches. That term is not part of the REST
+ * filter that is built from the text, so the filter must not be used to select instances.
  */
 export function isOnlyWider(line: string): boolean {
   return termsOf(line, INSTANCE_TERMS).some(({ name }) => name === CONTAINS);

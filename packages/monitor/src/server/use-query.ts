@@ -31,7 +31,9 @@ export const anyChange: Concerns = () => true;
 export const never: Concerns = () => false;
 
 interface NewDefinitions {
-  /** Whether a change may involve a new process definition, that is, one that has not been listed or notified before. */
+  /**
+   * Whether a change notification may involve a process definition that no earlier search result or notification has mentioned.
+   */
   readonly concerns: Concerns;
   /** Marks the process definitions in a search result as known, and returns the result unchanged. */
   list<Listed extends { readonly items: readonly { readonly processDefinitionKey: string }[] }>(

@@ -11,7 +11,7 @@ interface SearchLineProps {
 
 export function SearchLine({ label, search, onSearch }: SearchLineProps) {
   const [typed, setTyped] = useState(search);
-  // The timer calls the latest callback, because the user may choose a filter during the pause.
+  // The timer calls the latest `onSearch`, because the user may choose a filter while the timer runs.
   const latest = useRef(onSearch);
   latest.current = onSearch;
   useEffect(() => setTyped(search), [search]);

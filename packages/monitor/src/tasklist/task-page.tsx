@@ -1,4 +1,7 @@
-/** One task: its case, its instructions, its form, and the button that completes it. */
+/**
+ * The page for one user task. It shows which business case the task belongs to, the instructions, the form, and the button that
+ * completes the task.
+ */
 import type { InboxItem, UserTask } from '@grevy/api';
 import { useContext, useEffect, useRef, useState } from 'preact/hooks';
 import { Diagram } from '../diagram/diagram.js';

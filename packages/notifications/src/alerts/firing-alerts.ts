@@ -147,8 +147,8 @@ export class FiringAlerts {
   }
 
   /**
-   * Fires or updates the single summary alert that replaces all alerts beyond the quota. When it comes to cover more problems, it
-   * fires again so that they are noticed, but at most once per period.
+   * Fires or updates the summary alert, which replaces the individual alerts beyond the alert quota. If the number of summarized
+   * problems grows, the alert fires again, but at most once per quota period.
    */
   #summarize(
     content: Omit<Alert, 'id'>,

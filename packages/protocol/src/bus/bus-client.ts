@@ -158,8 +158,9 @@ export class BusClient implements CommandTarget {
   }
 
   /**
-   * Returns how long to delay the queued commands, so that more commands can join the same packet. A busy server could not
-   * process them at once anyway, and it then needs only one write and one sync for all of them.
+   * Returns how long to delay the queued commands, so that more commands can join the same packet. They are delayed only while
+   * the server is busy and could not process them at once anyway. The server then needs only one write and one disk sync for the
+   * packet.
    */
   #lingerMs(): number {
     const atWork = this.#commandsAtWork;

@@ -20,8 +20,8 @@ interface WrittenText extends ByteRange {
    */
   searchesLeft: number;
   /**
-   * Where the last substring that was found in this text ends, in characters; `cursorBytes` is the same offset in bytes. The next
-   * search starts there, because variables are written in the order in which their document lists them.
+   * The character offset in this text at which the last match ended; `cursorBytes` is the same offset in bytes. The next search
+   * starts there, because variables are written in the order in which their JSON document lists them.
    */
   cursor: number;
   cursorBytes: number;
@@ -32,15 +32,15 @@ const SEARCHES_PER_DOCUMENT = 8;
 /** Only this many leading characters of a text are searched for, which bounds the cost of a search in repetitive text. */
 const SEARCHED_LENGTH = 32;
 /**
- * Matches a UTF-16 surrogate. Other texts are not encoded as references into a document that contains one, because a surrogate
- * has different UTF-8 bytes alone and in a pair, which would make byte offsets wrong.
+ * Matches a UTF-16 surrogate. A repeated text can be encoded as a byte range within an earlier document, but not if that document
+ * contains a surrogate. A surrogate has different UTF-8 bytes alone and in a pair, so the byte offsets could be wrong.
  */
 const SURROGATE = /[\ud800-\udfff]/;
 
 export class SharedTexts {
   /** The recently written texts, newest first. */
   readonly #recent: WrittenText[] = [];
-  /** For each command in the batch, the last JSON text that was written in it, keyed by the command's log position. */
+  /** Maps the log position of each command in the batch to the last JSON text that was encoded in that command's record. */
   readonly #ofCommands = new Map<number, WrittenText>();
   #sourcePosition = -1;
   /** The position of the command that is being written, or undefined while the record is not a command. */

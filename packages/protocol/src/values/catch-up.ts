@@ -23,8 +23,8 @@ export const catchUpIntents = {
    */
   JOINED: event(0),
   /**
-   * EVENT_MISSED records a timer or deferred command that a suspended instance has missed, and EVENT_RELEASED records that its
-   * turn has come. Both have the key of that timer or command.
+   * EVENT_MISSED records a timer or deferred command that an instance missed while it was suspended. EVENT_RELEASED records that
+   * this timer or command is now being processed. Both have its key.
    */
   EVENT_MISSED: event(1),
   EVENT_RELEASED: event(2),

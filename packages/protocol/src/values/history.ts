@@ -22,8 +22,8 @@ import { variable } from './variable.js';
 /** The types of history entries, with times in epoch milliseconds. Their order is stored, so only append to this table. */
 export const HISTORY_ENTRIES = {
   /**
-   * This entry and the next two are deployed definitions. The history shows them as deleted, unless the target installation has
-   * them deployed too. A definition's file is empty if the source no longer has it.
+   * PROCESS, DECISION_REQUIREMENTS and FORM are definitions that were deployed in the source installation. The history shows them
+   * as deleted, unless they are deployed in the target too. A definition's file is empty if the source no longer has it.
    */
   PROCESS: object((field) => ({ value: field.object(process) })),
   DECISION_REQUIREMENTS: object((field) => ({

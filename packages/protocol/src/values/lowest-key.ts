@@ -6,7 +6,7 @@ import { STORED_ONLY_SINCE_1_1 } from '../schema/since.js';
 export const lowestKey = object((field) => ({
   /** The key counter (the part of a key without the partition ID) above which new keys are issued. */
   counter: field.long(0),
-  /** In SKIPPED, the counter of the last key that was issued before the skip. */
+  /** In a SKIPPED event, the counter of the last key that was issued before the counter jumped ahead to `counter`. */
   previousCounter: field.long(0, STORED_ONLY_SINCE_1_1),
 }));
 

@@ -20,7 +20,9 @@ export const processInstanceCreationRuntimeInstruction = object((field) => ({
 }));
 
 export const processInstanceCreation = object((field) => ({
-  /** In CREATED, the engine fills in this field and the next two. */
+  /**
+   * The ID of the process to start. In the CREATED event, the engine fills in this field, `processDefinitionKey` and `version`.
+   */
   bpmnProcessId: field.identifier(''),
   processDefinitionKey: field.key(NO_KEY),
   /** The version of the process to start, or -1 for the latest. */
@@ -41,8 +43,8 @@ export const processInstanceCreation = object((field) => ({
   /** Selects the newest version that has this tag; empty for none. */
   versionTag: field.identifier('', STORED_ONLY_SINCE_8_10),
   /**
-   * This field and `requestHash` are only set in the command of an idempotent start. The value type IDEMPOTENCY_KEY explains
-   * both.
+   * This field and `requestHash` are set only in a command that has an idempotency key. Both are explained at the value type
+   * IDEMPOTENCY_KEY.
    */
   idempotencyHash: field.string('', STORED_ONLY_SINCE_1_6),
   requestHash: field.string('', STORED_ONLY_SINCE_1_6),

@@ -38,7 +38,10 @@ export const processInstance = object((field) => ({
   tags: field.identifiers(SINCE_8_9),
   /** The business ID; empty if the instance has none. A called instance gets it from its call activity (spec 36 §6). */
   businessId: field.identifier('', SINCE_8_9),
-  /** The path fields are only set in ELEMENT_ACTIVATING and ELEMENT_MIGRATED. */
+  /**
+   * The fields that give the element's path from the root process instance. They are set only in ELEMENT_ACTIVATING and
+   * ELEMENT_MIGRATED.
+   */
   ...elementPathFields(field),
   /**
    * The username of the person who started the instance, or empty. It is only set in the records of a root process element (ADR

@@ -1,6 +1,7 @@
 /**
- * Masking also hides texts that equal a masked value. This file finds the exceptions: texts that cannot have been copied from
- * that value (ADR 149). Without them, whoever sets a masked variable could hide any other field by choosing the same value.
+ * Masking also hides any text that equals a masked value, because it may be a copy. This file finds the texts that cannot be
+ * copies, and so stay visible (ADR 149). Otherwise anyone who sets a masked variable could hide an unrelated field by choosing
+ * the same value.
  */
 import type { WrittenValue } from '../entities/variables/written-values.js';
 import { isStructure, scalarsIn } from './json-tokens.js';
@@ -32,7 +33,7 @@ export function independentTextsIn(
   return written.flatMap(({ name, value, origin }): readonly string[] => {
     const texts = () => (names.has(name) ? [] : scalarsIn(names.hideFieldsIn(value)));
     switch (origin) {
-      // A form never gets a masked value, so it cannot pass one on.
+      // A form is never given a masked value, so the texts that it submits cannot be copies of one.
       case 'form':
         return texts();
       case 'client':
@@ -43,8 +44,8 @@ export function independentTextsIn(
         return texts().filter((text) => isOrdinary(text) && !wholeValues.isIn(text));
       case 'process':
         return computedNames.has(name) && ORDINARY_NUMBER.test(value) ? texts() : [];
-      // A restarted instance gets its values without a record of who wrote them. They may be copies of masked values, so none
-      // counts as independent.
+      // For a restarted process instance, it is not recorded who wrote the values. Any of them may be a copy of a masked value,
+      // so no text is returned as safe to show.
       case 'restart':
       case 'unknown':
         return [];

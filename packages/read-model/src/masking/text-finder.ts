@@ -53,7 +53,10 @@ export class TextFinder {
     return this.mayBeIn(text) && this.spansIn(text).next().done !== true;
   }
 
-  /** Rules out most texts quickly. For a few strings, the built-in search is much faster than checking each position. */
+  /**
+   * A quick check that returns false only if the text contains none of the strings. It looks for their prefixes with `includes`,
+   * which is fast for a few prefixes. With many prefixes, it simply returns true.
+   */
   mayBeIn(text: string): boolean {
     if (this.#initials.size > MAX_SEPARATELY_SEARCHED_VALUES) return true;
     for (const initial of this.#initials) if (text.includes(initial)) return true;
@@ -79,8 +82,8 @@ export class TextFinder {
   }
 
   /**
-   * At each position of the text where the prefix of an indexed string occurs, yields as much of the text as matches the
-   * beginning of such a string.
+   * Finds each place in the text where an indexed string seems to begin, judging by its prefix. For each place, it yields the
+   * text from there on for as long as it agrees with an indexed string.
    */
   *matchesIn(text: string): Generator<string> {
     for (let at = 0; at < text.length; at += 1) {

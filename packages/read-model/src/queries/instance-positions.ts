@@ -28,8 +28,8 @@ export function positionsOf(database: Database, instance: number, limit: number)
     (text) => JSON.parse(text ?? '[]') as readonly number[],
   );
   const all = Float64Array.from([...(since ?? []), ...(until ?? [])]).sort();
-  // Positions before the instance's activation are left out. Its initial variables are written there, but there is no instance to
-  // show yet.
+  // Log positions before the instance's activation are left out. They belong to the writes of its initial variables, when there
+  // is no instance to show yet.
   const first = Math.max(found?.first ?? 0, 1);
   const positions: number[] = [];
   for (const position of all) {

@@ -82,8 +82,8 @@ const ELEMENTS = `${TREE} SELECT e.key FROM tree
 const IS_NAMED =
   '(SELECT m.elementId FROM elements m WHERE m.id = element) IN (SELECT value FROM json_each(?))';
 /**
- * The condition for elements that are neither user tasks nor multi-instance bodies. A body has the same element id as its user
- * task, and would otherwise count as reached before the first task opens.
+ * The SQL condition for elements that are neither user tasks nor multi-instance bodies. A body has the same element ID as the
+ * user task inside it, so the task would otherwise count as reached before it is created.
  */
 const IS_NO_TASK = `e.type NOT IN (${BPMN_ELEMENT_TYPES.indexOf('USER_TASK')}, ${BPMN_ELEMENT_TYPES.indexOf('MULTI_INSTANCE_BODY')})`;
 /**
@@ -208,8 +208,8 @@ function scopesOf(
   const [first] = status === 'INCIDENT' ? incidents : status === 'ELEMENT' ? elements : [];
   if (first === undefined) return [...root, ...userTasks.slice(0, 1)];
   const owner = scopeOf(first.processInstanceKey);
-  // Order the two variable scopes so that the later one wins for equal names. A called instance wins over the root instance while
-  // it is running. Once it has ended, the root wins, because the called instance's variables may be outdated.
+  // If both scopes have a variable with the same name, the later scope in the list wins. A called instance that is still running
+  // wins over the root instance. Once it has ended, its variables may be outdated, so the root wins.
   const isRunning =
     database.prepare<InstanceRow>(INSTANCE).get(keyOf(owner.processInstanceKey))?.state === ACTIVE;
   return isRunning ? [...root, owner] : [owner, ...root];

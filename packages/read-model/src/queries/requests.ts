@@ -88,8 +88,8 @@ function requests(database: Database, query: RequestsQuery, access: Access): rea
 }
 
 /**
- * Reads the rows of requests. It reads only the person's own index entries, so its cost does not depend on other people's
- * instances.
+ * Builds the SQL query for a person's requests, which are the process instances that the person has started. It reads only that
+ * person's index entries, so its cost does not depend on other people's instances.
  */
 export function requestRows(
   database: Database,

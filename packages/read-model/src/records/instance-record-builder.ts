@@ -218,8 +218,8 @@ export class InstanceRecordBuilder {
       if (state === TERMINATED)
         this.list.add({ ...life, at: until, timestamp: endedMs, intent: 'ELEMENT_TERMINATED' });
     }
-    // Visit the BPMN events from the last to the first. A signal is assigned all unassigned variable writes that follow it, so an
-    // earlier signal would otherwise take the writes of a later one.
+    // The BPMN events are visited from last to first. Each signal takes all later variable writes that are still unclaimed as its
+    // payload. In forward order, an earlier signal would take the payload of a later one.
     for (const element of [...this.#elements].reverse()) {
       const event = this.awaited.get(element.elementId);
       // A conditional event needs no record, because it follows from the variables.
@@ -420,8 +420,8 @@ export class InstanceRecordBuilder {
   }
 
   /**
-   * Returns the position at which a job ended. That is the end of its element, unless the output mappings raised an incident
-   * first.
+   * Returns the log position at which a job ended. This is normally where its element instance ended. If the element's output
+   * mappings failed after the job, it is the position of that incident.
    */
   #endOfJob(elementInstance: number, until: number | null, endedMs: number): number {
     const incident = this.database

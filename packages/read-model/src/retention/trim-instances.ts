@@ -132,8 +132,8 @@ function* trimInstance(tables: Tables, trim: Trim): Pass {
     );
     while (Number(remove.run(...trim).changes) === ROWS_PER_CLEANUP) yield 'removed';
   }
-  // All values are removed in one transaction. Otherwise a query could find a copy of a masked value after its original is gone,
-  // and would not know that the copy has to be hidden.
+  // All old variable values are removed in one transaction. Queries recognize a copy of a masked value by comparing it with the
+  // original. If the original were removed first, a query could show the copy unmasked.
   const repeated = repeatedTrimmedValues(tables, instance, beforeMs);
   statements.add('UPDATE trimmedInstances SET writtenValues = ? WHERE instance = ?', repeated, instance);
   for (const { table, trimmed } of RULES.filter(({ hasValues }) => hasValues))

@@ -1,6 +1,6 @@
 /**
- * Reads the variables of a completed or canceled user task as they were at its end. A caller who may read only the task must not
- * learn what the process instance has stored later. Each argument `task` is SQL for the key of the task.
+ * Builds SQL that reads the variables of a completed or canceled user task as they were when the task ended. A caller who may
+ * read only the task must not see later values. In this file, the parameter `task` is an SQL expression for the task's key.
  */
 import { JOB_KINDS } from '@grevy/protocol';
 import { WHOLE_FORMER_VALUE, WHOLE_VALUE } from './variable-value.js';

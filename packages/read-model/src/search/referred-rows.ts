@@ -9,9 +9,10 @@ import { ALWAYS, join, NEVER } from './sql-conditions.js';
 export const MAX_LISTED = 50;
 
 /**
- * Returns the SQL condition that a column refers to a row that meets `condition`. If only a few rows meet it, their keys are
- * written into the SQL. The column must always refer to an existing row.
- * @param table the table that has the column. Passing it allows the condition to be evaluated for each row of that table instead.
+ * Returns an SQL condition that is true if a foreign key column refers to a row that meets `condition`. If only a few rows meet
+ * it, their keys are written into the SQL. The column must always refer to an existing row.
+ * @param table the table that has the column. If it is given and most rows match, `condition` is tested for each of its rows
+ * instead.
  */
 export function within(
   database: Database,

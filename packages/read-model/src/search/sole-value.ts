@@ -51,7 +51,7 @@ export function soleValue(
   return listed(database, entity, access, maxListed, labeled(TAGGED, isTagged), () => isTagged);
 }
 
-/** The filters that must all hold, however deeply they are nested. */
+/** Flattens nested AND filters into a list of filters that must all match. */
 export function partsOf(filter: Filter): readonly Filter[] {
   return filter.kind === 'all' ? filter.filters.flatMap(partsOf) : [filter];
 }

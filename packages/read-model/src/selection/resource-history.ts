@@ -29,8 +29,8 @@ export function resourceHistoryOf(
       // Instances are checked too, because they outlive a deleted definition if their batch operation was canceled.
       if ((await has('process-definitions', ofProcess)) || (await has('process-instances', ofProcess)))
         return 'process';
-      // A search does not find a deleted decision requirements graph. The key is recognized as that of a graph if its DMN file or
-      // its evaluations are still in the history.
+      // A search does not find a deleted decision requirements graph. So the key counts as a graph's key if the history still has
+      // a DMN file or decision evaluations for it.
       const file = { kind: 'decision-requirements', key: resourceKey } as const;
       const isGraph =
         (await readModel.ask('definition-resource', file, access)) !== undefined ||

@@ -29,8 +29,8 @@ interface Counted {
 
 export class Totals {
   /**
-   * The cached totals, keyed by the search. The first run of a search only adds a stale entry with the total 0, so that its
-   * second run starts a count.
+   * The cached total of each search. Counting starts only when a search is run a second time. The first run just adds a
+   * placeholder that is already marked as stale.
    */
   readonly #known = new BoundedMap<string, Total>(MAX_KNOWN_TOTALS);
   readonly #waiting = new Set<string>();
@@ -49,8 +49,8 @@ export class Totals {
     const known = this.#known.get(name);
     if (known === undefined) this.#known.set(name, { totalItems: 0, staleMs: -Infinity });
     else if (this.runtime.monotonicMs() >= known.staleMs) void this.#count(name, entity, counted);
-    // The page's total is only a lower bound, and the real total is higher. A cached total that is not higher must therefore be
-    // out of date, and is not used.
+    // The search stopped counting early, so the real total is higher than the page's total. A cached total that is not higher
+    // must be out of date, and is not used.
     if (known === undefined || known.totalItems <= page.totalItems) return page;
     return { ...page, totalItems: known.totalItems, hasMoreTotalItems: false };
   }

@@ -20,8 +20,8 @@ interface CheckedVersion {
 }
 
 /**
- * Caches the last version of each process whose file was read, because a file never changes and open pages repeat their query
- * often.
+ * Caches, for the latest checked version of each process, whether it has a none start event. This saves rereading its BPMN file,
+ * which never changes, each time an open page repeats its query.
  */
 const checkedVersions = new WeakMap<RestServices, Map<string, CheckedVersion>>();
 

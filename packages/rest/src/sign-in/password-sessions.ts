@@ -50,7 +50,10 @@ export class PasswordSessions implements SignInMethod {
     return { forgetAtMs: expiresAtMs, open: () => ({ identified, sealed }) };
   }
 
-  /** Seals a session again for a new password. It keeps its ID and its expiry, so a sign-out still applies to it. */
+  /**
+   * Encrypts a session again after the user's password has changed. The session keeps its ID and its expiry, so a sign-out still
+   * applies to it.
+   */
   async reseal(sealed: string, { before, after }: ChangedPassword): Promise<string | undefined> {
     const content = await unseal<Content>(sealed, await this.#secretOf(before));
     return content && seal(sessionIdOf(sealed), content, await this.#secretOf(after), after.username);

@@ -58,7 +58,7 @@ export class ByteAccumulator {
 
   #grow(length: number, maxLength: number): void {
     const doubled = Math.max(2 * this.#buffer.length, MIN_ACCUMULATOR_BYTES);
-    // This bypasses the buffer pool of Node.js, because a pooled buffer is also a slice of a larger one.
+    // This bypasses the buffer pool of Node.js, because a pooled buffer would keep the pool's whole memory block alive.
     const larger = Buffer.allocUnsafeSlow(Math.max(length, Math.min(doubled, maxLength)));
     larger.set(this.bytes);
     this.#buffer = larger;

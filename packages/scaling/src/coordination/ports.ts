@@ -28,8 +28,8 @@ export interface ObservedBroker {
   readonly version: string;
   readonly featureLevel: number;
   /**
-   * The newest configuration version whose tags and JetStream role the broker's `nats-server` has applied. It is undefined for a
-   * release that has no stored configuration.
+   * The newest version of the cluster configuration that the broker's `nats-server` has applied (its server tags and its
+   * JetStream role). It is undefined if the broker runs an older release, which stores no cluster configuration.
    */
   readonly configurationVersion: number | undefined;
   /** The replicas that the broker has open, or is opening. */

@@ -36,7 +36,7 @@ export interface Manifest extends PartitionBackupInfo {
   readonly hasDocuments?: true;
   /** The SHA-256 of each object, by its name within the partition's backup. Releases before 1.1 store none. */
   readonly checksums?: Readonly<Record<string, string>>;
-  /** The bytes that have been uploaded. Releases before 1.4 store none. */
+  /** The upload progress in bytes. Manifests from releases before 1.4 lack this field. */
   readonly progress?: BackupInfo['progress'];
   /** Whether this is a scheduled backup. Only the broker that started the backup sets the flag in its manifests. */
   readonly isScheduled?: true;
@@ -234,8 +234,8 @@ function infoOf(backupId: number, manifests: readonly Manifest[]): BackupInfo {
 }
 
 /**
- * Returns the upload progress of a backup. The result is empty until a running partition has reported its progress, because the
- * completed partitions alone would show 100 %.
+ * Returns the upload progress of a backup. The result is empty until a partition that is still uploading has reported progress,
+ * because the finished partitions alone would add up to 100 %.
  */
 function progressOf(manifests: readonly Manifest[]): Pick<BackupInfo, 'progress'> {
   if (!manifests.some(({ state, progress }) => state === 'IN_PROGRESS' && progress !== undefined)) return {};
@@ -245,8 +245,8 @@ function progressOf(manifests: readonly Manifest[]): Pick<BackupInfo, 'progress'
 }
 
 /**
- * Returns a partition's best manifest. There may be several, because another broker may have completed the backup after a
- * failure.
+ * Returns a partition's manifest, preferring a completed one and then one in progress. There may be several, because another
+ * broker may have completed the backup after a failure.
  */
 export function manifestOf(manifests: readonly Manifest[], partitionId: number): Manifest | undefined {
   const found = manifests.filter((each) => each.partitionId === partitionId);

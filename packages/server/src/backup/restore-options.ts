@@ -9,7 +9,10 @@ export interface RestoreOptions extends SkipOptions, StoppableCommand {
   readonly backupId: number;
   readonly backups: BackupSettings;
   readonly dataDirectory: string;
-  /** The partition count in the settings. A backup with added partitions overrides it. */
+  /**
+   * The configured partition count. If the backed-up cluster had been scaled up to more partitions, the backup's count applies
+   * instead.
+   */
   readonly partitionCount: number;
   /** The cluster ID, if the backup is restored for a single broker. */
   readonly clusterId?: string | undefined;

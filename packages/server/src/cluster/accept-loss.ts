@@ -34,9 +34,9 @@ export interface AcceptLossOptions extends SkipOptions, StoppableCommand {
 }
 
 /**
- * The steps at which the brokers wait for each other while they accept a loss of log records. First, the logs are advanced past
- * the lost positions (`skipped`). Only then does a broker set aside a state that contains lost records. If it did so earlier,
- * nothing would keep it from starting on the unrepaired log.
+ * The steps at which the brokers wait for each other while they recover from a loss of log records. A broker whose state reflects
+ * lost records moves that state aside only after all logs have been advanced past the lost positions (`skipped`). Until then,
+ * that state keeps the broker from starting on the unrepaired log.
  */
 const STEPS = { present: 1, checked: 2, skipped: 3, done: 4 } as const;
 
@@ -81,8 +81,8 @@ async function accept(options: AcceptLossOptions, cluster: Cluster, barrier: Bro
       report(`Partition ${id} continues after position ${position}.`);
     }
   } finally {
-    // Wait for the other brokers even after an error. If this broker exited, the others could lose the log's majority before they
-    // have detected the same error.
+    // Wait for the other brokers even after an error. If this broker exited, the log could lose its quorum before the other
+    // brokers have detected the same error.
     await barrier.reach(STEPS.checked);
   }
   const skipOptions = { ...options, isCopy: isCopy(current) };

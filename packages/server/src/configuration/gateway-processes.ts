@@ -3,8 +3,8 @@ import { SETTINGS, type Configuration } from '@grevy/configuration';
 import { CORES_PER_GATEWAY, MAX_GATEWAYS_BY_DEFAULT } from '../limits.js';
 
 /**
- * Returns the number of gateway processes. By default it is at most one for each partition, which is enough to keep the partition
- * busy. With few cores it is lower, because more processes would only use memory.
+ * Returns the number of gateway processes. The default is at most one per partition, because one gateway can keep a partition
+ * busy. On a machine with few cores the default is lower, because further processes would only use memory.
  */
 export function gatewayProcesses(configuration: Configuration, cores: number): number {
   const given = configuration.value(SETTINGS['grevy.gateway.processes']);

@@ -68,8 +68,8 @@ function retentionOfProcesses(configuration: Configuration, afterEndMs: number |
 }
 
 /**
- * Parses the retention period of a configuration entry that another entry overrides. An invalid duration in such an entry must
- * not stop the start, so it is read as "forever" (null).
+ * Parses the retention period of a configuration entry that may be overridden by another entry. An invalid duration in an
+ * overridden entry must not keep the server from starting, so it is read as "forever" (null).
  */
 function writtenPeriod(raw: GivenValue['raw']): number | null {
   try {

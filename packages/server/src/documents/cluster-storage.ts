@@ -37,7 +37,10 @@ export class ClusterStorage implements ObjectStorage {
     return (await this.#ask({ method: 'list', folder })).names ?? [];
   }
 
-  /** An object that one broker accepts is replicated to the disks of all holders, so each of them needs space. */
+  /**
+   * Throws if any broker that stores documents is out of disk space. Every object is replicated to all of these brokers, so each
+   * of them needs space.
+   */
   async #checkSpaceOfHolders(): Promise<void> {
     const atMs = this.runtime.monotonicMs();
     if (this.#spaceCheck === undefined || atMs - this.#spaceCheck.atMs >= DOCUMENT_SPACE_CHECK.periodMs) {
@@ -54,7 +57,10 @@ export class ClusterStorage implements ObjectStorage {
     }
   }
 
-  /** Asks one broker whether it has space. A broker that is down does not stop uploads. */
+  /**
+   * Asks one broker whether it has disk space for documents. A broker that does not respond is not counted as full, so it does
+   * not block uploads.
+   */
   async #askForSpace(nodeId: number): Promise<void> {
     const request = { method: 'check-space', folder: 'chunks' } as const;
     const response = await callBroker(this.requests, nodeId, { kind: 'documents', request }).catch(

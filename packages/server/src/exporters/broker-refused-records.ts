@@ -1,6 +1,7 @@
 /**
- * Handles the records that an export target has refused, on one broker. Their files stay on the broker that led the partition at
- * that time. Only the current leader has a running exporter, so to retry them, it fetches them from that broker in pieces.
+ * One broker's handling of records that an export target has refused. They are kept in files on the broker that led the partition
+ * when they were refused. Exporters run only on the current leader, so for a retry, the leader fetches the records from that
+ * broker in pieces.
  */
 import { type Broker, RefusedBacklog } from '@grevy/broker';
 import type { RefusedRecordsFile } from '@grevy/management';
@@ -25,8 +26,8 @@ export interface BrokerRefusedRecordsOptions {
   /** Returns the partitions that are open on this broker. */
   readonly partitions: () => readonly OpenPartition[];
   /**
-   * Returns the IDs of all partitions of the cluster, not only of those that are open here. After a partition has moved away,
-   * this broker may still briefly have files with its refused records.
+   * Returns the IDs of all partitions of the cluster, including those that are not open on this broker. A partition that has
+   * moved away may have left files here with records that an export target refused.
    */
   readonly partitionIds: () => readonly number[];
   readonly exporterIds: readonly string[];

@@ -31,8 +31,8 @@ export async function listProblems(sources: ProblemSources, access: Access): Pro
     items: items.flat(),
     totals: kinds.map(({ kind, findings }, index) => ({
       kind,
-      // Several findings may have been merged into one listed problem. So the total is the number of listed problems plus the
-      // findings beyond the list's limit.
+      // Several findings may have been merged into one listed problem, so the listed problems are counted. Each finding that did
+      // not fit into the list counts as one more problem.
       problems: (items[index]?.length ?? 0) + Math.max(0, findings.length - MAX_LISTED_PROBLEMS),
       count: sumOf(findings, ({ count }) => count),
     })),

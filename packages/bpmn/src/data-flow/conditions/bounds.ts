@@ -15,8 +15,8 @@ type Bound = number | string;
 type Bounds = ReadonlyMap<string, readonly [low: Bound, high: Bound]>;
 
 /**
- * The maximum number of variables in a condition that may be null, up to which its bounds are computed. With more, enumerating
- * the condition's cases costs more time than the bounds save.
+ * Bounds are computed only for a condition with at most this many optional variables, meaning variables that may be null. With
+ * more, enumerating their combinations costs more time than the bounds save.
  */
 const MAX_OPTIONAL_PATHS = 3;
 const NO_BOUNDS: Bounds = new Map();

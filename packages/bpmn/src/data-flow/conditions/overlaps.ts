@@ -13,7 +13,10 @@ export interface Overlap {
   /** The flow whose condition should change, so that `preferred` has priority over it. */
   readonly yielding: SequenceFlow;
   readonly preferred: SequenceFlow;
-  /** Whether the overlap is proven. An unproven overlap needs a combination of unrelated variables, which may never occur. */
+  /**
+   * Whether both conditions are proven to be true for some input. An unproven overlap depends on a combination of values of
+   * unrelated variables, which may never occur.
+   */
   readonly isProven: boolean;
   /**
    * Variable values that make both conditions true. It may be undefined, because two conditions that are equal, or that share no
@@ -55,8 +58,8 @@ export class Overlaps {
   }
 
   /**
-   * Yields the overlaps of the gateway's conditions. Each flow is asked to change at most once, so that all suggested conditions
-   * can be applied together.
+   * Yields the overlaps between the gateway's conditions. Each flow gets at most one suggested new condition, so that all
+   * suggestions can be applied together.
    */
   *all(): Generator<Overlap> {
     const counts = { proven: 0, suspected: 0 };

@@ -182,8 +182,8 @@ class Finder {
   }
 
   /**
-   * Returns the FEEL literal or decision output that the author probably meant by an unknown name. No output is suggested if a
-   * decision itself reads the name, because a decision may read a variable that has the same name as its output.
+   * Returns the FEEL literal or the decision output that the author probably meant by an unknown variable name. If a decision
+   * reads that name, no output is suggested, because a decision's input may have the same name as its output.
    */
   #otherMeaning(name: string, placed: PlacedRead): string | undefined {
     if (MISSPELT_LITERAL.test(name)) return name.toLowerCase();
@@ -212,9 +212,9 @@ class Finder {
   }
 
   /**
-   * Whether a variable is written but never read. Such a variable is probably what a misspelt read meant: `approved` is written,
-   * but a condition reads `approve`. A list counts only if the read expects a list, because `results` and `result` often both
-   * exist. If the variable has the type that the read expects, reads by forms are ignored.
+   * Whether a variable is written but never read, which suggests a typo elsewhere: `approved` is written, but a condition reads
+   * `approve`. A list qualifies only if the suspect read expects a list, because `results` and `result` often both exist. If the
+   * variable has the expected type, it qualifies even if a form reads it.
    */
   #isOrphan(name: string, placed: PlacedRead): boolean {
     const variable = placed.by && this.flow.scopesOf(placed.by).root.fields.get(name);

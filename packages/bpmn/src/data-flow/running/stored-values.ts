@@ -32,8 +32,8 @@ export function pathsOf(needs: readonly Need[]): readonly Path[] {
 export function storedMisfits(need: Need, outlook: Outlook): readonly StoredMisfit[] {
   const values = outlook.state.values?.filter(({ path }) => path[0] === need.name) ?? [];
   if (need.input === undefined || values.length === 0 || !outlook.reaches(need)) return [];
-  // Paths that a gateway's condition tests for null are not reported as null or missing, because the gateway may route such
-  // instances past the worker.
+  // If a gateway's condition tests a variable path for null, a null or missing value there is not reported. The gateway may route
+  // such instances around the worker that needs the value.
   const tested = guardsIn([...need.origins.values()].flat()).flatMap(({ nonNull }) => nonNull);
   const misfitsAt = (path: Path, shape: Shape, isOptional = false): readonly StoredMisfit[] => {
     const name = path.join('.');

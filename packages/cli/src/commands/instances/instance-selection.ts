@@ -11,8 +11,8 @@ import { formatTotal } from '../listing.js';
 import { selectedRows } from './batch-operation.js';
 
 /**
- * Builds the filter for the search terms. A bare word must be a process ID, so that a mistyped ID cannot select instances that
- * have the word as a value.
+ * Builds the filter for the search terms. A word without a prefix is always read as a process ID. Otherwise a mistyped ID could
+ * select the instances that happen to contain that word as a value.
  * @throws SearchError, or CommandFailure if the word matches instances only as a value
  */
 export async function selectInstances(words: readonly string[], rest: RestClient): Promise<Filter> {

@@ -34,7 +34,10 @@ export function withFlags(failure: RestFailure): RestFailure {
   return new RestFailure(`${formatCorrectionReason(reason, FLAG_SYNTAX)} (${code})`, status, code, reason);
 }
 
-/** Whether a gateway lacks the route or a property, or a broker cannot read the command. Nothing was changed then. */
+/**
+ * Whether a request failed because the server is too old: the gateway does not know the route or a property, or a broker cannot
+ * read the command. Such a request has changed nothing.
+ */
 export function isFromOlderServer({ status, message }: RestFailure, path: string): boolean {
   if (status === 400) return /Request property \[\w+\] is unknown/.test(message);
   return message.includes(status === 404 ? path : 'Finish the upgrade');

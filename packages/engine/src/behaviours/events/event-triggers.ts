@@ -45,8 +45,8 @@ function writeTriggering(
 }
 
 /**
- * Whether the event `targetId` can still be triggered on this element instance (CAN_TRIGGER_ELEMENT of spec 11 §11.2). It cannot
- * if the element that it activates would keep running after the instance's flow scope has terminated.
+ * Whether the event `targetId` can still be triggered on this element instance (CAN_TRIGGER_ELEMENT of spec 11 §11.2). The
+ * instance must be waiting for the event, and the event must not outlive a flow scope that is already terminating.
  */
 export function canTriggerElement(
   processing: Processing,
@@ -135,9 +135,9 @@ function continueTriggered(
 }
 
 /**
- * Keeps only the newest pending trigger of an event sub-process's start event. Several can be pending if the event was
- * non-interrupting until a migration. The earlier ones are obsolete, because the interruption terminates the sub-process
- * instances that they were for.
+ * Drops all pending triggers of an event sub-process's start event except the newest. Several can be pending if a migration has
+ * made a non-interrupting event interrupting. The earlier triggers belong to sub-process instances that the interruption
+ * terminates anyway.
  */
 function dropEarlierTriggers(scope: ElementContext, { id }: StartEvent): void {
   const { triggers } = scope.processing.state.instanceOf(scope.key).eventScope;

@@ -107,7 +107,7 @@ function follow(
     waiting.value.dueDate !== dueDateMs &&
     (definition.kind === 'date' || waiting.value.dueDate > now)
   ) {
-    // An overdue cycle is not moved: it fires first, and is then evaluated again.
+    // A cycle timer that is already overdue is not rescheduled here. It fires first, and its expression is then evaluated again.
     moveTimer(processing, waiting, dueDateMs);
   }
 }

@@ -44,8 +44,8 @@ export function fireInclusiveJoins(processing: Processing, scopeKey: Key): void 
 }
 
 /**
- * Whether an inclusive join must keep waiting. That is the case if some token can still reach the join, and none of the incoming
- * flows that it could arrive on has a token yet.
+ * Whether an inclusive join must keep waiting. It must wait for a token elsewhere in the scope if that token can reach some of
+ * the join's incoming flows, and none of those flows has a token yet.
  */
 function awaitsToken(
   state: EngineState,

@@ -1,6 +1,6 @@
 /**
- * AD_HOC_SUB_PROCESS_INSTRUCTION ACTIVATE and COMPLETE: a client activates elements in an ad-hoc sub-process, or its worker
- * does so or completes it (spec 30 §4.5, §4.7).
+ * Handles the commands AD_HOC_SUB_PROCESS_INSTRUCTION ACTIVATE and COMPLETE (spec 30 §4.5, §4.7). A client or the sub-process's
+ * job worker can activate elements in an ad-hoc sub-process. The worker can also complete the sub-process.
  */
 import type { AdHocSubProcess } from '@grevy/bpmn';
 import { type Key, keyToText, type AdHocSubProcessInstructionValue as Instruction } from '@grevy/protocol';

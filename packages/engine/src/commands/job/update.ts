@@ -23,8 +23,8 @@ export const updateJob = guarded<'JOB', KeyedJob>({
     const changesRetries = changedAttributes.includes('retries');
     const changesTimeout = changedAttributes.includes('timeout');
     const changesPriority = changedAttributes.includes('priority');
-    // During a rolling upgrade, a command that needs a newer version is normally recognized by its new fields. A priority of 0 is
-    // the field's default and would go unnoticed, so the feature level is checked explicitly.
+    // During a rolling upgrade, a command is normally rejected if it sets a field that older brokers lack. A priority of 0 equals
+    // the field's default and so would not count as set. The feature level is therefore checked here.
     if (changesPriority && !processing.state.featureLevel.has('ENGINE_OF_8_10'))
       return processing.rejectAndRespond('INVALID_STATE', upgradeNotFinishedMessage('The priority of a job'));
     if (!checkLeaseIfSent(processing, job, 'update', value)) return;

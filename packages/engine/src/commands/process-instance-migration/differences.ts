@@ -87,9 +87,9 @@ export function isRemedied(migration: Migration, { remedy, elementId }: Differen
 }
 
 /**
- * Records on the element instance the properties for which it keeps old values after a migration, such as a job type that the
- * target model has changed. A later migration can then still update them, even if the source definition has been deleted. Headers
- * are not recorded, because a job or task stores its own.
+ * After a migration, an element instance may keep properties of the old model, such as its job type. This records them on the
+ * instance, so that a later migration can update them even if the old definition has been deleted. Headers are not recorded,
+ * because the job or user task stores them.
  */
 export function noteKeptDeclarations(context: ElementContext, kept: readonly Difference[]): void {
   const notes = kept

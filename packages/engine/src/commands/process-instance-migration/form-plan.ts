@@ -1,4 +1,4 @@
-/** The form that an open task has after a migration (spec 30 §8.8, spec 31 §9). */
+/** Determines which form an open user task has after a migration (spec 30 §8.8, spec 31 §9). */
 import { EMBEDDED_FORM_PREFIX, RESERVED_HEADER_PREFIX, type UserTaskForm } from '@grevy/bpmn';
 import { documentEntries, documentFromEntries, jsonString, type JsonDocument } from '@grevy/protocol';
 import {

@@ -57,7 +57,8 @@ function nextInstance(
   let finishedKey: Key | undefined;
   for (let scopeKey = path.at(-1); scopeKey !== undefined; scopeKey = path.at(-1)) {
     for (const child of state.childrenOf(scopeKey, finishedKey)) if (child.key !== finishedKey) return child;
-    // The scope is fully migrated. In the target process, one of its inclusive joins may have no token left to wait for.
+    // The scope is fully migrated. Its inclusive joins are checked again, because in the target process they may have no token
+    // left to wait for.
     fireInclusiveJoins(processing, scopeKey);
     finishedKey = path.pop();
   }

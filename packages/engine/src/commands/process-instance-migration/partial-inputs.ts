@@ -1,6 +1,7 @@
 /**
- * Evaluates some fields of an element's input mappings again, while the others keep their stored values (spec 30 §8.7). All inputs
- * form one context, as in an activation, so that names, dates and secrets pass from one input to the next in the same way.
+ * Re-evaluates some of an element's input mappings during a migration, while the others keep their stored values (spec 30 §8.7).
+ * All mappings are combined into one FEEL context, as when the element is activated, so a mapping can read the results of earlier
+ * mappings in the same way.
  */
 import { feelTextOf, type MappedTarget, type VariableMapping } from '@grevy/bpmn';
 import { compile, FeelContext, fromJson, isTemporal, type FeelValue } from '@grevy/feel';
@@ -74,8 +75,8 @@ export class PartialInputs {
   /**
    * Marks the target of an input mapping as outdated if the mapping has changed, or if it reads an outdated target. A mapping
    * reads only the targets of earlier mappings, so one pass in order is enough.
-   * @param isForced marks a nested target regardless, because its parent's stored value is not an object and so has no value for
-   * it
+   * @param isForced marks the target in any case. It is set for the fields of an outdated target whose stored value is not an
+   * object.
    */
   #mark(target: MappedTarget, stored: JsonText | undefined, isForced = false): void {
     const { fields } = target;
@@ -97,9 +98,9 @@ export class PartialInputs {
   }
 
   /**
-   * Returns the FEEL code that gives an input its value. An outdated input, or one without a stored value such as a function,
-   * gets its expression. Any other input gets a reference to its stored value. An expression is followed by a newline, in case it
-   * ends in a line comment.
+   * Returns the FEEL code for an input's value. This is the input's own expression if the input is outdated or has no stored
+   * value (a function, for example). Otherwise it is a reference to the stored value. A newline follows each expression, in case
+   * it ends in a line comment.
    */
   #sourceOf(target: MappedTarget): string {
     if (this.#outdated.has(target) && target.fields.length > 0) return this.#contextText(target.fields);

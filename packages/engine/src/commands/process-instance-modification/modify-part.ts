@@ -78,16 +78,16 @@ function countToken(
 }
 
 /**
- * Returns the moves and terminations that are still to be applied. Element instances that earlier parts have created are ignored.
- * The list of terminations begins with the source elements of the moves, in the order of the moves.
+ * Returns the moves and terminations that remain of a modification that is applied in several parts. Element instances that an
+ * earlier part has created are ignored. The terminations begin with the moves' source elements, in the same order as the moves.
  */
 function pendingInstructions(modification: Modification, repairKey: Key): ResolvedInstructions {
   const isPending = (key: Key) => key < repairKey && modification.state.elementInstances.has(key);
   const resolved = resolvedRequests.get(modification.value) ?? resolveInstructions(modification);
   resolvedRequests.set(modification.value, resolved);
-  // Several moves may share one activation of their target. The move that performs the activation is sorted last, because a later
-  // part of the modification would otherwise activate the target again. Apart from that, higher keys come first, so that inner
-  // elements move before their scopes.
+  // Several moves may share one activation of their target. The move that performs it is sorted last, so that a later batch of
+  // the modification does not activate the target again. Otherwise higher keys come first, so that inner elements move before
+  // their scopes.
   const moves = resolved.moves
     .filter(({ source }) => isPending(source.key))
     .sort((a, b) => Number(b.isMerged) - Number(a.isMerged) || b.source.key - a.source.key);

@@ -18,9 +18,9 @@ import type { EngineState } from '../../state/engine-state.js';
 import { isBatchFull } from './forced-termination.js';
 
 /**
- * Skips the listeners that have an incident, in the instance and its called instances, and returns whether there were any. If the
- * record batch becomes full, a follow-up command skips the rest. During a rolling upgrade that command is not available, so the
- * user has to cancel the instance again.
+ * Skips the termination listeners that are stuck at an incident, in a process instance and its called instances. Returns whether
+ * there were any. If the record batch fills up, a follow-up command skips the rest. During a rolling upgrade that command may be
+ * unavailable, and the user must then cancel the instance again.
  */
 export function skipStuckListeners(processing: Processing, instance: ElementInstance): boolean {
   const { state } = processing;

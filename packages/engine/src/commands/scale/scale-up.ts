@@ -73,8 +73,8 @@ export function continueScaleUp(processing: Processing, key: Key, step: string, 
       endKey,
     );
   } else if (step === 'COPY_DEFINITIONS') {
-    // The next step copies the subscriptions of start events. Its upper bound is a new key, so that it also covers definitions
-    // that were deployed during the scale-up. The new partitions have not opened subscriptions for those definitions.
+    // The next step copies the start event subscriptions of all definitions up to a freshly generated key. That includes
+    // definitions that were deployed during the scale-up, for which the new partitions have no subscriptions yet.
     distributePage(processing, 'COPY_START_EVENTS', counts, NO_KEY, processing.newKey());
   } else {
     distributeStep(processing, 'FINISH', processing.newKey(), counts, newPartitions(counts));

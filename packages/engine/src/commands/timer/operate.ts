@@ -83,8 +83,8 @@ function toOperateTimer(matching: MatchingTimers): readonly NeededPermission[] {
 }
 
 /**
- * Returns the single matching timer, or rejects the command. The caller must have checked permissions, because the rejection
- * reveals the matching timers.
+ * Returns the matching timer if there is exactly one, and otherwise rejects the command. Permissions must be checked before this
+ * call, because the rejection message lists the matching timers.
  */
 function onlyTimer(processing: Processing, { timers, expected }: MatchingTimers): Timer | undefined {
   if (timers.length === 1) return timers[0];

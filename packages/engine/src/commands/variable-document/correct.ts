@@ -36,8 +36,8 @@ export const correctVariables = guarded<'VARIABLE_DOCUMENT', ReadonlyMap<Key, In
     if (plan instanceof Rejection) return reject(processing, value, plan);
     const redirection = redirectionIn(processing, allWritesOf(plan));
     if (redirection !== undefined) return reject(processing, value, redirection);
-    // Planning has spent part of the expression budget. The budget is renewed before the report and again before the writes, so
-    // that the report, and the conditions and loops that read the new values, each get a full budget.
+    // Planning has used up part of the budget for evaluating expressions. The report gets a fresh budget, and so do the writes,
+    // which make conditions and loops evaluate the new values.
     processing.expressionBudget.renew();
     const report = value.reportsResult ? reportOn(processing, plan, edits.compared) : '';
     processing.expressionBudget.renew();

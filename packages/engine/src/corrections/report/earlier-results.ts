@@ -69,7 +69,10 @@ export function earlierResultsIn(changed: ChangedScope): readonly EarlierResult[
     }));
 }
 
-/** Reports the output collection of a running loop if the results of its finished items may depend on the change. */
+/**
+ * Returns the output collection of a running multi-instance activity as a possibly outdated result, if its finished iterations
+ * may have used a value that the correction changes.
+ */
 export function finishedItemsResult(
   changed: ChangedScope,
   loop: ChangedLoop | undefined,

@@ -50,8 +50,8 @@ function nodeOf(
   const reject = (kind: FindingKind, problem: string): undefined => {
     hierarchy.report(kind, entry, problem);
   };
-  // The key must not equal that of a process definition either, because timers and subscriptions store their owner, an element
-  // instance or a definition, in the same field.
+  // The element instance's key must also differ from all process definition keys. Timers and subscriptions store their owner's
+  // key in one field, and the owner may be an element instance or a process definition.
   const isInState =
     state.elementInstances.has(key) ||
     state.processDefinitions.has(key) ||
@@ -125,8 +125,9 @@ function checkProcessInstance(hierarchy: Hierarchy, node: Node, caller: Node | u
       );
     if (environment.enforcesUniqueBusinessIds !== true || value.businessId === '') return;
     const owner = subscriptionPartition(value.businessId, environment.partitionCount);
-    // Another partition may be the one that keeps this business ID unique. The ID must then be claimed there when the import is
-    // released, which needs the feature level GREVY_1_1. At a lower level, the instance is reported as a problem.
+    // The uniqueness of a business ID is enforced by the partition that the ID hashes to. If that is another partition, the
+    // import must claim the ID there, which needs the feature level GREVY_1_1. At a lower level, the instance is reported as a
+    // problem.
     if (owner !== environment.partitionId && !hierarchy.state.featureLevel.has('GREVY_1_1'))
       hierarchy.report(
         'routing-differs',

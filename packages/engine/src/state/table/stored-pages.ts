@@ -1,6 +1,6 @@
 /**
- * Which keys of a table the checkpoint has: a bitmap for each page, and the list of these pages. With it, a page need not be in
- * memory, and a key that does not exist is not searched for in the checkpoint.
+ * Records which keys of a table are stored in the checkpoint, as one bitmap for each page of keys. This lets the table evict
+ * pages from memory, and saves a lookup in the checkpoint for a key that does not exist.
  */
 import {
   bytesOfNumbers,
@@ -33,8 +33,8 @@ export class StoredPages implements IndexPart, PageStorage<number> {
   readonly numbers = new Set<number>();
   entityCount = 0;
   /**
-   * The offset that is added to a page's number to get the page's key in the checkpoint. Page numbers are negative for entity
-   * keys of lower partitions.
+   * The offset that is added to a page's number to get the page's key in the checkpoint. Page numbers are relative to this
+   * partition's first key, so they are negative for keys from a partition with a lower ID.
    */
   readonly #firstKey: number;
   readonly #pageSize: number;

@@ -15,6 +15,6 @@ export interface TableContext {
   /** Whether changes are collected for checkpoints. Off for a state that is never stored. */
   readonly tracksChanges: boolean;
   readonly coldReader: ColdReader | undefined;
-  /** The number of checkpoints so far. It serves as the clock for how long an entity has been unused. */
+  /** The number of checkpoints so far. Tables use it to measure how long an entity has been unused. */
   readonly epoch: number;
 }

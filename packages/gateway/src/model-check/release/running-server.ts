@@ -22,8 +22,8 @@ export function stateOf(group: InstanceGroup): InstanceState {
 }
 
 /**
- * The model files that running instances depend on. The key of an open task's form maps to that form. The definition key of a
- * called instance maps to its process and to the models that this process links to.
+ * The model files that running instances depend on. A form key maps to the form of an open task. A process definition key maps to
+ * a called process and its linked models.
  */
 export type OpenFiles = Map<string, readonly BoundModel[]>;
 

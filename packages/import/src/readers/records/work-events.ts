@@ -226,8 +226,8 @@ function taskAfter(
       const globalListeners = listeners.filter(
         ({ eventTypes }) => eventTypes.includes(state.toLowerCase()) || eventTypes.includes('all'),
       );
-      // An update of the task may have begun with an earlier VARIABLE_DOCUMENT UPDATING event, so the fields that this event has
-      // set are kept. Any other change starts from a task without a pending change.
+      // An update may already have begun with a VARIABLE_DOCUMENT UPDATING event, so the pending state from that event is kept.
+      // For any other intent, the task's pending state is reset first.
       const begun = intent === 'UPDATING' ? task : { ...atRest(task.value), value: task.value };
       return { ...begun, state, changedValue: value, globalListeners };
     }

@@ -30,8 +30,8 @@ const NOT_IN_SEARCHES =
   'Searches do not show buffered messages, the locks of message start events, runtime instructions, RPA scripts, or forms that no open task or start event has. Only --models can add the scripts and forms.';
 
 /**
- * The value types whose state the REST searches do not show. For all other types, the import derives the state from the searches,
- * or reports each case in which it cannot.
+ * The value types whose state Camunda's REST searches do not show. For every other type, the import derives the state from the
+ * search results, and reports a finding where that is not possible.
  */
 const UNSEARCHABLE: readonly ValueType[] = [
   'MESSAGE',
@@ -95,8 +95,8 @@ export async function* readSearches(connection: ServerConnection, options: Searc
   const partitions = Array.from({ length: partitionsCount }, (_, index) => ({
     partitionId: index + 1,
     lastPosition: undefined,
-    // The source's highest key is unknown, because jobs and variables that the searches do not show may have higher keys than any
-    // element instance. So a generated key far above all visible keys is reported instead.
+    // The source's highest key is unknown, because the searches do not show all jobs and variables. A generated key far above all
+    // visible keys is reported instead.
     highestKey: keys.next(index + 1),
   }));
   for (const reason of mismatches) findings.push(finding('changing-source', reason));

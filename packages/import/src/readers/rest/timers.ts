@@ -187,7 +187,10 @@ function constantTimerOf(event: CatchEvent): Timer | undefined {
   return timer.ok ? timer.value : undefined;
 }
 
-/** Returns a timer's remaining repetitions. A cycle with unknown repetitions continues until its element ends. */
+/**
+ * Returns a timer's remaining repetitions. If they are unknown for a cycle, it returns -1, so that the timer repeats until its
+ * element ends.
+ */
 function repetitionsOf(event: CatchEvent, derived: Occurrence | undefined): number {
   if (typeof derived === 'object') return derived.repetitions;
   return definitionOf(event)?.kind === 'cycle' && derived === undefined ? -1 : 1;

@@ -104,7 +104,10 @@ function completed(entry: OwnedEntry, owner: RunningElement, dumped: DumpedInsta
   return { ...entry, value: { ...entry.value, ...change, state } };
 }
 
-/** Derives the tokens on each flow from the scope's total, because zdb prints 0 for every token count. */
+/**
+ * Derives the number of tokens that wait on each sequence flow from the scope's total. The dump tool zdb prints 0 for the count
+ * of each flow.
+ */
 function countTokens(scope: RunningElement, { counters, instances }: DumpedInstances): void {
   const flows = entriesOfType(scope, 'WAITING_TOKENS');
   if (flows.length === 0 || scope.instance === undefined) return;
@@ -161,8 +164,8 @@ function countListeners(running: RunningElement, dumped: DumpedInstances): void 
 }
 
 /**
- * Derives the number of started listeners by matching the job's type. Zeebe's `index` alone is not enough, because it is unknown
- * whether it counts a listener when its job begins or when it ends.
+ * Derives how many listeners have started, by comparing the job's type with the listeners' types. Zeebe's listener `index` leaves
+ * two candidates, because it is unknown whether it advances when a listener's job begins or when it ends.
  */
 function startedListeners(
   listeners: readonly JobDefinition[],

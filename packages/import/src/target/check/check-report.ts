@@ -30,7 +30,10 @@ export interface ProcessReport {
 }
 
 export interface CheckReport {
-  /** Whether everything is exact, accepted or skipped, so that `apply` goes ahead. */
+  /**
+   * Whether the import can be applied. This requires that each item is imported exactly, or is skipped, or has only findings that
+   * the user has accepted.
+   */
   readonly canBeApplied: boolean;
   /** The number of items to import, excluding skipped items. */
   readonly counts: ImportCounts;

@@ -54,7 +54,7 @@ export class AuditedBatchItems {
 
   /**
    * Returns the fields of the audit entry for one item of a batch operation, such as the affected entity and the actor. Returns
-   * undefined if the item was skipped, or if the operation began before the kept history.
+   * undefined if the item was skipped, or if the batch operation is not in the read model.
    */
   subjectOf({ key, intent, value }: RecordOf<'BATCH_OPERATION_EXECUTION'>): Subject | undefined {
     const { tables } = this;

@@ -17,7 +17,10 @@ export interface AuditedInstanceRow {
   readonly definition: number;
   /** The root of the call hierarchy, which may be the instance itself. Null if it is not known. */
   readonly root: number | null;
-  /** The time of the deletion. For an expired instance, the later of its end and its newest entry. */
+  /**
+   * The time at which the instance was deleted. If it expired instead, this is its end time or the time of its newest audit
+   * entry, whichever is later.
+   */
   readonly lastMs: number;
 }
 

@@ -93,9 +93,8 @@ export function setPartitionState(
 }
 
 /**
- * Recomputes the counts and states of batch operations from this partition's items, after the items of all other partitions were
- * removed from the database file. An operation that an older release has written has no per-partition states, and keeps its
- * state.
+ * Recomputes the counts and states of batch operations after the database file was reduced to the items of one partition.
+ * Operations from older releases have no per-partition states, so their state is left unchanged.
  */
 export function keepOnlyOwnShare(database: Database, partitionId: number): void {
   const countOf = (condition: string) =>

@@ -99,7 +99,7 @@ export class CommandLog {
     if (record.recordType === 'COMMAND') this.#sent(record);
     else if (this.#takePending(record.sourceRecordPosition))
       this.#answered(record, record.sourceRecordPosition);
-    // The rejection of a batch operation's command is the very next record.
+    // When a command for an item of a batch operation is rejected, the rejection directly follows the command in the log.
     else if (record.recordType === 'COMMAND_REJECTION' && isOfBatchItem(record))
       this.#answered(record, record.position - 1);
   }

@@ -38,7 +38,8 @@ export const VARIABLES_TABLE: TableDescription<VariableRow> = {
   name: 'variables',
   fixed: ['instance', 'scope', 'name', 'valueBlock'],
   changing: ['value', 'isTruncated', 'changedMs', 'since', 'actor', 'job', 'writer'],
-  // A truncated row is evicted from memory, because thousands of them would take tens of megabytes.
+  // A row whose value was truncated is still large, so it is not kept in memory. Thousands of such rows would take tens of
+  // megabytes.
   isFinished: ({ isTruncated }) => isTruncated === 1,
 };
 
@@ -80,8 +81,8 @@ export interface ListItemRow {
 }
 
 /**
- * The full text of a variable's former value that is truncated in its own row. It is kept if it is shown with an ended user task,
- * or as the input of an instance that a person has started.
+ * The full text of a large, overwritten variable value, which `FormerValueRow` stores only truncated. The full text is kept if an
+ * ended user task shows it, or if it was an input of an instance that a person started.
  */
 export interface LargeFormerValueRow {
   readonly variable: number;
@@ -106,8 +107,8 @@ export interface RemovedCallerRow {
 export interface TrimmedInstanceRow {
   readonly instance: number;
   /**
-   * The variable values that were removed from the history, as a JSON list of `WrittenValue`. Only the strings and numbers that
-   * also occur in the remaining history are kept.
+   * The variable values that were removed from the instance's history, as a JSON list of `WrittenValue`. The list keeps only the
+   * strings and numbers that still occur in the remaining history, so that those copies can be masked.
    */
   readonly writtenValues: string;
 }

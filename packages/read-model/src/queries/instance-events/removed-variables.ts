@@ -1,6 +1,6 @@
 /**
- * Finds the timeline event in which a variable was removed. Before the engine removes a variable, it overwrites it with the value
- * that will be visible from an outer scope afterwards, unless both are equal (spec 13 §9.7). That overwrite is shown as the
+ * Finds the event in an instance's timeline that shows the removal of a variable. The engine first overwrites the variable with
+ * the value from the outer scopes, if that differs, and then removes it (spec 13 §9.7). The timeline shows this overwrite as the
  * removal.
  */
 import type { Database } from '../../storage/sqlite.js';
@@ -13,8 +13,8 @@ export interface VariableChange extends Pick<Write, 'key' | 'scope' | 'since'> {
 
 export interface Removal extends VariableChange {
   /**
-   * The key of the audit entry under which the removal is listed. It is null if the removal also wrote a value, and is then
-   * listed with that write, at the position `since`.
+   * The key of the audit entry under which the timeline lists the removal. It is null if the variable was overwritten as part of
+   * the removal. The timeline then lists the removal with that write, at the position `since`.
    */
   readonly entry: number | null;
 }

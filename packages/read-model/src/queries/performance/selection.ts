@@ -9,8 +9,8 @@ export interface VersionSelection {
   /** Whether the other versions of the process in the same tenant count too. */
   readonly allVersions: boolean;
   /**
-   * The process ID and tenant of the definition. A partition that was added after the definition had been deleted does not know
-   * the definition's key, and finds the process by these instead.
+   * The process ID and tenant of the definition, as a fallback for finding the process. A partition does not know
+   * `processDefinitionKey` if the definition was deleted before the partition was added.
    */
   readonly process?: { readonly processDefinitionId: string; readonly tenantId: string };
 }

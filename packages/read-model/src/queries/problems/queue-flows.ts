@@ -8,8 +8,8 @@ import { problemGroupsQuery, type ProblemGroupsQuery } from './problem-group.js'
 export interface QueueFlowsQuery extends Pick<ProblemGroupsQuery, 'limit'> {
   readonly queues: readonly (readonly [jobType: string, sinceMs: number])[];
   /**
-   * For a job type with many finished jobs, the measurement starts later than its `sinceMs`. It never starts later than this
-   * time.
+   * The latest time at which the measured period may start. The period normally starts at the queue's `sinceMs`, but is shortened
+   * for a job type with many finished jobs.
    */
   readonly latestSinceMs: number;
   /**
@@ -33,8 +33,8 @@ export interface QueueFlow {
   readonly ratePeriodMs: number;
   readonly sinceMs: number;
   /**
-   * The number of jobs that were created since `sinceMs` and are still waiting. If many instances were started at once, the jobs
-   * of their later steps are left out, because that finite load does not mean that the queue keeps growing.
+   * The number of jobs that were created since `sinceMs` and are still waiting. When many process instances were started at once,
+   * their later jobs are left out. Those jobs are a finite amount of work, so they do not indicate a growing queue.
    */
   readonly joined: number;
   /** The number of older jobs that have left the queue since `sinceMs`, for any reason. */

@@ -8,7 +8,7 @@ type Cursor = readonly SqlValue[];
 /** Reads rows from a cursor on, and returns undefined if it meets a damaged page. */
 type Read = (cursor: Cursor, limit: number) => readonly SqlRow[] | undefined;
 
-/** A number below every key and position, including the negated positions of rejected messages. */
+/** A number that is lower than every key and log position in the database, even those that are stored as negative numbers. */
 const LOWEST = -(2 ** 52);
 
 /**

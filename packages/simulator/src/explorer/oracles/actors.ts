@@ -38,7 +38,7 @@ class ActorCheck {
   readonly #records: ReadonlyMap<number, AnyRecord>;
   readonly #starters = new Map<Key, Person>();
   readonly #elements = new Map<Key, ValueOf<'PROCESS_INSTANCE'>>();
-  /** This map and the next two are keyed by the element instance of a task. */
+  /** `#assignees`, `#actors` and `#completers` are keyed by the element instance key of a user task. */
   readonly #assignees = new Map<Key, string>();
   readonly #actors = new Map<Key, Person>();
   readonly #completers = new Map<Key, Person>();
@@ -56,8 +56,8 @@ class ActorCheck {
   }
 
   /**
-   * Determines which user started each process instance. Within a batch, a message or signal after a throw event was sent by a
-   * process, so the instances that it starts are not attributed to the command's sender.
+   * Determines which user started each process instance. That is normally the sender of the command. Once a throw event has run
+   * in a record batch, later instances of that batch count as started by a process, not by a user.
    */
   #findStarters(events: readonly AnyRecord[]): void {
     const publishers = new Map<Key, Person>();

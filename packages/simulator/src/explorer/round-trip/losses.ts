@@ -159,8 +159,8 @@ function forgetUnsearchable(source: EngineState, twin: EngineState): void {
     ...row,
     value: { ...row.value, businessIdAssignmentKey: NO_KEY },
     conditionalTriggers: 0,
-    // A modification inside an event sub-process may have cleared this ID in the original state, so the imported ID is accepted
-    // then.
+    // A process instance modification inside an event sub-process may have cleared this ID in the original state. If the original
+    // ID is empty, the comparison therefore accepts the imported one.
     interruptingElementId: row.interruptingElementId || other.interruptingElementId,
     // After a modification, the original state may count fewer tokens than actually wait at its joins. The import counts them
     // anew, so the higher count is accepted.

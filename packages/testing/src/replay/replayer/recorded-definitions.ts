@@ -185,8 +185,8 @@ export class RecordedDefinitions {
 }
 
 /**
- * Returns a key for a recorded deployment, just above the keys of its definitions. The engine resolves a `deployment` binding
- * among the definitions with keys below the deployment's key.
+ * Returns a key for a recorded deployment that is just above the keys of its definitions. It must be higher, because the engine
+ * resolves a `deployment` binding only to definitions with lower keys.
  */
 function keyOf({ highestKey }: Deployment): Key {
   return makeKey(1, counterOfKey(highestKey) + 1);

@@ -43,8 +43,8 @@ const MEMBER_ID_FIELDS = {
 
 const updatesJob = onKey('jobKey', ['job'], onProcess(UPDATE));
 /**
- * The access rule for job recovery. A request that names no job, instance or process needs the permission on only some process. A
- * separate check of its effects verifies that it has changed only permitted jobs.
+ * The access rule for job recovery. If a request names no job, instance or process, the permission on any one process is enough.
+ * A separate check verifies that such a request has changed only jobs that the caller may update.
  */
 const recoversJobs = firstOf(updatesJob, onInstance(UPDATE), ({ rights, fields }) => {
   if ((fields['jobKey'] ?? fields['processInstanceKey']) !== undefined) return undefined;
@@ -302,8 +302,8 @@ function containerRules([plural, resourceType, idField, members]: (typeof CONTAI
 }
 
 /**
- * The access rule for granting or revoking a predefined role. The caller may also need `UPDATE`, depending on the owner's
- * existing authorizations. Without that permission the verdict is left open, and the check of the request's effects decides.
+ * The access rule for granting or revoking a predefined role. Depending on the grantee's existing authorizations, the caller may
+ * also need `UPDATE`. If the caller lacks it, either response is accepted, and only the request's effects are checked.
  */
 function changesReadyRole(permission: string): Rule {
   return all(needs('AUTHORIZATION', permission), sufficient(needs('AUTHORIZATION', 'UPDATE')));
@@ -339,8 +339,7 @@ function modifies(context: RequestContext): Verdict {
 
 /**
  * Extends an access rule to requests with `includeCalledInstances`, which also affect instances of other processes.
- * @param otherwise the verdict for such a request if the rule allows it, but the caller lacks the permission to suspend all
- * processes
+ * @param otherwise the verdict if `rule` allows such a request but the caller may not suspend the instances of every process
  */
 function withCalled(rule: Rule, otherwise: Verdict): Rule {
   return (context) => {
@@ -360,9 +359,9 @@ function deletesResource(context: RequestContext): Verdict {
       if (context.fields['deleteHistory'] !== true || !mayDelete) return mayDelete;
       const mayDeleteProcesses = rights.mayCreateBatch('DELETE_PROCESS_DEFINITION');
       if (kind !== 'decision requirements') return mayDeleteProcesses;
-      // Deleting the history of a decision requirements graph needs the permission to delete either process definitions or
-      // decision definitions, depending on whether it has any history. This rule does not know that, so it accepts either outcome
-      // if the caller has only one of the two.
+      // Deleting a decision requirements graph with its history needs one of two permissions: to delete process definitions or to
+      // delete decision definitions. Which one depends on whether the graph has any history, which this rule does not know. So it
+      // accepts either outcome if the caller has only one of them.
       return mayDeleteProcesses === rights.mayCreateBatch('DELETE_DECISION_DEFINITION')
         ? mayDeleteProcesses
         : undefined;
