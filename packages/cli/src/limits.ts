@@ -43,8 +43,8 @@ export const MAX_LISTED_ROWS = 10_000;
 export const MAX_COUNTED_ENTRIES = 1_000;
 
 /**
- * An unfiltered `grevy audit` searches only the newest entries: this many for each row of `--limit`. The caller's tenants have to
- * be filtered without an index, so an unlimited search could read the whole audit log.
+ * Without a filter, `grevy audit` searches only the newest entries, at most `--limit` times this number. The server has no index
+ * for selecting the caller's tenants, so an unlimited search could read the whole audit log.
  */
 export const AUDIT_ENTRIES_PER_ROW = 1_000;
 
@@ -165,7 +165,10 @@ export const DEMO_SEARCH_TIMEOUT_MS = 30_000;
  */
 export const DOCUMENTS_PER_DELETION = 20;
 
-/** The number of cases that `grevy erase` sends in one request, so that each response can confirm their erasure. */
+/**
+ * The number of cases (process instances with their called instances) that `grevy erase` sends in one request. It is small enough
+ * that each response can confirm their erasure.
+ */
 export const CASES_PER_ERASURE = 100;
 
 /**

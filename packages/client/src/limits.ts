@@ -69,8 +69,8 @@ export const STABLE_STREAM_MS = 5_000;
 export const WAITED_LEASE_SHARE = { renewed: 0.1, abandoned: 0.95 } as const;
 
 /**
- * The interval, in ms, at which a worker checks whether jobs are piling up in its job stream. If it has spent most of an interval
- * waiting for jobs, it concludes that none are buffered on the way.
+ * The interval, in ms, at which a worker checks whether jobs are piling up in its job stream. If the worker was waiting for jobs
+ * during most of the interval, it concludes that the stream has no backlog.
  */
 export const BUFFER_CHECK_MS = 250;
 

@@ -25,8 +25,8 @@ export interface JoiningBroker {
    */
   readonly bringsData?: boolean;
   /**
-   * Set if a single broker's data was restored from a backup. It identifies that restore when the broker serves standalone
-   * gateways or is converted into a cluster.
+   * Identifies the restore, if this is a single broker whose data was restored from a backup. It is needed when the broker serves
+   * standalone gateways or is converted into a cluster.
    */
   readonly restore?: Restore | undefined;
   /** Called after the broker's admission, before the broker uses any stream. */

@@ -1,8 +1,8 @@
 /** The limits of connectors (docs/reference/limits.md). */
 
 /**
- * The largest size of the variables that one job reports, as JSON (spec 34 §2.2). The engine copies them, and accepts 4 MB in
- * all.
+ * The maximum JSON size of the variables that one job reports (spec 34 §2.2). It is well below the engine's limit of 4 MB, which
+ * must also cover the copies that the engine makes of them.
  */
 export const MAX_RESULT_BYTES = 1_500_000;
 /** The length at which a job's error message is truncated. */
@@ -101,9 +101,9 @@ export const SEARCH_PAGE_ITEMS = 500;
  */
 export const MAX_SECRET_PLACES = 1_000;
 /**
- * A stored credential may be sent to URLs that the model itself spells out, so the possible values of a task's URL are derived
- * from the model. This is the most values that are derived. Further values, and those longer than `MAX_TRACED_CHARACTERS`, count
- * as coming from a variable.
+ * The maximum number of possible values that are derived from the model for a task's URL. They are derived because a stored
+ * credential may be sent to URLs that are written in the model. Further values, and values longer than `MAX_TRACED_CHARACTERS`,
+ * are treated as if they came from a variable.
  */
 export const MAX_TRACED_TEXTS = 250;
 export const MAX_TRACED_CHARACTERS = 500;

@@ -10,8 +10,8 @@ import type { CommandServices } from './command.js';
 import { invalidArgument } from './errors.js';
 
 /**
- * An idempotency key, with a hash of the key, the tenant and the caller. Keys are also separate per process, but the partition
- * adds that part, because the gateway may know only the process definition's key and not the process id.
+ * An idempotency key, and a hash that scopes it to the tenant and the caller. A key is also scoped to the process. The partition
+ * adds that scope, because the gateway may know only the process definition key and not the process ID.
  */
 export interface ScopedKey {
   readonly key: string;

@@ -20,7 +20,8 @@ export function serverProblemsOf(
   const all = [
     ...leaderProblems(partitions),
     ...brokers.flatMap((broker) => brokerProblem(broker, partitions) ?? []),
-    // A broker's own report about its history comes first, because it says more than the state of the history exporter.
+    // Duplicates are removed below, and the first one wins. A broker's own report about its read model comes first, because it is
+    // more detailed than the state of the read model's exporter.
     ...reported.filter(isOfHistory),
     ...exporterProblems(partitions.flatMap(({ exporters }) => exporters)),
     ...reported.filter((problem) => !isOfHistory(problem)),

@@ -21,8 +21,8 @@ export const LARGE_CHECKPOINT_BYTES = 8 * 1024 * 1024;
 export const MAX_CLOSE_MS = 5_000;
 
 /**
- * A checkpoint within this limit and the byte limit is fully verified at startup. A larger one is verified in the background (ADR
- * 4).
+ * A checkpoint with at most this many entries and `MAX_SMALL_CHECKPOINT_BYTES` is fully verified at startup. A larger one is
+ * verified in the background (ADR 4).
  */
 export const MAX_SMALL_CHECKPOINT_ENTRIES = 20_000;
 export const MAX_SMALL_CHECKPOINT_BYTES = 16 * 1024 * 1024;

@@ -78,9 +78,9 @@ export class WriterThread {
 }
 
 /**
- * The pool of threads that write checkpoints. All stores normally share one thread. If that thread is busy with a large
- * checkpoint, another is started, because a commit blocks its thread until the disk has synced. An idle thread exits again as
- * soon as another thread has no large checkpoint.
+ * The pool of threads that write checkpoints. All stores normally share one thread. A large checkpoint blocks its thread until
+ * the disk has synced, so another thread is started for checkpoints that begin meanwhile. An extra thread exits when it is idle
+ * and some other thread is available again.
  */
 class WriterThreads {
   readonly #threads = new Set<WriterThread>();

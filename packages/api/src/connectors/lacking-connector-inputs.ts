@@ -1,7 +1,7 @@
 /**
- * What the Modeler's templates can write, but Grevy's connectors do not implement (spec 34 §2.6). Both the connectors and
- * `grevy check` read this table. Other unknown names are allowed, because templates also write inputs that only steer
- * their form or feed another input.
+ * Lists the inputs that Camunda Modeler's connector templates can set, but that Grevy's connectors do not implement (spec 34
+ * §2.6). The connectors and `grevy check` both use this table. Unknown inputs that are not listed are allowed, because templates
+ * also set helper inputs that no connector reads.
  */
 import { CREDENTIAL_INPUT, credentialReferenceOf } from '@grevy/protocol/stored-credentials';
 
@@ -64,8 +64,8 @@ const AGENT: readonly LackingInput[] = [
 ];
 
 /**
- * The unsupported inputs of the AI agent template in which each provider has a `backend` setting. Other unknown provider settings
- * are not listed, because the agent itself rejects them.
+ * The unsupported inputs of one variant of the AI agent template, in which each provider has a `backend` setting. Unknown
+ * provider settings need not be listed, because the agent itself rejects them.
  */
 const AGENT_WITH_BACKEND: readonly LackingInput[] = [
   AGENT_MEMORY,

@@ -66,7 +66,10 @@ const details = object({
   candidateGroups: optional(listOf(text)),
 });
 
-/** A problem concerns one process of one tenant, with all its versions on all partitions. For the server, both IDs are empty. */
+/**
+ * One entry in the list of problems. It concerns one process of one tenant, across all versions and partitions. For a problem of
+ * the server itself, the process ID and the tenant ID are empty.
+ */
 export type ListedProblem = Result<typeof common> & Partial<Result<typeof details>>;
 
 export const problemList = object({

@@ -152,7 +152,9 @@ export type WaitingReason =
     }
   /** An ad-hoc sub-process in which nothing runs, and which has no job. */
   | { readonly kind: 'AD_HOC_ACTIVATION' }
-  /** A compensation throw event. The handlers that it has started have reasons of their own. */
+  /**
+   * A compensation throw event that waits for its compensation handlers. Each running handler has a waiting reason of its own.
+   */
   | { readonly kind: 'COMPENSATION' }
   /** A parallel or inclusive gateway that some branches have not reached. */
   | {

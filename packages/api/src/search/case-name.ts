@@ -34,8 +34,8 @@ export interface CaseSources {
    */
   readonly rootName?: string;
   /**
-   * Whether sensitive parts of the variables' values might have been masked; true by default. If so, a string that contains the
-   * mask is not used as the case's name.
+   * Whether the variables' values may contain the placeholder for masked text; true by default. If so, a string with that
+   * placeholder is not used as the display name.
    */
   readonly isMasked?: boolean;
 }

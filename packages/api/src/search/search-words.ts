@@ -67,8 +67,8 @@ function comparableText(text: string): string {
 }
 
 /**
- * Returns the form of non-ASCII text that is used for comparison. Upper-casing makes `ß` equal to `ss`, and `ς` to `σ`. The
- * result is recomposed, so that a Korean syllable or a voiced kana does not match its first component.
+ * Normalizes non-ASCII text for comparison. Upper-casing makes `ß` equal to `ss`, and `ς` to `σ`. The result is in Unicode's
+ * composed form (NFC), so that a search for one Korean letter does not match every syllable that starts with it.
  */
 function plainForm(text: string): string {
   const plain =

@@ -35,8 +35,8 @@ export class DefiniteAssignment {
   }
 
   /**
-   * Returns the variables that are written on every path to a point of the process. For an unreachable point it returns none,
-   * although the bit set of such a point still has its initial value, in which all bits are set.
+   * Returns the variables that are written on every path to a point of the process. For an unreachable point, whose bit set is
+   * still `ALL`, it returns none.
    */
   at(point: Point): readonly string[] {
     const bits = this.#assigned.get(point) ?? ALL;

@@ -71,8 +71,8 @@ export class Inference {
   /**
    * Creates the type inference for the expressions at one place in a model.
    * @param source the kind of model that contains the expressions. It decides, for example, whether a variable that is set to
-   * `"a"` is assumed to keep that value. In a process without a contract it is not, because any worker may overwrite the
-   * variable.
+   * `"a"` is assumed to keep that value. That is not assumed for a process without a declared variable contract, because any
+   * worker may overwrite the variable.
    */
   constructor(
     private readonly budget: Budget,
@@ -428,8 +428,8 @@ function resultOfArithmetic(operands: readonly Operand[], operators: readonly st
       : { ...TEMPORAL, times: operands[0]?.shape.times };
   if (operators.every((operator) => operator === '+'))
     return kinds.includes('string') ? STRING : kinds.includes('number') ? NUMBER : UNKNOWN;
-  // The result is a number unless an operand is a duration. A variable holds JSON and so is never a duration. Any other operand,
-  // such as the result of an unknown function, must be known to be a number.
+  // The result is a number unless an operand is a duration. An operand that is a variable cannot be a duration, because variables
+  // hold JSON. For any other operand, such as a function call, the result is a number only if that operand is known to be one.
   return operands.every(({ name }, index) => name !== undefined || kinds[index] === 'number')
     ? NUMBER
     : UNKNOWN;

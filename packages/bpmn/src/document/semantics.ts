@@ -30,8 +30,8 @@ export function featureOf8_10(name: string): ModelFeature {
 }
 
 /**
- * The feature `zeebe:publishMessage`. Elements that use it are validated only if the feature is enabled. A definition from before
- * the feature ignores the extension, and must stay valid even if it breaks those rules.
+ * The feature `zeebe:publishMessage`. Its validation rules apply only if the feature is enabled. A definition that was deployed
+ * before the feature existed ignores the extension, and must stay valid even if it breaks those rules.
  */
 export const MESSAGE_PUBLICATION = featureOf8_9('messages that zeebe:publishMessage publishes');
 

@@ -8,8 +8,8 @@ export interface LoopCharacteristics {
   /** Whether the collection is read once and stored, instead of anew for each inner instance (spec 30 §14). */
   readonly readsInputOnce: boolean;
   /**
-   * Whether the output collection is protected when a called process returns its variables. Otherwise that process's outdated
-   * copy of the collection could overwrite it.
+   * Whether variables that a called process returns are kept from overwriting the output collection. The called process may hold
+   * an outdated copy of that collection.
    */
   readonly protectsOutput: boolean;
   /** Variable that holds the item of an inner instance. */
@@ -27,8 +27,8 @@ export interface LoopOutput {
   readonly collection: string;
   readonly element: CompiledExpression;
   /**
-   * The variable that `element` reads, if it is a plain variable or a path (`a` for `a.b`). The engine initialises that variable
-   * to null.
+   * The variable that the output element expression reads, if the expression is a plain variable or a path (`a` for `a.b`). The
+   * engine initialises that variable to null.
    */
   readonly elementVariable: string | undefined;
 }

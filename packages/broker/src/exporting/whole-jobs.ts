@@ -18,7 +18,7 @@ import type { RebuildOptions } from './record-source.js';
 interface NotedBase {
   readonly position: number;
   /**
-   * The position of the oldest record that is still referred to; undefined if no later record refers to a record up to
+   * The position of the oldest record that later job records may refer to. It is undefined if they refer to no record up to
    * `position`.
    */
   readonly basePosition: number | undefined;
@@ -36,8 +36,8 @@ export class WholeJobs {
   readonly #options: RebuildOptions;
   #reader = new JobVariableReader();
   /**
-   * For several log positions in ascending order, how far back the later job records refer. More than one is kept, because the
-   * exporter's acknowledged position lags behind what has been read.
+   * For several log positions in ascending order, the oldest record to which later job records refer. Several entries are needed,
+   * because the exporter acknowledges a position some time after it was read.
    */
   #bases: NotedBase[] = [];
   /** The log position from which records are reread after a restart, to recover the variable values that later jobs refer to. */

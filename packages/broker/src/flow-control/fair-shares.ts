@@ -1,6 +1,6 @@
 /**
- * Tracks which tenants, and which processes of each tenant, have recently caused the most load. When a partition is overloaded,
- * it rejects their commands that start new work first (spec 15 §7).
+ * Tracks which tenants, and which processes of each tenant, have recently caused the most load. An overloaded partition first
+ * rejects new work from these tenants and processes (spec 15 §7).
  */
 import { HEAVY_SHARE } from '../limits.js';
 import type { WorkOwner } from './work-owner.js';

@@ -44,8 +44,8 @@ interface Check {
   /** The sequence number of the last command that partition 1 had sent when it responded; infinite until it responds. */
   awaitedSequence: number;
   /**
-   * The time left until the check times out. Each probe subtracts from it, and the clock is not consulted. Thus a stall of this
-   * process, during which it could not receive a response, does not count.
+   * The time left until the check times out. It is counted down with each probe instead of being read from the clock. So if this
+   * process stalls and cannot receive a response, that time does not count.
    */
   remainingMs: number;
   hasRequestedRetransmission: boolean;

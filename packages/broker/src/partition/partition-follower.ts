@@ -73,8 +73,8 @@ export class PartitionFollower {
   }
 
   /**
-   * A promise that the next batch has to wait for while the state grows faster than its checkpoint is written; otherwise
-   * undefined.
+   * Undefined normally. While the state changes faster than checkpoints are written, this is a promise that the caller must await
+   * before it applies the next batch.
    */
   get backPressure(): Promise<void> | undefined {
     return this.#checkpoints?.isBehind === true ? this.#checkpoints.settled() : undefined;

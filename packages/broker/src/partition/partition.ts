@@ -369,7 +369,10 @@ export class Partition {
     this.#wake();
   }
 
-  /** Schedules a call of `#wake`. An earlier alarm is kept, because its `#wake` sets the next alarm. */
+  /**
+   * Schedules a call of `#wake` after the delay. If a call is already scheduled for an earlier time, nothing changes, because
+   * that call will schedule the next one.
+   */
   #setAlarm(delayMs: number): void {
     const { runtime } = this.options;
     const atMonotonicMs = runtime.monotonicMs() + delayMs;

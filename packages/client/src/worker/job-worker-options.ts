@@ -41,10 +41,9 @@ type Inferred<OfSchema, OfModel> = unknown extends OfSchema ? OfModel : NotInfer
 type Resolving<Expected> = unknown extends Expected ? unknown : (...args: never) => Promise<Expected>;
 
 /**
- * Keeps `openWorker` compatible with code that was written for its non-generic signature. When `openWorker` is called, `Use` has
- * its default, and this type adds no constraint.
- * Where only its type is used, as in an override, a mock or `Parameters<…>`, `Use` is `string`, and this type is the plain
- * `JobWorkerOptions`.
+ * Keeps `openWorker` compatible with code that was written before it became generic. In a call of `openWorker`, `Use` has its
+ * default, and this type adds no constraint. In an override, a mock or `Parameters<…>`, the compiler sets `Use` to `string`, and
+ * this type becomes the plain `JobWorkerOptions`.
  */
 export type PlainUnlessCalled<Use extends string> = (Record<string, JobWorkerOptions> & {
   call: unknown;

@@ -17,8 +17,8 @@ import { refuseOriginalOfOlderCopy } from './older-copy.js';
 import { isUnfinished } from './restore-id.js';
 
 /**
- * The file that stores the restore ID, which identifies a restored cluster. The cluster configuration has this ID too, but when a
- * single broker is converted to a cluster, the first brokers start JetStream before that configuration exists.
+ * The file that stores the restore ID, which identifies a restored cluster. The cluster configuration has this ID too, but may
+ * not exist early enough: when a single broker is converted to a cluster, JetStream starts first.
  */
 const FILE = 'restore-id';
 
@@ -32,8 +32,8 @@ export interface BrokerInstallation {
 }
 
 /**
- * Returns the installation that a broker belongs to, and whether its data ties it to that installation.
- * @throws {ClusterError} SETTINGS when the contact points must not be dialled
+ * Returns whether a broker belongs to the original cluster or to a restored one, and whether it already has data of that cluster.
+ * @throws {ClusterError} SETTINGS if the contact points belong to a cluster that this broker must not join
  */
 export async function installationOfBroker(
   settings: ClusterSettings,

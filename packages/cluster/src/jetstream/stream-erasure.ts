@@ -81,13 +81,13 @@ export class StreamErasure {
   }
 
   /**
-   * Republishes the messages that precede the marker message `seal` at the end of the stream. They are moved a few at a time, so
-   * this needs little extra disk space. It is safe to call again after a failure.
+   * Moves each message that precedes the marker message `seal` to the end of the stream, by republishing it and purging the
+   * original. Only a few are moved at a time, so this needs little extra disk space. It is safe to call again after a failure.
    */
   async moveBehind(seal: number, pace?: Pace): Promise<void> {
     const first = (await this.#next(this.movable, 1))?.sequence ?? seal;
-    // The sequences are split into ranges that are moved concurrently, because within a range each message can be found only
-    // after the previous one.
+    // Messages must be looked up one after the other, each starting from the previous one's sequence number. To move several at
+    // once, the sequence numbers are split into ranges that are processed concurrently.
     const length = Math.ceil((seal - first) / MOVED_MESSAGES_AT_ONCE);
     const ranges = new Set<UnmovedRange>();
     for (let from = first; from < seal; from += length)

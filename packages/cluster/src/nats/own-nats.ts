@@ -63,7 +63,10 @@ export interface ClusterMember {
   readonly configuration: ReplicatedConfiguration;
   readonly voters: Voters;
   readonly streams: StreamPlacement;
-  /** The newest version of the configuration whose tags and JetStream role the `nats-server` has. */
+  /**
+   * Returns the newest version of the cluster configuration that the `nats-server` has applied (its server tags and its JetStream
+   * role).
+   */
   readonly appliedVersion: () => number;
   /** Reports damaged stream replicas. Undefined if the streams are not on this machine's disk. */
   readonly storeReports?: () => readonly StoreReport[];

@@ -53,8 +53,9 @@ export class CheckpointFiles implements ReplicaDisk {
 
   async requireSpace(bytes: number): Promise<void> {
     const { directory, watermarks } = this;
-    // The snapshot must not take the free disk space below the next watermark. If the space is already below the watermark that
-    // stops processing, the lower watermark is used, because the broker may need this snapshot to compact its log and recover.
+    // The snapshot must not take the free disk space below a watermark. Normally that is the watermark at which processing stops.
+    // If the space is already below it, the lower watermark applies, because the broker may need this snapshot to compact its log
+    // and recover.
     const reservedBytes = watermarks === undefined ? 0 : await nextWatermark(directory, watermarks);
     await requireSpace({ directory, bytes, reservedBytes, purpose: 'a snapshot' });
   }

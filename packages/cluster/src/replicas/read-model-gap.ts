@@ -15,8 +15,8 @@ export interface KnownPast {
 }
 
 /**
- * Fills the gap in a read model, if there is one, before its exporter opens.
- * @param defersGap if true, a gap is only reported, because another replica's read model may be about to replace this one
+ * Restores the data that a read model lacks because the log was compacted. It is called before the read model's exporter opens.
+ * @param defersGap if true, the gap is only reported, because another replica's read model may be about to replace this one
  * @returns false if a gap remains, because it is deferred or the checkpoint is older than the log
  */
 export type FillReadModel = (past: KnownPast, defersGap: boolean) => Promise<boolean>;
@@ -33,8 +33,8 @@ export async function fillReadModelGap(
 ): Promise<number | undefined> {
   const start = await log.find('start');
   if (start.position === 0) return 0;
-  // Read the checkpoint's position before the gap is filled, because the replica may write newer checkpoints meanwhile, which the
-  // filling does not cover.
+  // The checkpoint's position is read before the read model's gap is filled. The replica may write newer checkpoints meanwhile,
+  // but the read model is restored only up to this one.
   const { position } = checkpoints;
   const isFilled = await fill({
     partitionId: log.partitionId,

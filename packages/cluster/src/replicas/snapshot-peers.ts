@@ -14,8 +14,8 @@ export function isDownloading({ role, transfer }: PartitionHeartbeat): boolean {
 
 export class SnapshotPeers {
   /**
-   * The time of each broker's last reported download, by node ID. A download counts as running for a while, because a restarted
-   * broker continues it.
+   * The time at which each broker last reported a snapshot download, by node ID. The download still counts as running for a while
+   * after that, because a broker that restarts resumes it.
    */
   readonly #downloadsMs = new Map<number, number>();
   readonly #disks = new Map<number, Pick<NodeHeartbeat, 'disk'> & { readonly heardMs: number }>();
@@ -39,9 +39,9 @@ export class SnapshotPeers {
   }
 
   /**
-   * Checks that the other replicas have space for a snapshot. A broker that is already below its threshold is ignored, because it
-   * would prevent compaction until the other disks were full too.
-   * @throws {InsufficientSpaceError}
+   * Checks that the other replicas have disk space for a snapshot. A broker that is already below its free space threshold is
+   * ignored. Otherwise it would block snapshots, and thus log compaction, until the other brokers' disks were full too.
+   * @throws {InsufficientSpaceError} if a broker lacks the space
    */
   requireSpace(bytes: number): void {
     for (const [nodeId, { disk, heardMs }] of this.#disks) {

@@ -31,7 +31,7 @@ export interface RotatedServer {
   readonly server: Pick<NatsServer, 'setPasswords'>;
   readonly connection: NatsConnection;
   readonly system: SystemAccount;
-  /** See `RotationView.members`. */
+  /** Returns the `nats-server` names of the cluster's brokers. The list is empty on a gateway. */
   readonly members: () => readonly string[];
   readonly log: (message: string) => void;
 }

@@ -114,9 +114,9 @@ export async function saveMemory(
 }
 
 /**
- * Serialises the conversation. Each message has both `content`, for processes, and `text`, for workers of the previous release.
- * If the result is too large for a variable, `text` is left out. Older workers would misread that form, so `mcpServers` is
- * renamed in it, which makes them reject it (ADR 161).
+ * Serialises the conversation. Each message has its text twice: in `content` for processes, and in `text` for workers of the
+ * previous release. If that is too large for a variable, `text` is left out. The key `mcpServers` is then renamed, so that older
+ * workers reject the conversation instead of misreading it (ADR 161).
  */
 function conversationJson({ messages, mcpServers }: Memory, storage: Storage): string {
   const written = messages.map((message) => ({ ...message, content: contentOf(message) }));

@@ -39,8 +39,8 @@ interface WaitingInstance {
   /** When the next request is due, in monotonic time. It is infinite while a request is running. */
   dueAt: number;
   /**
-   * Whether a polled response has been published as a message to this instance. Polling then stops, unless the next search for
-   * waiting instances still finds it.
+   * Whether a polled response has been published as a message to this instance. Polling for the instance then stops. It resumes
+   * if the next search shows that the instance is still waiting.
    */
   isAnswered?: boolean;
   /** The failure of the last request, if it has failed. */
@@ -184,8 +184,8 @@ class Poller {
         mask,
         documents: services.documents({ network, mask: secrets.resultMask }),
       });
-      // The message has no time to live. The subscription is already open, and a buffered response would be stale when the
-      // instance next waits here.
+      // By default, the response is published as a message that is not buffered. The subscription is already open, and a buffered
+      // response would be stale when the instance next waits at this element.
       const verdicts = new EventReader(secrets, true).read([element], response, {
         variables,
         defaultTimeToLiveMs: 0,

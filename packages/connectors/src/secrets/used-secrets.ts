@@ -23,7 +23,9 @@ export class UsedSecrets {
   /** The mask for results, events and documents. */
   readonly resultMask: CredentialMask;
   readonly credentials: CredentialFinder;
-  /** Throws for a redirect that must not be followed. It is set for a stored credential that is sent in the URL. */
+  /**
+   * A check that throws if a redirect to `target` must not be followed. It is set when a stored credential is sent in the URL.
+   */
   checkRedirect: ((target: URL) => void) | undefined;
   readonly #byName = new Map<string, string>();
   readonly #values = new Set<string>();

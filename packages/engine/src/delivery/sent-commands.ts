@@ -16,8 +16,8 @@ const OMITTED: Content = { type: 'OMITTED', value: {} };
 const SEQUENCES_PER_MS = 1000;
 
 /**
- * Builds the outbox entries for commands. Their sequence numbers follow the clock, so that a partition that has lost the end of
- * its log never reuses a number, which receivers would treat as a duplicate.
+ * Builds the outbox entries for commands to other partitions. Receivers drop a repeated sequence number as a duplicate. The
+ * numbers are therefore derived from the clock, so that a partition never reuses one, even after losing the end of its log.
  */
 export function entriesOf(
   state: EngineState,

@@ -43,7 +43,10 @@ export type Continuation =
   /** Complete at once, while the activation is processed, and take only these outgoing flows. */
   | { readonly flows: readonly SequenceFlow[] };
 
-/** The step that follows ELEMENT_COMPLETED in place of taking the outgoing flows or ending the path. */
+/**
+ * A callback that runs after an element's ELEMENT_COMPLETED event. It replaces the usual next step, which is to take the outgoing
+ * flows or to end the path.
+ */
 export type Departure = () => void;
 
 /**

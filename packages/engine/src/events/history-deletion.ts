@@ -6,8 +6,9 @@ export const historyDeleted: Applier<'HISTORY_DELETION'> = (state, _key, value) 
 };
 
 /**
- * Records that a message was erased from the history, and removes it from the items of its batch operation. Unlike for a process
- * instance, no BATCH_OPERATION_EXECUTION event does that, because messages are not shown to users as items.
+ * Records that a message was erased from the history, and removes it from the pending items of its batch operation. For process
+ * instances, a BATCH_OPERATION_EXECUTION event removes the item. Messages get no such event, because they are not shown to users
+ * as items.
  */
 export const messageHistoryDeleted: Applier<'HISTORY_DELETION'> = (state, _key, value) => {
   state.historyDeletions.add(value);

@@ -22,16 +22,17 @@ export function dropIfBanned(processing: Processing, command: AnyRecord): boolea
   const processInstanceKey = bannableInstanceOf(command);
   if (processInstanceKey === undefined || !state.isBanned(processInstanceKey)) return false;
   if (!processing.hasRequest) return !passesBan(state, command);
-  // A handler that checks permissions also checks the ban itself, after the tenant and the permissions. The command is therefore
-  // passed on to it.
+  // The command is not dropped here if its handler checks permissions. Such a handler checks the ban itself, after the tenant and
+  // the permissions.
   if (handlerOf(command)?.comparesPermissions === true) return false;
   processing.rejectWith(bannedRejection(processInstanceKey));
   return true;
 }
 
 /**
- * Whether a command is processed despite a ban. Message subscriptions still respond, so that they close and their messages go to
- * other instances.
+ * Whether a command is processed although its process instance is banned. The termination of the instance is processed, for
+ * example. Message subscription commands are processed too, so that the subscriptions close and their messages can go to other
+ * instances.
  */
 function passesBan(state: EngineState, { valueType, intent, value }: AnyRecord): boolean {
   switch (valueType) {

@@ -37,8 +37,8 @@ export function rejectIfSuspended(processing: Processing): boolean {
 }
 
 /**
- * Yields a job whose worker's report was rejected, so that the next worker need not wait for the timeout. YIELD checks the
- * worker's lease.
+ * Makes a job activatable again after its worker's result was rejected because of the suspension, so that the next worker need
+ * not wait for the job's timeout. The YIELD command checks the worker's lease token.
  */
 function yieldJob(processing: Processing, { key, value: { leaseToken } }: RecordOf<'JOB'>): void {
   const job = processing.state.jobs.get(key);

@@ -32,8 +32,8 @@ export function boundVersion(
   const { definitions, versions } = TABLES[kind];
   const keys = state[versions].get(tenantScoped(tenantId, id))?.keys ?? [];
   if (binding.type === 'latest') return keys.at(-1);
-  // Find the version that was deployed together with the referring process. Its key is normally the last one below the
-  // deployment's key. In data imported from Camunda it can be higher, so the search continues upwards from there.
+  // Find the version that was deployed together with the referring process. It is normally the last version whose key is below
+  // the deployment's key. In data imported from Camunda its key can be higher, so the search continues with the later versions.
   const deploymentKey = deploymentKeyOf(state, referrer);
   if (deploymentKey === NO_KEY) return undefined;
   const first = Math.max(

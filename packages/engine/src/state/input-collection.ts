@@ -1,4 +1,7 @@
-/** The input collection of a multi-instance body that reads it once (spec 30 §14). It is removed with the body. */
+/**
+ * The stored input collection of a multi-instance body, if the body evaluates its collection only once (spec 30 §14). It is
+ * removed with the body.
+ */
 import { object, type Infer } from '@grevy/protocol/schema';
 
 const sourceVariable = object((field) => ({ name: field.identifier(), value: field.jsonText() }));

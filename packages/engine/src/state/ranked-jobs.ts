@@ -1,7 +1,7 @@
 /**
- * The index of the jobs that have a priority or a lease, or are in a job queue (spec 36 §3, spec 38 §3). A queue's jobs are
- * grouped by element, so that a poll can skip all jobs that a policy blocks at one element in a single step. Jobs that have timed
- * out are grouped in the same way, so that a poll can skip those on their last attempt (spec 38 §2). A queue's activated jobs are
+ * Indexes the jobs that have a priority or a lease, have timed out, or are in a job queue (spec 36 §3, spec 38 §3). Queued jobs
+ * are grouped by element, so that a poll can skip a whole element that a job policy blocks. Timed-out jobs are also grouped by
+ * their number of timeouts, so that a poll can skip those on their last attempt (spec 38 §2). The activated jobs of a queue are
  * indexed too.
  */
 import { activatableGroup, type Job } from './job.js';

@@ -62,8 +62,8 @@ function comparingPoints(direction: -1 | 1): (invoke: Invoke) => Invoke {
 }
 
 /**
- * Wraps a range function so that its bounds and points are converted to a common kind, as needed for
- * `includes([date(first)..date(last)], now())`.
+ * Wraps a range function so that its arguments are converted to the same type before they are compared. For example,
+ * `includes([date(first)..date(last)], now())` compares dates with a date and time.
  */
 function aligningBounds(invoke: Invoke): Invoke {
   const aligned = (value: FeelValue, other: FeelValue): FeelValue => {

@@ -56,9 +56,9 @@ export class BasicAuthentication implements PasswordSignIn {
       this.callers.isCurrent(last.user)
     )
       return this.identify(last.user);
-    // The credentials differ from the cached ones, so the cache entry is dropped. Comparing with the cache is not rate-limited,
-    // and a proxy shares its connections among clients. If the entry stayed, an attacker could try unlimited guesses against
-    // another user's cached password.
+    // The credentials differ from the ones cached for this connection, so the cache entry is dropped. Behind a proxy, several
+    // clients share a connection. If the entry stayed, an attacker could guess another user's password against the cache, which
+    // has no rate limit.
     this.#lastCalls.delete(connection);
     const admit = (user: User): Identified => {
       this.#lastCalls.set(connection, { authorization, address, user });

@@ -192,8 +192,8 @@ export class IdentityFollower implements IdentityDirectory {
 
   /**
    * Sends the configured initial identity data to partition 1, once after the start and again after a purge.
-   * @returns the initial entities that the gateway must use although they cannot be stored yet, or undefined if the gateway's
-   * copy of the identity data must not be used
+   * @returns the initial entities that cannot be stored yet, which the gateway then uses directly. It is undefined if the gateway
+   * must not use its copy of the identity data yet.
    */
   async #initialize(): Promise<readonly IdentityEntity[] | undefined> {
     const isDue =

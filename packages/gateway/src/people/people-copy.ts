@@ -61,7 +61,8 @@ export class PeopleCopy {
         { valueType: 'PEOPLE_QUERY', intent: 'QUERY', value: this.#nextQuery, ...ENVELOPE },
         IDENTITY_REQUEST_TIMEOUT_MS,
       );
-      // Treat an older leader as having responded with nothing, because it cannot have stored any people.
+      // A leader that runs an older release rejects this query. That counts as a successful, empty response, because such a
+      // leader cannot have stored any people.
       if (outcome.kind === 'failed') return outcome.code === 'UPGRADE_NOT_FINISHED';
       if (outcome.kind !== 'accepted' || outcome.record.valueType !== 'PEOPLE_QUERY') return false;
       const { generation, lastKey, entries, hasMore } = outcome.record.value;
@@ -76,7 +77,8 @@ export class PeopleCopy {
 }
 
 /**
- * Returns the time from which an entry's retention counts. It is infinite for a person who has left, whose entry never expires.
+ * Returns the time from which the retention period of a person's entry is counted, which is the last sign-in. For a person who is
+ * marked as having left, it returns infinity, so that the mark never expires.
  */
 function retainedFrom({ signedInAt, leftAt }: PersonValue): number {
   return leftAt > 0 ? Infinity : signedInAt;

@@ -150,9 +150,9 @@ function lacksItsEvent({ element }: Step, found: ReturnType<typeof phaseOf>): bo
 }
 
 /**
- * Whether the history does not show how far an element had progressed. That happens if the canceled instance was itself a
- * restart, made by an older release that did not record progress. The element may then have done its work or run listeners in the
- * instance before it.
+ * Whether it is unknown how far an element had progressed. This happens if the canceled instance was itself a restart of an
+ * earlier instance, made by an older release that did not record progress. The element may already have done its work or run
+ * listeners in that earlier instance.
  */
 function lacksItsProgress({ canceled, element, source }: Step, found: ReturnType<typeof phaseOf>): boolean {
   if (canceled.since >= (source.details?.unknownProgressBefore ?? 0)) return false;
@@ -182,9 +182,9 @@ function tokensOf({ canceled, element, runs, findings }: Step): readonly string[
 }
 
 /**
- * Returns the id of the event sub-process that has interrupted the scope, or '' if there is none. A real interruption leaves the
- * event sub-process as the scope's only child. If there are other children, a client has activated it directly, which interrupts
- * nothing.
+ * Returns the ID of the event sub-process that has interrupted the scope, or '' if there is none. After an interruption, the
+ * event sub-process is the scope's only child. If the scope has other children too, a client has activated the event sub-process
+ * directly, which interrupts nothing.
  */
 function interruptionOf({ process, children }: Step): string {
   const only = children.length === 1 ? process.elementsById.get(children[0]?.elementId ?? '') : undefined;

@@ -53,11 +53,13 @@ export interface InstanceList {
   readonly variables: readonly ListedVariable[];
   readonly total: number;
   readonly isTotalExact: boolean;
-  /** The result of the search in case names or values, or null if the search text has no free words. */
+  /**
+   * The result of searching the instances' display names or values for free text, or null if the search text has no free words.
+   */
   readonly caseSearch: CaseSearch | null;
   /** The result of the substring search in variable values, or null if no such search was made. */
   readonly valueSearch: ValueSearch | null;
-  /** The number of matching instances that are left out, because another instance of the same case is listed. */
+  /** The number of matching instances that are left out, because another instance of the same call hierarchy is listed. */
   readonly omittedInstances: number;
   /** The date back to which instances were searched. It is set only if `searchDepth` left older instances out. */
   readonly searchedSince?: string;

@@ -183,7 +183,8 @@ async function answered(
   noteSignInOf(response);
   if (!response.ok) {
     const { detail, reason } = problemOf(text);
-    // Grevy's own errors have a detail, and those of a proxy have none.
+    // A proxy's error response, recognized by its missing `detail`, does not show whether Grevy has executed the command. It is
+    // treated like no response.
     if (isProxyFailure(response.status) && detail === undefined && !isQuery)
       throw new Unreachable(noResponse);
     throw new Rejection(response.status, detail ?? response.statusText, reason);

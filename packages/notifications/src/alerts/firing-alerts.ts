@@ -37,8 +37,8 @@ type HasLasted = (change: string, delayMs: number) => boolean;
 
 export class FiringAlerts {
   /**
-   * For each kind of alert, the changes that are waiting out their delay, such as firing or clearing an alert. Each has the
-   * monotonic time at which it first became due.
+   * For each kind of alert, the delayed state changes, such as firing or clearing an alert. Each change maps to the monotonic
+   * time at which its delay began.
    */
   readonly #pending = new Map<AlertKind, ReadonlyMap<string, number>>();
   #storedBytes = 0;
@@ -86,8 +86,8 @@ export class FiringAlerts {
 
   /**
    * Starts a new evaluation of the alert conditions of one kind. Returns a function that tells whether a change, such as firing
-   * or clearing an alert, has been due for long enough. If a change is not passed to that function in this evaluation, its
-   * waiting time starts again.
+   * or clearing an alert, has been due for long enough. The delay of a change starts over if this evaluation does not pass it to
+   * that function.
    */
   #nextReading(kind: AlertKind): HasLasted {
     const nowMs = this.runtime.monotonicMs();
@@ -102,9 +102,9 @@ export class FiringAlerts {
   }
 
   /**
-   * Fires an alert again if its count of problems has grown by `ALERT_GROWTH_FACTOR`. If the alert has not fired for a whole
-   * period, its baseline is first lowered to the current count. A new outage then fires again even if a few problems of the last
-   * one remain.
+   * Fires an alert again if its problem count has grown by `ALERT_GROWTH_FACTOR` over the count stored with the alert. After a
+   * whole quota period without firing, the stored count is lowered to the current one. A new outage thus fires the alert even if
+   * a few problems of the last outage remain.
    */
   #repeatIfGrown(alert: Alert, condition: Condition | undefined): readonly Alert[] {
     if (condition === undefined || condition.isUncertain === true) return [];

@@ -23,9 +23,8 @@ const RECIPIENT_STATUS = /^(1\.([1-46]|10)|2\.[12]|6\.7)$/;
 const RECIPIENT_WORDS =
   /(no such|unknown|invalid) (user|recipient|mailbox)|(user|recipient|mailbox) (is )?(unknown|not found|does not exist|unavailable|full)|unroute?able address/i;
 /**
- * Matches the SMTP statuses that concern only the one message, even in the reply to its content: a bad address or an excessive
- * size. A disabled or full mailbox is not included, because in that reply it may mean the sender's mailbox, which affects all
- * messages.
+ * Matches the statuses that affect only one e-mail when they come in reply to the DATA command: a bad address or an excessive
+ * size. A disabled or full mailbox is not included. In that reply it may mean the sender's mailbox, which affects all e-mails.
  */
 const MESSAGE_STATUS = /^(1\.([1-3]|10)|2\.3|3\.4)$/;
 const MESSAGE_WORDS = /message (is )?too (big|large)|message size|gr[ae]ylist/i;

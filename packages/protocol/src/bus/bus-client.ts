@@ -172,8 +172,8 @@ export class BusClient implements CommandTarget {
     const waiting = this.#waiting.get(id);
     if (waiting === undefined) return;
     waiting.leftWith = this.#outbox.sends;
-    // The next two kinds of commands do not count as load on the server. Their responses stay open while a whole process instance
-    // or task listeners run, even if the server is idle.
+    // Two kinds of commands do not count as load: creating an instance and awaiting its result, and user task commands. Their
+    // responses wait for a whole process instance or for task listeners, even if the server is idle.
     const { valueType, intent } = waiting.command;
     if (waiting.isAtWork || intent === 'CREATE_WITH_AWAITING_RESULT' || valueType === 'USER_TASK') return;
     waiting.isAtWork = true;

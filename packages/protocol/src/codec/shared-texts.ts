@@ -1,6 +1,6 @@
 /**
- * Finds a JSON text among the bytes that a batch already contains (ADR 244). The events of a command repeat its variables, so the
- * search covers the current command and the last few texts.
+ * Finds a JSON text that a log batch already contains, so that a repetition can be stored as a reference (ADR 244). A command's
+ * events repeat its variables, so the search covers the current command and the last few texts.
  * Invariants: the result depends only on the characters, never on string identity. The total search time is linear in the length
  * of a batch's texts.
  */

@@ -49,8 +49,8 @@ export const processInstance = object((field) => ({
    */
   startedBy: field.identifier('', STORED_ONLY_SINCE_HARDENING),
   /**
-   * The key of the event that assigned the business ID after the start, if any. Only entities with a higher key have the business
-   * ID (ADR 106).
+   * If the business ID was assigned after the instance started, the key of the event that assigned it. Only entities that were
+   * created later, and so have a higher key, carry the business ID (ADR 106).
    */
   businessIdAssignmentKey: field.key(NO_KEY, STORED_ONLY_SINCE_8_10),
   /** In CANCEL, whether the instance ends without running its `canceling` and `cancel` listeners (ADR 221). */

@@ -39,7 +39,7 @@ export function independentTextsIn(
       case 'client':
         return texts().filter(isOrdinary);
       // A worker receives the real values of masked variables, so even an ordinary-looking text in its result, such as a PIN, may
-      // be a copy. Such a text therefore counts as independent only if it contains no masked value.
+      // be a copy. Such a text is safe to show only if it contains no masked value.
       case 'worker':
         return texts().filter((text) => isOrdinary(text) && !wholeValues.isIn(text));
       case 'process':

@@ -64,8 +64,8 @@ export class MaskedValues {
     const rest = hasSentences ? withSentences(json, names, this.#sentences) : names.hideFieldsIn(json);
     if (!this.areIn(rest)) return rest;
     const { texts, lengths, values } = (this.#structures ??= structuresAmong(this.#jsonTexts));
-    // Short values are not normally hidden, because they may equal a masked value by chance. But if the text shares a value with
-    // a masked object or list, it may be an edited copy of that object or list. Its short values are then hidden too.
+    // Short values are normally not hidden, because they may equal a masked value by chance. But a JSON text that shares a value
+    // with a masked object or list may be an edited copy of it. In that case its short values are hidden too.
     const repeatsStructure = scalarsIn(rest).some((each) => each !== '' && values.commonStart(each) === each);
     return withoutCopies(rest, {
       hideIn: (text) => this.hideIn(text),
@@ -127,5 +127,8 @@ class UnknownValues extends MaskedValues {
   }
 }
 
-/** The masked values of an instance whose values could not be read. Every text is then treated as a possible copy. */
+/**
+ * Used in place of an instance's masked values if they could not be read. It treats every text as a possible copy of a masked
+ * value.
+ */
 export const UNKNOWN_VALUES: MaskedValues = new UnknownValues([]);

@@ -140,8 +140,8 @@ export class InstanceRecordBuilder {
   }
 
   /**
-   * Adds the log records with which the process instance started. If a signal or a similar command started it, which may have
-   * reached other instances too, that command is returned.
+   * Adds the log records with which the process instance started. If a command such as a signal broadcast started it, that
+   * command is returned, because it may have affected other instances too.
    */
   #addStart(): object | undefined {
     const { since: at, startedMs: timestamp } = this.#times;

@@ -36,8 +36,8 @@ export async function restore(
   const next = { position: running.position + 1, timestamp: nowMs };
   if (!isBegun) projection.beginRestoring(next, running.purge?.commandPosition);
   await restoreEntities(restoration, { areDeployed: false });
-  // Write the restored rows first. The deletions below work on the database, and must find the instances that ended during the
-  // missed period.
+  // The restored rows are written to the database first. The deletions below work on the database, and must find the instances
+  // that ended while the read model was missing records.
   projection.write();
   await restoration.each(running.historyDeletions, (deletion) => deleteHistory(projection.tables, deletion));
   projection.endRestoring(running.position);

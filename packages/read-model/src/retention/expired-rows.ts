@@ -1,4 +1,4 @@
-/** Removes the rows of one table that have expired by themselves. A step reads only a bounded number of unexpired rows. */
+/** Removes the expired rows of one table in small steps. Each step reads only a bounded number of unexpired rows. */
 import { CHECKED_ROWS_PER_CLEANUP, ROWS_PER_CLEANUP } from '../limits.js';
 import type { Tables } from '../projection/tables.js';
 import { primaryKeyOf } from '../storage/primary-key.js';

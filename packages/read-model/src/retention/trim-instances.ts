@@ -63,8 +63,8 @@ export class InstanceTrimming {
     if (whileRunningMs === null) return;
     const { tables, partitionId } = this.projection;
     const { fromMs: heldFromMs } = retentionHold(tables.database, partitionId);
-    // The cut-off time is rounded down to a multiple of a fixed interval, which gives the same time on every replica. It also
-    // makes trims rare, which matters because each trim reads all of an instance's remaining rows.
+    // The cut-off time is rounded down to a multiple of a fixed interval, so every replica gets the same time. The cut-off also
+    // advances only rarely, which saves work, because each removal reads all remaining rows of an instance.
     const limitOf = (retentionMs: number | null) => {
       if (retentionMs === null) return 0;
       const beforeMs = Math.min(nowMs - retentionMs, heldFromMs);

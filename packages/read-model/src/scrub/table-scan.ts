@@ -20,7 +20,10 @@ export interface ScannedRows {
 export class TableScan {
   readonly key: readonly string[];
   readonly indexes: readonly IndexDefinition[];
-  /** Whether the first key column divides the rows into small buckets. */
+  /**
+   * Whether the first column of the primary key is an integer other than the partition ID, so that only few rows share each of
+   * its values.
+   */
   readonly hasBuckets: boolean;
   readonly #columns: readonly string[];
 

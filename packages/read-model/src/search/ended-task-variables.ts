@@ -5,7 +5,10 @@
 import { JOB_KINDS } from '@grevy/protocol';
 import { WHOLE_FORMER_VALUE, WHOLE_VALUE } from './variable-value.js';
 
-/** Whether a task's element may have stayed active long after the task ended, because of an incident or an execution listener. */
+/**
+ * The SQL condition that a user task's element instance may have stayed active long after the task ended, because of an incident
+ * or an execution listener.
+ */
 const IS_DELAYED = `(place.until IS NULL OR place.isOutcomeUnknown
   OR EXISTS (SELECT 1 FROM incidents WHERE instance = ended.instance AND elementInstance = place.key)
   OR EXISTS (SELECT 1 FROM jobs WHERE instance = ended.instance AND elementInstance = place.key

@@ -77,8 +77,8 @@ function holdsForMost(
 }
 
 /**
- * Whether every referred row meets a condition, so that the referring rows need no check. Most installations have one tenant or
- * one process.
+ * Whether every row of the referenced table meets a condition, so that the rows that refer to it need no check. This is common,
+ * because most installations have only one tenant or one process.
  */
 function holdsForAll(database: Database, { table }: Reference, { sql, parameters }: Condition): boolean {
   if (table !== 'processes') return false;

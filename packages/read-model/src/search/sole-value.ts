@@ -85,9 +85,8 @@ function* ownersOfValue(
 }
 
 /**
- * Yields the queries that find the process instances for a variable condition with many matches. Short values are stored in the
- * index, so it is enough to scan that. Long values must be read from their table rows, and undefined is yielded if there are too
- * many of those.
+ * Yields the SQL queries that find process instances by a variable condition that may match many variables. Short values are
+ * found by scanning the index. Long values must be read from the table, and undefined is yielded if there are too many of them.
  */
 function* ownersOfBroad(database: Database, variable: Condition): Generator<Condition | undefined> {
   expectScan();

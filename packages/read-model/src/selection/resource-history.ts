@@ -26,7 +26,8 @@ export function resourceHistoryOf(
       await catchUp(readModel, await logEnds());
       const { ofProcess, ofGraph } = filtersOf(resourceKey);
       const has = (kind: EntityKind, filter: Filter) => hasAny(readModel, kind, filter, access);
-      // Instances are checked too, because they outlive a deleted definition if their batch operation was canceled.
+      // Instances are searched too. They outlive their deleted definition if the batch operation that was deleting them was
+      // canceled.
       if ((await has('process-definitions', ofProcess)) || (await has('process-instances', ofProcess)))
         return 'process';
       // A search does not find a deleted decision requirements graph. So the key counts as a graph's key if the history still has

@@ -1,6 +1,7 @@
 /**
- * Assigns small ids to texts that many rows share. A new text is written to the database immediately, ahead of the buffered row
- * that uses it. Looking a text up keeps the running cleanup of unused texts (`retention/unused-rows.ts`) from removing it.
+ * Assigns small IDs to texts that many rows share. A new text is written to the database at once, before the buffered row that
+ * uses it. A background cleanup removes unused texts (`retention/unused-rows.ts`), and looking a text up protects it from that
+ * cleanup.
  */
 import type { Database, SqlValue, Statement } from './sqlite.js';
 import { TupleMap } from './tuple-map.js';

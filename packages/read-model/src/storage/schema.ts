@@ -220,8 +220,8 @@ CREATE INDEX jobsWithError ON jobs (state) WHERE state = 3;
 `;
 
 /**
- * Adds the actor of variables and commands, which is null in older rows, and a row for each failure of a job. Also adds the number
- * of instances that have ended in each of the last `FINISHED_HOURS` hours. Removing an instance does not change that number.
+ * Adds a column for the actor of each variable and command, which is null in older rows, and a table of job failures. Also adds
+ * hourly counts of the instances that ended in the last `FINISHED_HOURS` hours. Deleting an instance does not lower these counts.
  */
 const VERSION_3 = `
 CREATE TABLE actors (id INTEGER PRIMARY KEY, kind INTEGER NOT NULL, name TEXT NOT NULL, UNIQUE (kind, name));
@@ -270,8 +270,8 @@ CREATE INDEX commandsByTenant ON commands (tenantId, sentMs);
 
 /**
  * Adds covering indexes for searches of element instances and of variable values. Stores the counts of finished instances in one
- * row per process (`finished-counts.ts`). Adds `startsBackMs`, which bounds how far start times deviate from key order
- * (`start-order.ts`).
+ * row per process (`finished-counts.ts`). Adds `startsBackMs`, the most by which an instance's start time precedes that of an
+ * instance with a lower key (`start-order.ts`).
  */
 const VERSION_7 = `
 DROP INDEX elementInstancesByScope;

@@ -2,9 +2,9 @@
 import type { Database } from './sqlite.js';
 
 /**
- * Runs a transaction of many statements that each change few pages, with SQLite's temporary data in memory. SQLite saves the
- * pages that a statement changes, so that it can undo that statement alone. Saving them to a temporary file, the default, would
- * write many times as much as the transaction itself.
+ * Runs a transaction of many small statements, and keeps SQLite's temporary data in memory meanwhile. SQLite journals the pages
+ * that each statement changes, so that it can undo that statement alone. By default this journal goes to a temporary file, which
+ * would cause many times the disk writes of the transaction itself.
  */
 export function inTransactionOfSmallStatements(database: Database, work: () => void): void {
   database.exec('PRAGMA temp_store = MEMORY');

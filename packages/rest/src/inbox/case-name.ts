@@ -1,4 +1,7 @@
-/** Computes the name of a task's case for other parts of the server, so that they use the same name as the task list. */
+/**
+ * Computes the display name of the process instance that a user task belongs to. Other parts of the server use it to show the
+ * same name as the task list.
+ */
 import type { UserTask } from '@grevy/api';
 import type { Access } from '@grevy/protocol';
 import type { ReadModel } from '@grevy/read-model';

@@ -1,6 +1,6 @@
 /**
- * Keeps deleted process instances out of the list of messages. The deletion of an instance removes its messages from the read model
- * of its own partition, but in a cluster a message may be stored in the read model of another one (ADR 125).
+ * Keeps deleted process instances out of the list of messages (ADR 125). Deleting an instance removes its messages only from the
+ * read model of its own partition. In a cluster, a message may be stored on another partition, so the list is filtered here.
  */
 import { type ListedMessage, MAX_PAGE_ITEMS, type MessageOverview } from '@grevy/api';
 import type { Access } from '@grevy/protocol';

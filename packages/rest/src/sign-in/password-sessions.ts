@@ -1,7 +1,7 @@
 /**
- * Sign-in with a password, by `POST /login` (ADR 73). A session is sealed with the stored hash of the user's password, so it ends
- * when the password changes or the user is deleted. The seal also uses the session secret, because otherwise anybody with a
- * backup, which contains the hashes, could forge a session.
+ * Sign-in with a password, by `POST /login` (ADR 73). The key that encrypts a session is derived from the user's password hash,
+ * so the session ends when the password changes or the user is deleted. The key also depends on the session secret. Otherwise
+ * anyone with a backup, which contains the hashes, could forge a session.
  */
 import type { AuditReporter, Peer, PasswordSignIn } from '@grevy/gateway';
 import type { ChangedPassword } from '@grevy/gateway/commands/change-own-password';

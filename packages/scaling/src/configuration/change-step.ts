@@ -28,7 +28,10 @@ export interface PartitionJoin {
   readonly brokerId: number;
   readonly partitionId: number;
   readonly priority: number;
-  /** The broker whose replica of the streams the joining broker takes over. It is undefined if the replication factor rises. */
+  /**
+   * The broker whose replica of the partition moves to the joining broker. It is undefined if the joining broker adds a replica
+   * instead.
+   */
   readonly replaces?: number;
 }
 

@@ -59,8 +59,8 @@ export function sourceOf(meter: RestoreMeter, manifest: Manifest, directory: str
 }
 
 /**
- * Copies the documents of a backup into the storage. A document that an older release has backed up damaged is only reported, so
- * that the rest is still restored.
+ * Copies the documents of a backup into the storage. A backup from an older release may contain a damaged document. That is
+ * reported to `onDamage`, and the other documents are still restored.
  */
 export async function copyDocuments(
   store: Pick<BackupStore, 'read'>,

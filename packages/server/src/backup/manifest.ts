@@ -121,8 +121,8 @@ export async function abortWrites(
 
 /** Returns the names of all objects that may belong to the manifest's backup. */
 function contentsOf(manifest: Manifest): readonly string[] {
-  // The data file is included even if the manifest does not list it. An unfinished backup may already have that file, because the
-  // manifest lists the checkpoint's files only after all are stored.
+  // The checkpoint's data file is always included. The manifest lists the checkpoint's files only after all are uploaded, so an
+  // unfinished backup may have the data file without listing it.
   const snapshot = [...new Set([DATA_FILE, ...manifest.snapshotFiles])].map((file) => `snapshot/${file}`);
   return [...snapshot, 'log', READ_MODEL_FILE, DOCUMENTS_ARCHIVE].map((object) => nameOf(manifest, object));
 }
@@ -144,8 +144,8 @@ function placeholderFor(name: string, partitionsCount: number, error: unknown): 
     error instanceof Error && 'code' in error && ['ENOENT', 'NoSuchKey'].includes(String(error.code));
   if (isDeleted || partitionId > partitionsCount || nameOf(ids, MANIFEST) !== name) return undefined;
   const failureReason = `its manifest ${name}, which cannot be read: ${messageOf(error)}`;
-  // A placeholder stands in for the unreadable manifest. The backup's partition count is unknown, and may be lower than the
-  // server's current one. The placeholder therefore uses the lowest possible count, which is its own partition ID.
+  // A placeholder replaces the unreadable manifest. The backup's partition count is unknown, and may be lower than the server's
+  // current one. The placeholder assumes the lowest possible count, which equals the manifest's partition ID.
   return {
     ...ids,
     partitionsCount: partitionId,

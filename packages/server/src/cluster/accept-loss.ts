@@ -113,14 +113,15 @@ function withLog(
 }
 
 /**
- * Moves the partition's read model and engine state to another directory if they contain records that the log has lost. The read
- * model is moved first. If this is interrupted, the remaining state then still keeps the broker from starting.
+ * Moves the partition's read model and engine state to another directory if they contain records that the log has lost. The
+ * engine state is moved last. If the move is interrupted, that state is still in place and keeps the broker from starting.
  */
 async function moveLostAside(log: PartitionLog, { dataDirectory, report }: AcceptLossOptions): Promise<void> {
   const { partitionId } = log;
   const history = readModelDirectory(dataDirectory, partitionId);
   const state = partitionRoot(dataDirectory, partitionId);
-  // A failed check counts as a mismatch with the log, so an unreadable file is moved aside too.
+  // If a check fails with an error, the files are treated as not matching the log. Unreadable files are therefore moved aside
+  // too.
   const proves = (check: () => Promise<boolean>) =>
     despiteElections(SYSTEM_RUNTIME, check).catch(() => false);
   const keepsHistory = !existsSync(history) || (await proves(() => isHistoryOfLog(log, history)));

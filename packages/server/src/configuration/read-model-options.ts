@@ -37,7 +37,7 @@ export function readModelOptions(configuration: Configuration): ReadModelSetting
   };
 }
 
-/** Returns warnings about retention periods that delete data later than they suggest. */
+/** Returns warnings about retention settings under which data is kept longer than the configured period suggests. */
 export function retentionWarnings(configuration: Configuration): readonly string[] {
   const periods = readModelOptions(configuration)?.retention;
   const retentionOf = retentionByProcess(
@@ -54,9 +54,9 @@ export function retentionWarnings(configuration: Configuration): readonly string
 }
 
 /**
- * Returns the retention period of each process. Setting names are matched loosely, so an entry for `Order` overrides one for
- * `order`, although these may be different processes. Earlier releases ignored the overridden entry. It is applied only if it
- * lengthens the retention, so that an upgrade deletes no history that they kept.
+ * Returns the retention period of each process. Setting names ignore case, so an entry for `Order` overrides one for `order`,
+ * although these may be different processes. Earlier releases ignored the overridden entry. It is used here only if it lengthens
+ * the retention, so that an upgrade never deletes history sooner than before.
  */
 function retentionOfProcesses(configuration: Configuration, afterEndMs: number | null) {
   const leaves = configuration.givenLeaves(SETTINGS[OF_PROCESS]);

@@ -42,8 +42,8 @@ export interface CheckedKind {
 }
 
 /**
- * Checks the kinds of problems. It never rejects: a kind whose check fails is reported as unchecked.
- * @param sender the caller on whose behalf the queries are scheduled, unless their results are cached for everybody
+ * Runs the check for each kind of problem. It never rejects: if a check fails, its kind is reported as unchecked.
+ * @param sender the caller under whose name the queries are scheduled, unless their results are cached for all callers
  */
 export async function checkProblems(
   sources: ProblemSources,

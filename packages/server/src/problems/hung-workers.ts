@@ -13,8 +13,8 @@ import { maxBy, sumOf } from './summed-groups.js';
  */
 const LONG_JOB_MS = 12 * 3_600_000;
 /**
- * A worker counts as one that keeps taking jobs if it holds at least `minJobs`, activated more than `minSpanMs` apart. Jobs that
- * were activated together prove nothing, because they may simply be long jobs.
+ * A worker is suspected of hanging only if it holds at least `minJobs` jobs, and their activations span more than `minSpanMs`.
+ * Jobs that were activated together may simply be long jobs.
  */
 const KEEPS_TAKING = { minJobs: 3, minSpanMs: 60_000 };
 

@@ -74,8 +74,8 @@ async function visibleServerKind(sources: ProblemSources, access: Access): Promi
 }
 
 /**
- * Returns a note for a caller who sees no incident, if one of their instances is blocked in a called process that they may not
- * read.
+ * Returns a note if an instance that the caller may read is blocked by an incident in a called process that the caller may not
+ * read. It is for callers whose list of incidents is empty.
  */
 async function hiddenIncidents(readModel: ReadModel, access: Access): Promise<string | undefined> {
   const filter: Filter = {

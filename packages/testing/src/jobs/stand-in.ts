@@ -91,8 +91,8 @@ export class StandIn<T extends string = string> {
   }
 
   /**
-   * @internal Makes the next job get the same outcome as the last job, which was replaced by a new job before its outcome took
-   * effect.
+   * @internal Makes the next job get the same outcome as the last job. This is for a job that was replaced by a new one before
+   * its outcome took effect.
    */
   repeatLastEnd(): void {
     this.#next -= 1;

@@ -65,8 +65,8 @@ function wished({ kind, processId, elementIds: [elementId = ''] }: Finding, mode
     case 'incident':
       return 'not.toHaveIncident()';
     case 'done-twice': {
-      // For a multi-instance activity, the test counts its outgoing flow, because the activity itself is passed once for each
-      // item.
+      // The test expects the element to be passed once. A multi-instance activity is passed once for each item, so the test
+      // counts its outgoing flow instead.
       const element = model.element(processId, elementId);
       const flow = element?.elementType === 'MULTI_INSTANCE_BODY' ? element.outgoing[0] : undefined;
       return `toHavePassedTimes(${text(flow?.id ?? elementId)}, 1)`;

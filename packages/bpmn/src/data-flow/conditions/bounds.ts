@@ -51,9 +51,9 @@ function searchBounds(condition: Condition, budget: Budget): Bounds {
 }
 
 /**
- * Returns the range that is covered by the sample values with which a condition was tested. A number between two constants of the
- * condition represents the whole interval: for `x > 1 and x < 9`, 5 represents 1 to 9. A string that is not a constant of the
- * condition represents all other strings, so there is no range then.
+ * Returns the range of values that some sample values of a variable represent. A number represents the whole interval between the
+ * condition's neighbouring constants: for `x > 1 and x < 9`, the sample 5 represents 1 to 9. A string that is not one of the
+ * constants represents any other string, so the result is then undefined.
  */
 function rangeOf(
   values: readonly (FeelValue | undefined)[],

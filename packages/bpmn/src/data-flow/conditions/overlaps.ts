@@ -145,8 +145,9 @@ export class Overlaps {
     const shared = new Set([...one.paths].filter((path) => other.paths.has(path)));
     if (both.some(({ comparisons }) => comparisons.comparesVariables) && shared.size > 0)
       return evidence(both.every(({ paths }) => paths.size === shared.size));
-    // Look for values that make both conditions true, where one condition holds because of the shared variables alone. Such an
-    // example proves the overlap. Other examples need a certain combination of unrelated variables, which may never occur.
+    // Look for values that make both conditions true, and for which one condition is true through the variables that both read,
+    // whatever its other variables are. Such an example proves the overlap. Any other example needs certain values of unrelated
+    // variables to coincide, which may never happen.
     const isExample: Predicate = (resultOf) => both.some((each) => resultOf(each, shared) === true);
     const proof = this.#find(both, isExample);
     return proof === undefined ? evidence(false) : { isProven: true, example: proof, isExample };
@@ -231,7 +232,8 @@ export class Overlaps {
 }
 
 /**
- * Whether both conditions read variables, but share none. A path also counts as shared if the other condition reads a part of it.
+ * Whether both conditions read variables, but have none in common. A variable and one of its fields, such as `order` and
+ * `order.total`, count as the same variable.
  */
 function areUnrelated({ paths: one }: Condition, { paths: other }: Condition): boolean {
   if (one.size === 0 || other.size === 0) return false;

@@ -112,7 +112,10 @@ class Finder {
     return `The variable '${name}' is not visible here: '${owner.element.id}' writes it, but has output mappings, and none of them passes it on.`;
   }
 
-  /** Finds variables that no model reads. A worker may read them, so one is reported only if a similar name is in use. */
+  /**
+   * Finds variables that no model reads and that look misspelt. An unread variable alone is no mistake, because a worker may read
+   * it. It is reported only if a variable with a similar name is read.
+   */
   *unusedIn(root: Scope): Generator<Mistake> {
     for (const [name, variable] of root.fields) {
       if (!(variable instanceof Variable) || this.#readNames.has(name) || variable.writes.length !== 1)
@@ -139,8 +142,8 @@ class Finder {
   }
 
   /**
-   * Finds a typo in the target of an output mapping. Returns a variable whose name is similar to `name`, to which another
-   * element's output mapping copies `name`, and which nothing reads.
+   * Finds a typo in the target of an output mapping. Example: this element reads `amount`, and another element maps `amount` to
+   * `amuont`, which nothing reads. The function then returns `amuont`.
    */
   #misspeltTarget(name: string, { by }: PlacedRead): string | undefined {
     if (by === undefined || !this.flow.models.budget.spend(name.length)) return undefined;

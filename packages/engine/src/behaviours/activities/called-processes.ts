@@ -135,8 +135,8 @@ function passesLocalVariables({ inputMappings, listeners, flowScope }: CallActiv
 }
 
 /**
- * Whether the call activity ended before its called process began, which can happen if their commands were in different batches.
- * Zeebe lets such a process run, although it cannot be canceled.
+ * Whether this is a called process whose call activity ended before the process began. That can happen if their commands were in
+ * different batches. Zeebe lets such a process run, although nobody can cancel it.
  */
 export function isAbandoned(context: ElementContext): boolean {
   const { bpmnElementType, parentElementInstanceKey } = context.value;

@@ -156,8 +156,8 @@ export function activateTriggeredEvent(
 ): void {
   writeTriggered(scope, trigger);
   activateEvent(scope, event, scope.value.flowScopeKey, trigger);
-  // An inclusive join may have been waiting for this token, which has now taken another path. If the event has listeners, the
-  // token stays here for a while, so the joins are checked at once.
+  // An inclusive join may have been waiting for this token, which has now taken another path. An event with listeners holds the
+  // token for a while, so the joins are checked now instead of when the event completes.
   const { start, end } = event.listeners;
   if (start.length + end.length > 0) fireInclusiveJoins(scope.processing, scope.value.flowScopeKey);
 }

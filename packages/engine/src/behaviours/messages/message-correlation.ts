@@ -75,9 +75,9 @@ export function passMessageOn(processing: Processing, ended: MessageSubscription
 }
 
 /**
- * Handles the end of a subscription like `subscriptionHasEnded`, and also rescues an unbuffered message that was being correlated
- * to it. The subscription holds the only copy of such a message. If its element, on another partition, ended without consuming
- * the message, the message is passed on to the next instance.
+ * Handles the end of a subscription, like `subscriptionHasEnded`. In addition, the subscription may hold the only copy of an
+ * unbuffered message that was on its way to an element on another partition. If that element ended without consuming the message,
+ * the message goes to the next waiting instance.
  * @param ended the subscription before it ended
  */
 export function passUnbufferedMessageOn(processing: Processing, ended: MessageSubscription): void {

@@ -7,8 +7,8 @@ import type { EngineState } from '../../state/engine-state.js';
 import { starterOf } from '../user-tasks/actors.js';
 
 /**
- * Returns the FEEL function `started by` or `completed by` for a scope. It returns undefined for any other name. It also does so
- * outside a process instance, where the built-in function of that name explains why there is no value.
+ * Returns the FEEL function `started by` or `completed by` for a scope, or undefined for any other name. Outside a process
+ * instance it also returns undefined. FEEL then uses its built-in function of that name, which explains why there is no value.
  */
 export function actorFunction(
   state: EngineState,

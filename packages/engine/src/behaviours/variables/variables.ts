@@ -101,8 +101,8 @@ export function setListItem(
 }
 
 /**
- * Whether a change of this list is logged as just the changed item, instead of the whole list. A list that exceeds the batch size
- * limit is logged whole on purpose. That write fails, which keeps the list from growing without limit.
+ * Whether a change to this list is written to the log as just the changed item, instead of the whole list. A list that exceeds
+ * the batch size limit is deliberately written whole, so that the write fails and the list cannot grow further.
  */
 function isWrittenByItem({ state, environment }: Processing, { textLength }: JsonList): boolean {
   return (

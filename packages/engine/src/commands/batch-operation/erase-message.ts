@@ -32,9 +32,8 @@ export function eraseMessage(
 }
 
 /**
- * Erases the messages that an erasure operation has not reached when it is canceled. A later erasure could not find them, because
- * messages are found through the process instance that received them, and another partition may already have erased that
- * instance.
+ * Erases the remaining messages of an erasure that is being canceled. They cannot be left for a later erasure: messages are found
+ * through the process instance that received them, and another partition may already have erased that instance.
  * @returns false if the record batch has no room for all of the messages
  */
 export function eraseRemainingMessages(processing: Processing, key: Key): boolean {

@@ -23,7 +23,8 @@ export function changeGlobalListener(change: Change): CommandHandler<'GLOBAL_LIS
       const { value } = command;
       const { globalListeners } = processing.state;
       if (isDistributed(processing, command)) {
-        // A change is resent if its acknowledgement is late, and must then not undo later changes.
+        // Partition 1 resends a change if the acknowledgement is late. The duplicate is rejected, so that it does not undo later
+        // changes.
         if (globalListeners.hasApplied(command.key)) {
           processing.reject(
             'ALREADY_EXISTS',

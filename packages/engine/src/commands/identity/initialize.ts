@@ -52,8 +52,8 @@ export const initializeIdentities: CommandHandler<'IDENTITY_SETUP'> = {
       // that only the identity provider knows.
       const violation = violationOf(state.identities, 'CREATE', entity, true);
       const assignment = assignmentOfEntity(entity);
-      // An entry that already exists is skipped, with one exception. While deleted initial entries are being restored, an
-      // existing role assignment is granted again, because some of its authorizations may have been deleted.
+      // An entry that already exists is normally skipped. The exception is a role assignment while deleted initial entries are
+      // being restored. It is granted again, because some of its authorizations may have been deleted.
       if (violation?.rejectionType !== 'ALREADY_EXISTS' || (isRestoring && assignment !== undefined)) {
         const deletion = deletionOf(entity);
         if (deletion !== undefined) {

@@ -121,8 +121,8 @@ function evaluateCollection(processing: Processing, key: Key, findings: Findings
 }
 
 /**
- * Wakes the long polls for the imported job types. Processing is on hold during an import, and polls from before the hold would
- * not be notified when it ends. Once woken, they are rejected because of the hold, and their workers poll again.
+ * Wakes the long polls for the imported job types. The partition is paused during an import, and polls that were already waiting
+ * would not be notified when it resumes. The woken polls are rejected because of the pause, so their workers poll again.
  */
 function wakeWaitingWorkers(processing: Processing, entries: readonly InstanceEntry[]): void {
   const types = entries.flatMap(({ type, value }) => (type === 'JOB' ? [value.value.type] : []));

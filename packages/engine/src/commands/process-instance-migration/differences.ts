@@ -17,8 +17,8 @@ export interface Difference extends KeptPropertyValue {
   /** The element instance, the job or the subscription that has the property. */
   readonly ownerKey: Key;
   /**
-   * The old property values that are recorded on the element instance if the migration does not resolve this difference. By
-   * default, a single value is recorded: the text in `kept`.
+   * The old values to record on the element instance if the migration leaves this property unchanged. By default, only the text
+   * in the field `kept` is recorded.
    */
   readonly notes?: readonly Declaration[] | undefined;
 }
@@ -30,8 +30,8 @@ export interface Comparison {
   readonly source: readonly Declaration[];
   readonly target: readonly Declaration[];
   /**
-   * The actual values of those properties that the engine's state stores. They are used instead of the source model's
-   * declarations, because an earlier migration may have left the instance with a value from a still older version.
+   * The property values that the engine has stored for the instance. They take precedence over the values in the source model,
+   * because after an earlier migration the instance may still have a value from an even older version.
    */
   readonly stored?: Partial<Record<KeptPropertyName, readonly Declaration[] | undefined>>;
   /** Returns the remedy for a difference, or undefined if the target's declaration already applies or gives the same value. */

@@ -28,8 +28,8 @@ export function migratePart(
   for (let count = 0; ; count += 1) {
     const isFull = () => processing.batch.records.length > 0 && isPartFull(processing, repair, count);
     const scopeKey = migratedPath.at(-1) ?? NO_KEY;
-    // A large migration takes several batches, and resumes at the count of migrated variables. Sorting by key puts variables that
-    // were created in between at the end, so that count stays valid.
+    // A large migration takes several batches, and each batch skips as many variables as were already migrated. That count stays
+    // valid if variables are created between batches, because sorting by key puts new ones last.
     const variables = state.localVariables(scopeKey).toSorted((a, b) => a.key - b.key);
     for (const variable of variables.slice(migratedVariables)) {
       if (isFull()) break;

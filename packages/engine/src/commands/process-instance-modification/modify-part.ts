@@ -19,8 +19,8 @@ import { applyModification } from './modify.js';
 import { type Modification, type ResolvedInstructions, resolveInstructions } from './resolve-instructions.js';
 
 /**
- * Caches the resolved instructions across parts. Resolving visits the whole instance, and stays valid while the instance is
- * suspended.
+ * Caches the resolved instructions between the batches of a large modification, because resolving them visits the whole process
+ * instance. The result stays valid while the instance is suspended.
  */
 const resolvedRequests = new WeakMap<Modification['value'], ResolvedInstructions>();
 
@@ -101,8 +101,8 @@ function pendingInstructions(modification: Modification, repairKey: Key): Resolv
 }
 
 /**
- * A large modification is applied in parts. This terminates the descendants of the elements that the current part terminates,
- * except for descendants that have a termination instruction of their own. Returns false if the batch is full.
+ * Terminates the descendants of the elements that a large modification is going to terminate. Descendants with a termination
+ * instruction of their own are left for that instruction. Returns false if the record batch is full.
  */
 function emptyTerminated(
   root: ElementContext,

@@ -37,8 +37,8 @@ export const continueRepair: CommandHandler<'PROCESS_INSTANCE_REPAIR'> = {
   },
 
   /**
-   * Fails the repair. An error here means that a variable update or a called instance has changed the instance since it was
-   * checked.
+   * Fails the migration or modification. It was validated before it began, so an error here means that a variable update or a
+   * called instance has changed the process instance since then.
    */
   onError(processing, command, error) {
     if (error instanceof BatchSizeExceededError) return false;

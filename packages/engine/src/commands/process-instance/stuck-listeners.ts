@@ -47,7 +47,7 @@ export function skipStuckListeners(processing: Processing, instance: ElementInst
 
 /**
  * Skips the listener that blocks an element's termination. If that listener never got a job, all later listeners are skipped too.
- * The next listener is found by counting the jobs created so far, so without a job the same listener would come up again.
+ * The engine picks the next listener by counting the listener jobs so far, so it would otherwise pick the same listener again.
  */
 function skipListener(context: ElementContext, hasJob: boolean): void {
   const { processing, key, value } = context;

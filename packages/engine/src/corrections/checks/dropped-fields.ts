@@ -1,4 +1,7 @@
-/** Finds an input that would become null only because a replaced object no longer has a field (spec 13 §9.7). */
+/**
+ * Detects a likely mistake in a variable correction: it replaces an object but omits one of its fields, and so turns an element's
+ * input into null (spec 13 §9.7).
+ */
 import { JSON_NULL, type Key, MAX_PATH_STEPS } from '@grevy/protocol';
 import type { CorrectionReason } from '@grevy/protocol/correction-reason';
 import type { JsonTree } from '@grevy/protocol/json-tree';

@@ -25,10 +25,9 @@ export interface Versions {
 }
 
 /**
- * Applies the correction of a source variable to a variable that a mapping has computed from it. Returns the new value, or
- * CONFLICT.
- * @param isRepeated whether the source variable already had the corrected value. The mapped variable may then stem from a value
- * older than `versions.before`.
+ * Updates a variable that a mapping has computed, after its source variable was corrected. Returns the new value, or CONFLICT.
+ * @param isRepeated whether the source variable already had the corrected value. The computed variable may then be based on a
+ * value older than `versions.before`.
  */
 export function mergedCopy(
   versions: Versions,
@@ -53,7 +52,8 @@ export function mergedCopy(
       before: before?.children.get(step),
       after: after?.children.get(step),
     };
-    // A field that the mapping produces neither before nor after the correction was added by a worker, and is kept.
+    // If the mapping produces this field neither before nor after the correction, a worker must have added it. Such a field is
+    // kept.
     if (inner.before === undefined && inner.after === undefined && isWhole) continue;
     const child = mergedCopy(inner, isWhole ? [WHOLE] : (partsByStep.get(step) ?? []), isRepeated, depth + 1);
     if (child === CONFLICT) return CONFLICT;

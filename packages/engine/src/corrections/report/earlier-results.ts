@@ -21,8 +21,8 @@ export interface EarlierResult {
   /** Whether a value that the result was computed from really changes, rather than only being set again. */
   readonly isChanged: boolean;
   /**
-   * Whether it is only possible, and not certain, that the result depends on a changed value. That is so if a worker, a decision
-   * or a function may have read the value, but none of the element's own expressions does.
+   * Whether the result may depend on a changed value, but need not. This is the case if none of the element's own expressions
+   * reads the value, but a worker, a decision or a function may have.
    */
   readonly isUncertain: boolean;
 }

@@ -95,7 +95,8 @@ export class StoredPages implements IndexPart, PageStorage<number> {
   }
 
   /**
-   * Yields the changed pages and then the summary. The generator is lazy, so it runs only after the table has written its pages.
+   * Yields the changed pages and then the summary entry. The generator runs lazily, so `changes` is read only after the table has
+   * added its pages to it.
    */
   *#changesOf(changes: readonly TableChange<number>[]): PartChanges {
     yield* changes;

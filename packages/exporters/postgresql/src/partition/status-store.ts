@@ -8,7 +8,7 @@ export interface PartitionStatus {
   readonly position: number;
   /**
    * The log position that the read model had reached when the exported rows were read from it. The rows may include changes after
-   * `position`, but none after this position.
+   * the field `position`, but none after `readPosition`.
    */
   readonly readPosition: number;
   readonly readMs: number | null;

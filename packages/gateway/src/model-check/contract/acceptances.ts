@@ -52,8 +52,8 @@ export function withAcceptance<Found extends Finding>(
 }
 
 /**
- * Reports the `accept` entries that match no finding, because a stale entry would hide a future finding. Entries for release
- * findings are skipped, because only a deployment's dry run produces those.
+ * Reports the contract's `accept` entries that match no finding, because such a stale entry could hide a future finding. Entries
+ * for kinds of findings that only a deployment's dry run produces are not reported.
  */
 export function unusedAcceptances(
   acceptances: readonly Acceptance[],

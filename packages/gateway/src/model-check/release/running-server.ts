@@ -28,8 +28,8 @@ export function stateOf(group: InstanceGroup): InstanceState {
 export type OpenFiles = Map<string, readonly BoundModel[]>;
 
 /**
- * Adds to `files` the forms and called processes that the links refer to, unless they are already there. A form that is among the
- * `bound` models is taken from there, which saves a request and needs no permission.
+ * Loads the forms and called processes that `links` refer to, and adds the missing ones to `files`. If a form is among the
+ * already loaded models in `bound`, it is reused, which saves a request and needs no permission.
  */
 export async function loadOpenFiles(
   files: OpenFiles,

@@ -35,8 +35,8 @@ export async function addTimers(
   const reported = reportedOccurrences(searched);
   const derived = new Map<CatchEvent, Occurrence | undefined>();
   for (const event of timerEvents) derived.set(event, await derivedOccurrence(searched, event, derivation));
-  // The source system reports due dates without saying which timer event each belongs to. So the dates that can be computed from
-  // the model are matched first, and the remaining dates belong to the other events.
+  // The source system reports due dates without saying which timer event each belongs to. First, each reported date is matched to
+  // the event for which the model yields the same date. The remaining dates belong to the remaining events.
   const confirmed = timerEvents.filter((event) => takeEqual(reported, derived.get(event)));
   const open = timerEvents.filter((event) => !confirmed.includes(event));
   const waiting = open.length === 1 ? open : open.filter((event) => derived.get(event) !== 'none');
@@ -89,8 +89,8 @@ function takeEqual(occurrences: TimerOccurrence[], wanted: Occurrence | undefine
 }
 
 /**
- * Derives a timer's next occurrence from the model. A non-interrupting timer may have fired already; each firing has left an
- * instance of its event.
+ * Derives a timer's next occurrence from the model. A non-interrupting timer may have fired already. Its past firings are found
+ * from the element instances that they have started.
  */
 async function derivedOccurrence(
   { startedMs, keyText }: SearchedElement,

@@ -22,8 +22,8 @@ interface ScopeTables {
 
 export class DeadlockProjection {
   /**
-   * The scopes that have an unprocessed element command, by the command's log position. Such a command is a token between two
-   * elements, which has no row, so the scope could wrongly look deadlocked. It is therefore checked only after the command has
+   * The scopes of each unprocessed element command, by the command's log position. Such a command represents a token between two
+   * elements, which no row shows, so its scope could wrongly look deadlocked. The scope is checked only after the command has
    * been processed.
    */
   readonly #pending = new Map<number, { readonly scopes: readonly number[]; readonly instance: number }>();
@@ -54,8 +54,9 @@ export class DeadlockProjection {
       return;
     const { flowScopeKey, processInstanceKey: instance } = record.value;
     const scopes = [flowScopeKey, record.key].filter((key) => key > 0);
-    // The scope is checked after every rejected element command. When a token arrives at a join and has to wait, no row changes,
-    // and the only sign is the rejection. `#pending` cannot be relied on for this, because a restart empties it.
+    // A token that has to wait at a join changes no row; the log shows only a rejected command. So every rejected element command
+    // triggers a check of its scope. The scope is taken from the rejection and not from `#pending`, which is empty after a
+    // restart.
     if (record.recordType === 'COMMAND_REJECTION') this.#settled.push(flowScopeKey);
     else if (instance > 0) this.#pending.set(record.position, { scopes, instance });
   }

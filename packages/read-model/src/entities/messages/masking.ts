@@ -1,7 +1,7 @@
 /**
- * Masks the correlation keys and IDs of messages. A message belongs to no process instance, so it is unknown whether these repeat
- * a masked variable, and they are hidden by default. They are shown if the message matched or almost matched a subscription, and
- * neither is masked in that subscription's instance. A key that the caller has typed is shown too.
+ * Masks the correlation keys and IDs of messages. They are hidden by default, because they may contain the value of a masked
+ * variable. If a message reached a process instance or narrowly missed it, they are compared with that instance's masked values,
+ * and are shown if they contain none. A key that the caller has searched for is shown too.
  */
 import type { ListedMessage, MessageOverview } from '@grevy/api';
 import type { NearMiss, Subscription } from '@grevy/api/near-misses';
@@ -58,8 +58,8 @@ export async function maskMessageOverview(
 }
 
 /**
- * Classifies the correlation keys of messages. `known` has the keys of messages that matched or almost matched an instance's
- * subscription. `secret` has the keys that repeat a masked value of that instance.
+ * Sorts the correlation keys of messages into two sets. `known` has a key if its message reached a process instance, or narrowly
+ * missed one of its subscriptions. `secret` has a key if the key or the message ID contains a masked value of that instance.
  */
 async function classifyKeys(messages: readonly ListedMessage[], misses: readonly Miss[], masking: Masking) {
   const meetings = [

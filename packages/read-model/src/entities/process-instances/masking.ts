@@ -1,6 +1,6 @@
 /**
- * The masking rule of process instances. They contain no variable values, but filters on the messages of their active incidents
- * must be masked.
+ * The masking rule for process instances. Their rows contain no variable values. But a search can filter them by the error
+ * messages of their active incidents, so masking applies to that filter.
  */
 import { type MaskingOf, WITHOUT_VALUES } from '../../masking/entity-masking.js';
 

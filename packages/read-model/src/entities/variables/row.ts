@@ -73,7 +73,10 @@ export interface LargeValueRow {
   readonly value: string;
 }
 
-/** An item of a long output collection, which has no row in `largeValues`. */
+/**
+ * One item of a long multi-instance output collection. Such a collection is stored item by item instead of in the table
+ * `largeValues`.
+ */
 export interface ListItemRow {
   readonly variable: number;
   readonly place: number;

@@ -28,8 +28,8 @@ const IS_OVERWRITTEN = `a.timestampMs = (SELECT timestampMs FROM auditLog WHERE 
   WHERE instance = ?1 AND valueType = 'VARIABLE_DOCUMENT' AND position > v.since AND position < d.since)`;
 
 /**
- * Selects the first of the audit entries that one command has written for its variables, which have consecutive keys. That first
- * entry represents the whole command in the instance's timeline.
+ * A command that changes several variables writes one audit entry for each, with consecutive keys. This SQL selects the first of
+ * those entries, which represents the whole command in the instance's timeline.
  */
 const FIRST_ENTRY = `SELECT key FROM auditLog l WHERE instance = ?1 AND key <= a.key AND NOT EXISTS (
   SELECT 1 FROM auditLog WHERE key = l.key - 1 AND instance = ?1 AND ${IS_VARIABLE_ENTRY}) ORDER BY key DESC LIMIT 1`;

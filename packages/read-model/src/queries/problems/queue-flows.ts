@@ -47,9 +47,9 @@ export interface QueueFlow {
 }
 
 /**
- * Instances that start within `spanMs` of each other count as one bulk start. Their jobs are a finite amount of work, so they do
- * not indicate a queue that keeps growing. This does not apply to instances older than `maxAgeMs`, which may create jobs
- * indefinitely.
+ * Instances that start within `spanMs` of each other count as one bulk start. Their jobs are a finite amount of work, so they are
+ * not counted as growth of a job queue. Jobs of instances older than `maxAgeMs` are always counted, because such instances may
+ * create jobs indefinitely.
  */
 const BULK = { spanMs: 5 * 60_000, maxAgeMs: 24 * 3_600_000 };
 

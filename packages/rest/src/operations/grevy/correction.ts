@@ -91,12 +91,12 @@ async function correct(
     return { changes };
   };
   const isPlain = !(showsAll || force || refreshesCopies || requested.length > 0);
-  // The simple list of changes omits a variable that was set to the value it already had. A caller could use that to confirm a
-  // guess of a masked value. So only callers who see all values unmasked get this list.
+  // The list of changes from `correctPlainly` omits a variable that was set to its current value. A caller could use that
+  // omission to confirm a guess of a masked value. So only callers who see all values unmasked get this list.
   if (isPlain && (!reportChanges || seesAllValues(call))) return correctPlainly();
 
-  // A dry run without changes is used only to list the editable fields. It is sent with `isForced`, so that outdated local copies
-  // of variables are reported instead of causing a rejection.
+  // A dry run without changes only lists the editable fields. It is sent with `isForced`, so that a local variable that differs
+  // from the variable it was copied from is reported and does not cause a rejection.
   const isEmpty =
     variables === EMPTY_DOCUMENT && localVariables.length + refresh.length + requested.length === 0;
   const isForced = force || (isDryRun && isEmpty);

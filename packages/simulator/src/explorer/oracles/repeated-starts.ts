@@ -1,7 +1,7 @@
 /**
- * Checks that repeating a start with an idempotency key within 24 hours changes nothing and returns the original response,
- * whatever has happened in between (spec 30 §7.5). For a start that waits for the instance's result, the repetition is allowed to
- * return just the instance's key instead.
+ * Checks idempotent starts of process instances (spec 30 §7.5). Repeating the request with the same idempotency key within 24
+ * hours must change nothing and return the original response. If the request waits for the instance's result, the repetition may
+ * return just the instance's key.
  */
 import { isDeepStrictEqual } from 'node:util';
 import { keyToText } from '@grevy/protocol';

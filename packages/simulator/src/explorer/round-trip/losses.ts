@@ -65,9 +65,9 @@ function normalizeGlobalListeners({ globalListeners }: EngineState): void {
 }
 
 /**
- * Removes an expected difference. When a process's latest version is deleted, the original state forgets its checksum, but the
- * imported state has that of the previous version. This only affects whether deploying that older file again creates a new
- * version.
+ * Removes an expected difference between the original and the imported state. After a process's latest version is deleted, the
+ * original state has no latest checksum, whereas the imported state has the previous version's. This only affects whether
+ * redeploying that previous file creates a new version.
  */
 function forgetDeletedChecksums(source: EngineState, twin: EngineState): void {
   for (const [id, versions] of [...source.processVersions.entries()]) {
@@ -128,8 +128,8 @@ function forgetUnsearchable(source: EngineState, twin: EngineState): void {
   source.runtimeInstructions.clear();
   // The import evaluates each multi-instance input collection again, so the stored collections are left out of the comparison.
   take(source.inputCollections, twin.inputCollections, (_, other) => other);
-  // After an uncaught BPMN error, a job has a marker instead of its element ID until the incident is resolved. A migration
-  // replaces the marker with a real ID too early, so the marker is set again here before the states are compared.
+  // After an uncaught BPMN error, a job has `NO_CATCH_EVENT_FOUND` as its element ID until the incident is resolved. A migration
+  // overwrites that marker in the original state, so it is restored here before the comparison with the imported state.
   take(source.jobs, twin.jobs, (row) =>
     row.state === 'ERROR_THROWN' ? { ...row, value: { ...row.value, elementId: NO_CATCH_EVENT_FOUND } } : row,
   );

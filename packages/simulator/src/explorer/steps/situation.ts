@@ -46,7 +46,7 @@ export class Situation {
 
   modelOf({ processDefinitionKey }: { readonly processDefinitionKey: Key }): ExecutableProcess {
     const { product } = this;
-    // A deleted definition stays on each partition on which its instances run.
+    // A deleted definition remains only on the partitions that still run instances of it, so all partitions are searched.
     const partitionId = product.partitionIds.find((id) =>
       product.replayedStateOf(id).processDefinitions.has(processDefinitionKey),
     );

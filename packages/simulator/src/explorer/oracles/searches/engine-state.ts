@@ -1,6 +1,6 @@
 /**
- * Checks that the open entities which the oracle derives from the records are the ones in the engine's state. Search results are
- * compared with the same derived items.
+ * The search oracle derives the expected entities from the log records. This file checks those expectations against a second
+ * source: the entities that are still open must be exactly the ones in the engine's state.
  */
 import type { EngineState } from '@grevy/engine';
 import { isKey, type Key, keyToText } from '@grevy/protocol';
