@@ -27,7 +27,10 @@ export const MAX_HANDLER_OUTPUT_BYTES = 4 * 1024 * 1024;
 /** How long a stop may take after the first Ctrl-C before the process ends anyway, in ms. */
 export const MAX_STOP_MS = 60_000;
 
-/** Under npm or npx, a second signal within this time counts as a copy of the first, in ms. */
+/**
+ * npm and npx forward signals, so one signal can arrive twice. Under them, a second signal within this many ms counts as a
+ * duplicate.
+ */
 export const FORWARDED_SIGNAL_MS = 500;
 
 /** The minimum width, in characters, of a table column that is truncated to fit the terminal. */
@@ -114,7 +117,7 @@ export const BACKUP_POLL_MS = 250;
 /** How often `grevy cluster` polls the progress of a change, in ms. */
 export const CLUSTER_POLL_MS = 250;
 
-/** How long a command keeps polling a server that does not respond, in ms. */
+/** How long `grevy cluster` keeps polling a server that does not respond, in ms. */
 export const CLUSTER_UNREACHABLE_MS = 60_000;
 
 /** How long a worker waits for the server to show the incident of a job, and the interval at which it polls, in ms. */

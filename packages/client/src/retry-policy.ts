@@ -1,5 +1,6 @@
 /**
  * Decides which failed calls are retried, and when. Spec 02 §5.5 describes what other Zeebe clients do.
+ *
  * Invariants: a non-idempotent call is retried only if it was never sent, or if a busy gateway rejected it. The number of
  * attempts and the total time are limited.
  */

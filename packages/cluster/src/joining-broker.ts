@@ -13,7 +13,10 @@ export interface JoiningBroker {
   readonly host: string;
   readonly port: number;
   readonly leadership: LeadershipSettings;
-  /** Fills the read model of a replica on the broker's thread; undefined if the broker keeps no history. */
+  /**
+   * Restores the data that a replica's read model lacks after log compaction, for replicas on the broker's main thread. It is
+   * undefined if the broker has no read model.
+   */
   readonly fillReadModel?: FillReadModel | undefined;
   /** Whether the read model of a replica has no gap and keeps up with the log; undefined if the broker has no read model. */
   readonly isReadModelCaughtUp?: ((partitionId: number) => boolean) | undefined;

@@ -8,8 +8,8 @@ import {
 import { jobPolicy, type JobPolicyValue } from './values/job-policy.js';
 
 /**
- * The four fields that identify a policy. A policy may leave the process and the element empty, but the scope of a job has all
- * four.
+ * The four fields that identify a job policy. A policy may leave the process and the element empty. When the type describes a
+ * job, all four are set.
  */
 export type JobPolicyScope = Pick<JobPolicyValue, 'tenantId' | 'jobType' | 'bpmnProcessId' | 'elementId'>;
 

@@ -107,8 +107,7 @@ export class SimulatedOperator {
       await this.process.sleep(this.process.random() * LONGEST_SUSPENSION_MS);
     }
     await this.#control(key, choice < 0.6 ? 'RESUME' : 'CANCEL');
-    // The operation is resumed once more later, because a suspension with an unknown outcome may arrive after the first
-    // resumption.
+    // RESUME is sent once more later, because a SUSPEND command that got no response may still arrive after the first RESUME.
     this.process.after(LONGEST_PAUSE_MS * 2, () => void this.#control(key, 'RESUME'));
   }
 

@@ -63,7 +63,7 @@ export type PublishArguments<M extends string> = IfRequired<
   [message?: PublishedMessage<M> | undefined]
 >;
 
-/** The engine behind a tenant. */
+/** The operations of the test engine that a `Tenant` uses. */
 export interface TenantEngine {
   /** Resolves when the process instances have done all that they can do. */
   idle(): Promise<void>;

@@ -6,7 +6,9 @@
 import { CREDENTIAL_INPUT, credentialReferenceOf } from '@grevy/protocol/stored-credentials';
 
 export interface LackingInput {
-  /** The target of an input mapping, or the name of an inbound property. It includes the names below it. */
+  /**
+   * The target of an input mapping, or the name of an inbound connector's property. Nested names match too, so `a` covers `a.b`.
+   */
   readonly name: string;
   /** The unsupported values of the input. By default, every value is unsupported. */
   readonly values?: readonly string[];

@@ -13,7 +13,7 @@ export const historyExportRequest = object(
     filter: optional(processInstanceResource.filter, EVERYTHING),
     /** Words that the instance's display name must contain. */
     caseName: optional(searchText, ''),
-    /** Words that the values of the instance contain. */
+    /** Words that the instance's variable values must contain. */
     contains: optional(searchText, ''),
     /** Variables of the process instance itself, or fields of them such as `customer.city`. */
     variableNames: optional(listOf(variablePath, MAX_EXPORTED_VARIABLES), []),

@@ -19,13 +19,13 @@ const common = object({
    * check.
    */
   sinceDate: date,
-  /** The search that lists the affected instances of the process. */
+  /** The search text that lists the process instances which the problem affects. */
   search: text,
 });
 
 /** The fields that only some kinds of problems have. */
 const details = object({
-  /** If the jobs are at several elements, the element with the most jobs. */
+  /** The element that the problem concerns. If its jobs are at several elements, this is the element with the most jobs. */
   elementId: optional(text),
   elementName: optional(text),
   jobType: optional(text),
@@ -60,7 +60,7 @@ const details = object({
   reason: optional(text),
   /** For a backlog with the reason STALLED, the worker that has activated some of its jobs. */
   worker: optional(text),
-  /** The assignee of the unreachable tasks. The next two fields list their candidates. */
+  /** The assignee of the user tasks that the problem concerns. The next two fields list the candidates of these tasks. */
   assignee: optional(text),
   candidateUsers: optional(listOf(text)),
   candidateGroups: optional(listOf(text)),
@@ -75,7 +75,7 @@ export type ListedProblem = Result<typeof common> & Partial<Result<typeof detail
 export const problemList = object({
   /** The largest problems of each kind. */
   items: listOf(typedAs<ListedProblem>(object({ ...common.fields, ...details.fields }))),
-  /** For each kind, the number of all its problems and the sum of their counts. */
+  /** For each kind of problem, the total number of problems, and the sum of their `count` fields. */
   totals: listOf(object({ kind, problems: int64, count: int64 })),
   /**
    * The kinds of problems that could not be fully checked. There are no problems only if both this list and `items` are empty.

@@ -17,7 +17,10 @@ export const waitState = object({
   /** The date since which the reason has applied or the element has been active, or null if it is unknown. */
   sinceDate: nullable(date),
   reason: typedAs<WaitingReason>(document),
-  /** The permission that the caller lacks on the called process in which an incident blocks this element. */
+  /**
+   * Set if this element is blocked by an incident in a called process that the caller may not read. It names the missing
+   * permission.
+   */
   missingPermission: optional(text),
 });
 

@@ -41,8 +41,8 @@ export interface CaseSources {
 }
 
 /**
- * Returns the name of a process instance's case. Models often set the display name by an input mapping of a user task, so the
- * first local display name is used if the instance has none of its own.
+ * Returns the display name of a process instance. Models often set it as a local variable, by an input mapping of a user task. So
+ * if neither the instance nor its root has a display name, the oldest local one is used.
  * @param localVariables the local variables of all the instance's elements, oldest first
  */
 export function instanceCaseName(

@@ -59,7 +59,10 @@ const BETWEEN_DIGITS = `(?:(?!,\\s)${PUNCTUATION_OR_SPACE})`;
 /** Caches the normalized form of single letters. In Latin scripts, most non-ASCII runs are a single letter. */
 const plainLetters = new Map<string, string>();
 
-/** Normalizes a text for comparison by removing differences of letter case, and the accents that have no transcription. */
+/**
+ * Normalizes a text for comparison by removing differences of letter case and most accents. Ä, Ö, Ü and Å are kept, because they
+ * can also be written as two letters.
+ */
 function comparableText(text: string): string {
   const composed = /[\u0308\u030a]/.test(text) ? text.normalize('NFC') : text;
   // Only the non-ASCII parts are normalized, because normalizing the whole text would take several times as long.

@@ -59,7 +59,7 @@ interface Assumptions {
   readonly nonNull: readonly NamePath[];
   readonly tested: readonly string[];
   readonly expectsNull: boolean;
-  /** Whether this part of the expression is itself tested for null, or has a default. */
+  /** Whether the expression tests this subexpression for null, or gives it a default value. */
   readonly handlesNull: boolean;
 }
 

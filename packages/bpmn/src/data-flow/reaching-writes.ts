@@ -134,8 +134,8 @@ export class ReachingWrites {
   }
 
   /**
-   * Returns where a variable's value can come from after one point of the control flow, considering only that point. In the
-   * result, `unwritten` means that the variable may keep its earlier value.
+   * Returns the effect of a single point of the control flow on a variable: the writes that may set it there. The result contains
+   * `unwritten` if the variable may keep its earlier value.
    */
   #effectAt(point: Point, name: string, scope: VariableScope, write: Write | undefined): Origins {
     if (write !== undefined) {

@@ -152,7 +152,8 @@ function channelsAround(from: Box, to: Box, boxes: readonly Box[]): readonly Cha
     for (const box of boxes)
       for (const gap of [28, 42]) beside.add(box[axis] - gap).add(endOf(box, axis) + gap);
     const sorted = [...beside].sort((a, b) => distance(a) - distance(b));
-    // Only a sample of the distant channels is tried.
+    // The candidate lines for the middle of a route are sorted by distance. All near ones are tried, but only a sample of the
+    // distant ones.
     const step = Math.ceil(sorted.length / CHANNELS_PER_AXIS);
     return sorted
       .filter((_, index) => index < CHANNELS_PER_AXIS || (sorted.length - 1 - index) % step === 0)

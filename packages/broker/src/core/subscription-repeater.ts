@@ -74,7 +74,7 @@ export class SubscriptionRepeater {
     this.#hasChanged = true;
   }
 
-  /** Checks a limited number of subscriptions, if it is time to. */
+  /** If a check is due, checks the next few unanswered subscription commands. */
   check(at: Moment): void {
     if (this.#pass === undefined && this.#checkPeriod.isOver(at)) {
       this.#hasChanged = false;

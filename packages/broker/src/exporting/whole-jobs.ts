@@ -63,8 +63,8 @@ export class WholeJobs {
   }
 
   /**
-   * Resumes from a position that the exporter's target has reported. It is unknown how far back the records after that position
-   * refer, so the greatest possible distance is assumed.
+   * Resumes exporting from a position that the exporter's target has reported. Job records after that position may refer to
+   * earlier records for their variables. How far back is unknown, so the greatest possible distance is assumed.
    */
   moved(to: number): void {
     this.restore({ position: to, jobsBasePosition: earliestBaseOf(to) });

@@ -75,7 +75,7 @@ export class Partition {
   #isDead = false;
   #failure: unknown;
   #isTurnScheduled = false;
-  /** Whether the last turn ended before it had processed all commands. */
+  /** Whether the last round of processing ended before it had processed all waiting commands. */
   #hasBacklog = false;
   /** The monotonic time since which commands have been waiting to be processed. */
   #readySinceMs = 0;

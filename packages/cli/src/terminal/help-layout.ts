@@ -3,7 +3,7 @@ import type { Command } from 'commander';
 import { addFlags } from './flag-options.js';
 import { GATEWAY_FLAGS, REST_ADDRESS_FLAG } from './gateway-options.js';
 
-/** The heading of these flags in the help. */
+/** The heading under which the help lists the connection flags. */
 export const CONNECTION = 'Connection:';
 
 /** Adds the connection flags of a command that uses only the gRPC gateway. */

@@ -50,7 +50,7 @@ export type Sent<V> =
         >)
   | Unchecked;
 
-/** With a contract, a call cannot omit its variables if one of them is required. */
+/** Selects the type `Required` if the models have a contract and `V` has a required variable, and `Optional` otherwise. */
 export type IfRequired<V, Required, Optional> = IfContract<
   Record<string, never> extends V ? Optional : Required,
   Optional

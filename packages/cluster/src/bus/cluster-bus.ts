@@ -80,7 +80,7 @@ export class ClusterBus implements Bus, CommandTarget {
     this.#stopWatching = options.view.onChange(() => this.#update());
   }
 
-  /** Connects the broker of this process once it has started. */
+  /** Attaches the broker that runs in this process to the bus, once that broker has started. */
   joined(own: ClusteredBroker['bus']): void {
     this.#own = own;
     own.onJobsAvailable((jobType, partitionId) => this.#jobsAvailable(jobType, partitionId));

@@ -57,8 +57,8 @@ export function absentMessages({ lastSequence, messages }: ReplicaState): number
 }
 
 /**
- * Whether this replica has lost messages. That is the case if a peer is at least as far in the Raft log, and so has applied the
- * same deletions, but lacks fewer messages than this replica.
+ * Whether this replica has lost messages, judged by a peer that is at least as far in the Raft log. That peer has applied all of
+ * this replica's deletions. So if it has fewer absent messages, this replica must have lost some.
  */
 export function hasLostMessages(own: ReplicaState, peer: ReplicaState): boolean {
   const isAsFar =

@@ -39,7 +39,7 @@ export interface RotatedServer {
 export interface SecretRotationOptions {
   readonly settings: MemberSettings;
   readonly runtime: Runtime;
-  /** The password of the new secret. */
+  /** The NATS password that belongs to the new cluster secret. */
   readonly wanted: string;
   /** The former passwords that other servers may still accept. This process's own server accepts the first of them. */
   readonly former: readonly [string, ...string[]];

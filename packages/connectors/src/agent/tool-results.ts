@@ -21,7 +21,10 @@ const readEntries = input.optional(
   [],
 );
 
-/** Reads the variable `toolCallResults`. An entry without an id is an event, because an event sub-process has no `toolCall`. */
+/**
+ * Reads the variable `toolCallResults`. An entry without an ID comes from an event sub-process and not from a tool call, so it
+ * becomes a user message about that event.
+ */
 export function readToolResults(value: JsonValue, path: string): ToolResults {
   const entries = readEntries(value, path);
   return {

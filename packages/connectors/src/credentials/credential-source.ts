@@ -13,8 +13,8 @@ export interface CredentialVariable {
   /** The variable's value as JSON, with its secret references unresolved. */
   readonly value: string;
   /**
-   * Returns the value of a secret, and throws if the secret does not exist. It is undefined unless the variable has the kind
-   * SECRET_REFERENCE.
+   * A function that returns a secret's value, and throws if the secret does not exist. The field is undefined unless the cluster
+   * variable has the kind SECRET_REFERENCE.
    */
   readonly secretOf: ((name: string) => string) | undefined;
 }

@@ -72,7 +72,7 @@ export interface ElementProcessor<E extends ExecutableElement = ExecutableElemen
   /** Called just before ELEMENT_COMPLETED is written, while the element instance and its variables still exist. */
   beforeCompleted?(context: ElementContext<E>): Departure | Failure | undefined;
 
-  /** The element's incident is resolved after ELEMENT_TERMINATED instead of before it (spec 10 §3.5.2). */
+  /** Whether a terminating element resolves its incident after ELEMENT_TERMINATED instead of before it (spec 10 §3.5.2). */
   readonly resolvesIncidentLast?: boolean;
   /** Terminates the element's contents, and ensures that ELEMENT_TERMINATED follows. */
   terminate?(context: ElementContext<E>): void;
@@ -87,7 +87,7 @@ export type PathEnd =
   | 'completeWhenIdle'
   /** Activate the next inner instance of a sequential multi-instance activity. */
   | 'activateNext'
-  /** Terminate what is still active and complete: a completion condition is fulfilled. */
+  /** Terminate the scope's remaining children and complete the scope, because its completion condition is met. */
   | 'endScope';
 
 /**

@@ -14,7 +14,8 @@ import type { EngineState } from '../state/engine-state.js';
 import { emptyPolicy } from '../state/job-policies.js';
 
 /**
- * The fields of a policy, in groups that are applied together, because the parts of a backoff or a rate are only valid together.
+ * The fields of a job policy, in groups. The fields of a group are always changed together, because the parts of a backoff or of
+ * a rate limit are only valid together.
  */
 const FIELDS: readonly (readonly (keyof JobPolicyValue)[])[] = [
   ['initialBackoffMs', 'backoffFactorPercent', 'maxBackoffMs'],

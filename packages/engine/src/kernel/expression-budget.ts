@@ -31,7 +31,10 @@ export class ExpressionBudget implements Budget {
     this.steps = this.#timeoutMs * EXPRESSION_STEPS_PER_MS;
   }
 
-  /** Gives `work` an equal share of the steps that are left, so that one model cannot spend those of the others. */
+  /**
+   * Runs `work` with only 1/`sharers` of the remaining evaluation steps, so that one model cannot use up the budget of the other
+   * models.
+   */
   withShare<Result>(sharers: number, work: () => Result): Result {
     const reserved = Math.floor(this.steps - this.steps / sharers);
     this.steps -= reserved;

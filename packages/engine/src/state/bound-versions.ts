@@ -43,7 +43,10 @@ export function boundVersion(
   return keys.slice(first).find((key) => state[definitions].get(key)?.value.deploymentKey === deploymentKey);
 }
 
-/** Returns the deployment key of the referrer's current process definition, which a migration can change. */
+/**
+ * Returns the key of the deployment that contains the referring element's process definition. A migration can change that
+ * definition.
+ */
 export function deploymentKeyOf(state: EngineState, { processDefinitionKey }: Referrer): Key {
   return state.processDefinitions.getOrThrow(processDefinitionKey).value.deploymentKey;
 }

@@ -10,7 +10,7 @@ import type { Table } from './table/table.js';
 
 type ClusterVariable = ValueOf<'CLUSTER_VARIABLE'>;
 
-/** The tenant id of global variables. */
+/** The tenant ID under which global cluster variables are stored. */
 export const GLOBAL = '';
 
 const lastChange = object((field) => ({ key: field.key() }));

@@ -51,7 +51,10 @@ function write(value: FeelValue, quoting: Quoting, depth: number): string {
   return rangeText(value, quoting, depth);
 }
 
-/** Formats a value inside a variable's context. Messages show such values in their raw form, so strings are not quoted. */
+/**
+ * Formats a value inside a FEEL context that came from a variable. Error messages show the strings in such a context without
+ * quotes.
+ */
 function writeUnquoted(value: FeelValue, quoting: Quoting, depth: number): string {
   if (typeof value === 'string') return value;
   if (isList(value)) return `[${joinTexts(value, (item) => writeUnquoted(item, quoting, deeper(depth)))}]`;

@@ -1,6 +1,7 @@
 /**
  * Keeps a gateway's copy of the identity data up to date, and sends the initial identity data to partition 1 (spec 32 §6, ADR
  * 145).
+ *
  * Invariants:
  * 1. No request is sent until the data is needed, unless there is initial data to store. Polling begins when `data` is first
  *    used.

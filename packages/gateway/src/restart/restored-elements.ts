@@ -11,7 +11,7 @@ import type { Cancellation, Step } from './step.js';
 
 interface RestoredElements {
   readonly elements: readonly RestoredElement[];
-  /** The keys of the canceled elements that run again as a whole. */
+  /** The keys of the canceled element instances that the restart runs again from their beginning. */
   readonly rerunKeys: ReadonlySet<number>;
 }
 
@@ -207,9 +207,8 @@ function completedListenersOf({ canceled: { jobs }, element, source, findings }:
 }
 
 /**
- * Returns the variables to restore on an element. For the process itself, the new instance is first created with the original
- * start variables, so only the variables that changed later are returned. Keeping the start variables allows the new instance to
- * be restarted from the beginning too.
+ * Returns the variables to restore on an element. For the process itself, these are only the variables that changed after the
+ * start. The new instance is created with the original start variables, so that it too can later be restarted from the beginning.
  */
 function changedVariablesOf({ canceled, source }: Step): CanceledElement['variables'] {
   if (canceled.scopeKey !== null) return canceled.variables;

@@ -183,7 +183,10 @@ class SearchedHistory {
     return entries;
   }
 
-  /** Returns a definition's version, and adds the definition's file to the plan. */
+  /**
+   * Returns a process definition's version, or `otherwise` if the source does not know the definition. It also adds the
+   * definition's file to the import plan.
+   */
   async #versionOf(definitionKey: string, otherwise: number): Promise<number> {
     const known = this.#versions.get(definitionKey);
     if (known !== undefined) return known;

@@ -43,7 +43,7 @@ export function useEntries(fields: readonly Field[]): Entries {
 interface ValueFieldsProps {
   readonly fields: readonly Field[];
   readonly entries: Entries;
-  /** The field that the error names. It comes first, and gets the focus. */
+  /** The field that is mentioned in the error message. It is listed first, and gets the focus. */
   readonly named?: Field | undefined;
   readonly headingOf?: (field: Field, previous: Field | undefined) => ComponentChildren;
 }

@@ -49,7 +49,10 @@ const batcher = new QueryBatcher(async (questions) => {
   return answers;
 });
 
-/** Runs `work`, and lets the queries that it sends before its first `await` share one request with other queries of the page. */
+/**
+ * Runs `work`, and batches its queries into one HTTP request with the page's other queries. Only the queries that `work` sends
+ * before its first `await` are batched.
+ */
 export function askTogether<Result>(work: () => Result): Result {
   return batcher.collect(work);
 }

@@ -52,8 +52,8 @@ export function useOwnUser(): QueryState<SignedInUser | null> {
 }
 
 /**
- * Returns undefined if a new password is long enough, and otherwise the hint to show. The hint is empty until a password is typed
- * and the minimum length has loaded.
+ * Returns undefined if a new password is long enough, and otherwise the hint to show. The hint is an empty string while nothing
+ * is typed or the minimum length is still loading.
  */
 export function usePasswordProblem(password: string): string | undefined {
   const { value: health, rejection } = useQuery('password length', askHealth, never);

@@ -1,11 +1,13 @@
 /**
- * Compares the conditions that hold with the alerts that are firing, and decides which alerts fire and clear (ADR 210).
+ * Compares the current alert conditions with the firing alerts, and decides which alerts fire and which clear (ADR 210).
  *
  * Invariants:
- *  1. An alert changes only after consecutive readings have contradicted it for a while. An unknown condition restarts that wait,
- *     and so does a new leader, because the waits are not stored.
- *  2. Each tenant and kind has a quota of alerts. The conditions beyond the quota share one summary until they get their turn.
- *  3. A process gets a further alert only while it has had fewer than the quota has left, so it cannot use up the alerts of others.
+ * 1. An alert fires or clears only after its condition has been in the new state for a while. That delay starts over if the
+ *    condition is unknown or the leader changes.
+ * 2. Each tenant has a quota for each kind of alert. Conditions beyond the quota share one summary alert until the quota has
+ *    room.
+ * 3. A process gets another alert only while it has had fewer alerts than remain in the quota, so it cannot use up the whole
+ *    quota.
  */
 import { createHash } from 'node:crypto';
 import type { Runtime } from '@grevy/protocol';

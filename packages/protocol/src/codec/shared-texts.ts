@@ -15,8 +15,8 @@ export interface ByteRange {
 interface WrittenText extends ByteRange {
   readonly text: string;
   /**
-   * How many more times a search for a substring of this text may fail, or start again from the beginning. The limit bounds the
-   * time that encoding a batch takes.
+   * The number of remaining searches in this text. It goes down when a search for a substring fails or has to start over from the
+   * beginning. The limit bounds the time that encoding a batch takes.
    */
   searchesLeft: number;
   /**

@@ -4,7 +4,7 @@ import { SINCE_HARDENING, type Since } from '../schema/since.js';
 
 const SINCE: Since = { ...SINCE_HARDENING, isUncounted: true };
 
-/** Describes the three path fields. Each path begins at the root process instance. */
+/** Describes the three fields that give an element's path. Each path begins at the root process instance. */
 export function elementPathFields(field: Words) {
   return {
     /**

@@ -16,7 +16,7 @@ export const incident = object((field) => ({
   elementInstanceKey: field.key(NO_KEY),
   /** Job of the incident, if any. */
   jobKey: field.key(NO_KEY),
-  /** Scope whose variables must be fixed. */
+  /** The key of the scope whose variables must be corrected to resolve the incident. */
   variableScopeKey: field.key(NO_KEY),
   tenantId: field.identifier(DEFAULT_TENANT_ID),
   ...elementPathFields(field),

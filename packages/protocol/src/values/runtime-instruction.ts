@@ -6,7 +6,7 @@ import { SINCE_8_9 } from '../schema/since.js';
 
 export const runtimeInstruction = object((field) => ({
   processInstanceKey: field.key(),
-  /** The element whose end has interrupted the instance. */
+  /** The element after which the runtime instruction terminated the process instance. */
   elementId: field.identifier(),
   tenantId: field.identifier(DEFAULT_TENANT_ID),
 }));

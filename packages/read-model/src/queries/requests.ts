@@ -18,7 +18,7 @@ import { type CaseVariables, type FoundStep, RequestDetails } from './request-de
 import { type FoundHistory, requestHistory } from './request-history.js';
 import { dateOf, keyOf, keyTextOf } from './result-rows.js';
 
-/** The position of a request in the sort order. */
+/** The sort key of a request, which is a process instance that a person has started. It serves as the cursor for paging. */
 export interface RequestPlace {
   /** The start time, or 0 if it is unknown. */
   readonly startedMs: number;

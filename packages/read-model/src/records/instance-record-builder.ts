@@ -78,7 +78,7 @@ export class InstanceRecordBuilder {
     }));
   }
 
-  /** The reason why no test can be made from the instance. Undefined if a test can be made. */
+  /** The reason why the instance's history is not enough to generate a replay test, or undefined if it is enough. */
   get gap(): string | undefined {
     return this.#gap ?? this.#values.gap;
   }

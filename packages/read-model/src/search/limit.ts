@@ -1,4 +1,4 @@
-/** How many rows a page may have. */
+/** Validates the page size of a search. */
 import { MAX_PAGE_SIZE } from '../limits.js';
 import { QueryError } from '../query.js';
 

@@ -21,7 +21,7 @@ import { indexedVariables, listedVariables } from './variable-look-up.js';
 import { IS_LONG_VALUE } from './variable-value.js';
 
 export interface SoleValue {
-  /** The condition for the instances that the search finds. */
+  /** The SQL condition that selects the matching process instances. */
   readonly matching: Condition;
   /** A lower bound for the total, if more instances match than were listed. */
   readonly atLeast?: number;
@@ -65,8 +65,8 @@ function labeled(from: string, { sql, parameters }: Condition): readonly Conditi
 }
 
 /**
- * Yields one query for each place where an instance may have the value. Yields undefined for a place that has too many rows to
- * read.
+ * Yields SQL queries for the instances that have a value in their business ID, their variables or their tags. It yields undefined
+ * instead of a query if that would have to read too many rows.
  */
 function* ownersOfValue(
   database: Database,

@@ -22,7 +22,7 @@ export function connectorOverviewOf(all: readonly AgedConnectorReport[], access:
         hasAccessToTenant(access, tenantId) &&
         isPermitted(access.permissions, 'PROCESS_DEFINITION.READ_PROCESS_DEFINITION', processDefinitionId),
     );
-  // The last report of a stopped connector runtime is outdated once a running one serves the same connector.
+  // A stopped connector runtime's last report is ignored if a running runtime serves the same connector.
   const served = new Set(readable.filter(({ report }) => isRunning(report)).map(processAndTypeOf));
   const byListener = new Map<string, [Replica, ...Replica[]]>();
   for (const replica of readable) {

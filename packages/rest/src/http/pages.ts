@@ -126,7 +126,7 @@ export class Pages {
     return true;
   }
 
-  /** Works like `answer` for `grevy preview`, whose only page is at the root. */
+  /** Serves the page of `grevy preview` at `/`, or one of its files. Returns false, without responding, for any other address. */
   answerAsPreview(request: IncomingMessage, response: ServerResponse, pathname: string): boolean {
     if (pathname !== '/' && !pathname.startsWith(FILES)) return false;
     this.#serve(request, response, pathname, 'preview.html');

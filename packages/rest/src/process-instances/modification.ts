@@ -1,4 +1,4 @@
-/** Translates a modification of the REST API into the command. */
+/** Translates a REST request to modify a process instance into the gateway's command. */
 import type { processInstanceModificationInstruction, Read } from '@grevy/api';
 import { givenKey } from '@grevy/gateway';
 import type { ModifyProcessInstance, MoveInstruction } from '@grevy/gateway/commands/modify-process-instance';

@@ -58,7 +58,7 @@ export interface PartitionForceReconfigure {
   readonly brokers: readonly number[];
 }
 
-/** The step that makes sure that the engine can take new partitions. */
+/** The first step of adding partitions. It checks that the engine is ready for new partitions. */
 export interface StartPartitionScaleUp {
   readonly operation: 'START_PARTITION_SCALE_UP';
   readonly brokerId: number;

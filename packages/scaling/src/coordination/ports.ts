@@ -55,7 +55,10 @@ export interface Voters {
 }
 
 export interface StreamPlacement {
-  /** Whether the streams are in an external NATS, where a placement decides only their number of replicas. */
+  /**
+   * Whether the streams are in an external NATS cluster. Grevy then decides only how many replicas a stream has, and not which
+   * servers hold them.
+   */
   readonly isExternal?: boolean;
   /**
    * Moves a partition's streams. The action is done when they are on exactly the placement's brokers, and all replicas have

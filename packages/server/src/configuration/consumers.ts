@@ -44,7 +44,7 @@ interface Consumers {
 
 type Value = string | number | boolean | undefined | readonly unknown[];
 
-/** The paths of `Given` that `Known` does not have. */
+/** The dotted property paths that exist in the type `Given` but not in the type `Known`. */
 type Strays<Given, Known> = {
   readonly [Name in keyof Given & string]: Name extends keyof Known
     ? Given[Name] extends Value
@@ -53,5 +53,8 @@ type Strays<Given, Known> = {
     : Name;
 }[keyof Given & string];
 
-/** Fails to compile if any setting has no consumer. The compiler's message names that setting. */
+/**
+ * Fails to compile if a setting has no matching field in the options type that it is passed to. The compiler's message names that
+ * setting.
+ */
 export const FIELDS_WITHOUT_CONSUMER: Readonly<Record<Strays<Sections, Consumers>, never>> = {};

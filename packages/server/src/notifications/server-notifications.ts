@@ -51,7 +51,7 @@ export class ServerNotifications {
     return [...this.#taskExporters, ...this.#alertExporters];
   }
 
-  /** Provides the dependencies for which the exporters are waiting. */
+  /** Starts the notifications by handing the exporters their dependencies. The exporters wait until then. */
   start(dependencies: Dependencies): void {
     this.#provide(dependencies);
   }

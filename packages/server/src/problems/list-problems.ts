@@ -41,8 +41,8 @@ export async function listProblems(sources: ProblemSources, access: Access): Pro
 }
 
 /**
- * Returns the problems that the caller may see. The checks run on all processes, and their findings are filtered afterwards.
- * Otherwise a worker that is busy with a process that the caller cannot read would be overlooked.
+ * Returns the problems that the caller may see. The checks run on all processes, and their findings are filtered afterwards. A
+ * check on only the caller's processes would overlook that a worker is busy with the jobs of another process.
  */
 async function visibleKinds(sources: ProblemSources, access: Access): Promise<readonly CheckedKind[]> {
   const { permissions, sender } = access;

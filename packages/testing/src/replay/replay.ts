@@ -154,7 +154,7 @@ function attempt(source: TestSource, timeZone: string, seed: number, mayGoFurthe
 }
 
 /**
- * Returns a hint at why the test deviates from the records.
+ * Returns a hint that explains why the generated test deviates from the recorded path.
  * @throws NotRepeatable if missing records are the reason
  */
 function hintFor(

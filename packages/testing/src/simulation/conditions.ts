@@ -1,4 +1,4 @@
-/** Finds variables with which a client gets a process past a conditional event. */
+/** Finds variable values that make the condition of a conditional event true, so that a simulated instance can continue. */
 import type { ConditionalEventDefinition } from '@grevy/bpmn';
 import { EXACT_JSON, type JsonObject } from '@grevy/client';
 import type { EngineState } from '@grevy/engine';

@@ -7,7 +7,7 @@ export interface References {
   readonly isCaught: boolean;
   /** Whether a throw event, an end event or a send task refers to the element. */
   readonly isThrown: boolean;
-  /** The number of referring start events that are direct children of a process. */
+  /** The number of start events that refer to the element and are direct children of a process. */
   readonly processStarts: number;
   /**
    * The number of referring start events in sub-processes that are direct children of a process. Deeper sub-processes are

@@ -1,4 +1,4 @@
-/** Finds the resolved incidents whose step has failed again at once. */
+/** Finds the incidents that were resolved, but whose element failed again immediately. */
 import type { Incident, SearchPage } from '@grevy/api';
 import { incidentInPlainWords, isOutOfRetries } from '@grevy/api/plain-words';
 import { setTimeout as delay } from 'node:timers/promises';

@@ -12,7 +12,7 @@ export const FLAG_SYNTAX: OptionSyntax = {
     '"grevy job-policy pause TYPE", "grevy retry JOB_KEY", "grevy complete job JOB_KEY", "grevy job-policy resume TYPE"',
 };
 
-/** The options that need Grevy 1.6. */
+/** The command-line flags that a server supports only from Grevy 1.6 on. */
 const NEW_FLAGS = {
   set: '--set',
   unset: '--unset',

@@ -113,8 +113,8 @@ function follow(
 }
 
 /**
- * Returns the due date of a start timer's next run, if its value determines that date. Returns undefined for an interval without
- * a future start time. Such an interval counts from its last run, so the run that is already scheduled stays.
+ * Returns the due date of a start timer's next run, if the timer's value fixes that date. It returns undefined for a repeating
+ * interval without a future start time. Such an interval counts from its last run, so its scheduled run is not moved.
  */
 function fixedRunOf(
   { now, feelRuntime }: Processing,

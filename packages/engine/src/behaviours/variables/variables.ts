@@ -192,10 +192,10 @@ export function mergeLocal(
 }
 
 /**
- * Sets each variable of the document in the innermost scope that has it with a different value, or else in the topmost scope. As
- * in Zeebe, a scope with an *equal* value is skipped (spec 10 §5.2). Variables never propagate out of an ad-hoc sub-process or
- * its inner instances (spec 30 §4.2).
- * @param stopsAtEqualValue whether an equal value ends the search, so that a repeated request does not overwrite an outer
+ * Sets each variable of the document in the innermost scope that already has it, or else in the topmost scope. As in Zeebe, a
+ * scope whose variable already has the new value is skipped (spec 10 §5.2). Variables never propagate out of an ad-hoc
+ * sub-process or its inner instances (spec 30 §4.2).
+ * @param stopsAtEqualValue ends the search at such a scope instead, so that a repeated request does not overwrite an outer
  * variable
  */
 export function mergePropagating(

@@ -60,9 +60,9 @@ export function modifyPart(
 }
 
 /**
- * Keeps a scope from completing while one of its elements waits to be activated in a later part of the modification. To do so, it
- * counts a token on a sequence flow into that element. If the element has no incoming flow, it returns the scope's key instead,
- * and the caller must keep that scope alive.
+ * Keeps a scope from completing while one of its elements still has to be activated by a later batch of the modification. It does
+ * so by counting a token on a sequence flow into that element. If the element has no incoming flow, the scope's key is returned,
+ * and the caller must keep the scope from completing.
  */
 function countToken(
   { processing, process, key }: ElementContext,

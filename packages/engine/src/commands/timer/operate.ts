@@ -27,8 +27,8 @@ export const fireTimer = guarded<'TIMER', MatchingTimers>({
   process(processing, matching) {
     const timer = onlyTimer(processing, matching);
     if (timer === undefined) return;
-    // A paused start timer may still have the past due date of a run that was skipped. It is fired as if at its next regular due
-    // date, so that the later runs of its cycle keep their times.
+    // A paused start timer may still have the due date of a skipped run, which lies in the past. That date is replaced with the
+    // next regular one before the timer fires, so that the later runs of its cycle keep their times.
     const upcoming =
       isPausedStartTimer(timer) && !isParked(timer.value)
         ? dueDateWithoutMissedRuns(processing, timer.value)

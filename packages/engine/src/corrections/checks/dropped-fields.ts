@@ -60,7 +60,7 @@ function withDroppedFields(variable: GivenVariable): GivenVariable {
     : { ...variable, value: whole, edits: restored };
 }
 
-/** Whether `after` has null at a path at which both `before` and `restored` have another value. */
+/** Whether some field is null in `after`, although it has a non-null value in both `before` and `restored`. */
 function becomesNull(before?: JsonTree, after?: JsonTree, restored?: JsonTree, depth = 0): boolean {
   if (before === undefined || after === undefined || restored === undefined || depth > MAX_PATH_STEPS)
     return false;

@@ -18,7 +18,7 @@ export interface EarlierResult {
   readonly name: string;
   /** The element that computes the variable. */
   readonly elementId: string;
-  /** Whether a value that the result was computed from really changes, rather than only being set again. */
+  /** Whether the correction gives one of this result's inputs a different value, as opposed to setting the same value again. */
   readonly isChanged: boolean;
   /**
    * Whether the result may depend on a changed value, but need not. This is the case if none of the element's own expressions

@@ -1,4 +1,4 @@
-/** What the checks of a release and of a migration read from a server. */
+/** The interface through which the checks before a deployment or a migration read from a running server. */
 import type { BoundModel, InstanceGroup, OpenLink, RunningVersion, ScheduleState } from '@grevy/api';
 import type { InstanceState } from '@grevy/bpmn/data-flow';
 

@@ -171,8 +171,8 @@ export function foldUserTask(
 }
 
 /**
- * Returns the number of a task's started listeners after its migration. The count runs over the global listeners that come first,
- * then the model's listeners, then the remaining global listeners. It is adjusted if the target model has a different number of
+ * Returns how many of a user task's listeners count as started after its migration. Listeners run in this order: some global
+ * ones, the model's own, and the remaining global ones. The count is adjusted if the target model has a different number of
  * listeners.
  */
 function startedListenersIn(migrated: UserTaskValue, task: UserTask, resources: DeployedResources): number {

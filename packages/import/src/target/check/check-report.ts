@@ -8,7 +8,7 @@ import type { ReleaseForecast } from './release-forecast.js';
 
 /** All findings of one kind about the same subject. */
 export interface FindingGroup extends Pick<Finding, 'kind' | 'verdict' | 'remedy'> {
-  /** The first few distinct reasons. */
+  /** The first few distinct messages of the group's findings. */
   readonly reasons: readonly string[];
   /** The affected keys, for use with `--skip`. Findings about the source or the server have no keys. */
   readonly keys: readonly string[];

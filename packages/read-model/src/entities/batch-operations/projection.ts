@@ -25,7 +25,10 @@ export const OPERATION = '(SELECT key FROM batchOperations WHERE batchOperationK
 const COMBINED_STATE = `(
   SELECT value FROM json_each(partitionStates) ORDER BY instr('${STATES_BY_PRECEDENCE.join(' ')}', value) LIMIT 1)`;
 
-/** Sets the columns that follow from `partitionStates`. The caller appends a WHERE clause. */
+/**
+ * The SQL statement that derives a batch operation's overall state and end time from its per-partition states. The caller appends
+ * a WHERE clause.
+ */
 export const UPDATE_COMBINED_STATE = `UPDATE batchOperations SET state = ${COMBINED_STATE},
   endedMs = CASE WHEN ${COMBINED_STATE} IN ('${END_STATES.join("', '")}') THEN changedMs END`;
 

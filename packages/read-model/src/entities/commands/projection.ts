@@ -119,7 +119,7 @@ export class CommandLog {
   }
 
   #sent(command: AnyRecord): void {
-    // A follow-up command has the position of another command as its source.
+    // A command with a source position is a follow-up of another command, and counts as already processed.
     const isProcessed = command.sourceRecordPosition > 0;
     if (!(isProcessed ? isOfBatchItem(command) : isOfPeople(command)) || isCopy(command)) return;
     if (!isProcessed) this.#pending.add(command.position);

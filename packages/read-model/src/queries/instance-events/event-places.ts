@@ -1,4 +1,7 @@
-/** Finds the element of each event, and the loop items and call activities around it. */
+/**
+ * Finds the element that each event in an instance's timeline belongs to, and the multi-instance iterations and call activities
+ * that enclose it.
+ */
 import type { EventScope, InstanceEvent } from '@grevy/api';
 import { BPMN_ELEMENT_TYPES } from '@grevy/protocol';
 import type { ElementInstanceRow } from '../../entities/element-instances/row.js';

@@ -81,8 +81,8 @@ function isBehind(next: Cursor, cursor: Cursor): boolean {
 }
 
 /**
- * Returns the nearest cursor after a damaged page from which reading works again. It searches with doubling steps, then by
- * bisection.
+ * Skips a damaged page: returns the first cursor after `cursor` at which rows can be read again. It searches with doubling steps,
+ * then by bisection.
  */
 function behindDamage(cursor: Cursor, read: Read): Cursor | undefined {
   for (let column = cursor.length - 1; column >= 0; column -= 1) {

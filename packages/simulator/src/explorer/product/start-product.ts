@@ -54,7 +54,7 @@ class SimulatedProduct implements Product {
   readonly #brokers: InstalledBrokers;
   readonly #logs = new CommittedLogs((record) => this.#brokers.project(record));
   readonly #replayed = new ReplayedStates();
-  /** The number of records when the product was last found idle. */
+  /** The number of log records at the last time when the simulated system was idle. */
   #restingCount = 0;
 
   constructor(

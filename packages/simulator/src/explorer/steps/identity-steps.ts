@@ -123,7 +123,7 @@ export class IdentitySteps {
     );
   }
 
-  /** Generates a request that grants a ready role or, with the path `/revocation`, revokes it. */
+  /** Generates a request that grants a predefined role or, with the path `/revocation`, revokes it. */
   #readyRole(path: string): Action {
     const role = this.#oneOf(READY_ROLE_IDS);
     const processIds = this.#resourceIds.PROCESS_DEFINITION ?? [];
@@ -157,8 +157,8 @@ export class IdentitySteps {
 }
 
 /**
- * Returns the actions that create a user who is named after a ready role, has that role for all processes, and is in every
- * tenant.
+ * Returns the actions that create a user for a predefined role. The user is named after the role, has it for all processes, and
+ * is in every tenant.
  */
 export function userWithReadyRole(role: string, installation: Installation): readonly Action[] {
   return [

@@ -327,8 +327,8 @@ function assigns(context: RequestContext): Verdict {
 }
 
 /**
- * The rule for a modification. It is undecided if an instruction names an element instance, which may belong to a process that
- * the caller may not modify.
+ * The access rule for a process instance modification. It gives no verdict if an instruction names an element instance, because
+ * that may belong to another process, which the caller may not modify.
  */
 function modifies(context: RequestContext): Verdict {
   const permission = 'MODIFY_PROCESS_INSTANCE';

@@ -132,8 +132,8 @@ export function onTask(permission: TaskPermission): Rule {
 export const migratesToTarget = onDefinition('UPDATE_PROCESS_INSTANCE', 'targetProcessDefinitionKey');
 
 /**
- * Returns the rule for a request that selects items with a filter. If the filter compares business data, the caller needs the
- * permission on at least one resource of the type.
+ * Returns the access rule for a request with a filter. If the filter uses business data, such as variables, the caller needs
+ * `permission` on at least one resource of `resourceType`.
  */
 export function selects(resourceType = 'PROCESS_DEFINITION', permission = 'READ_PROCESS_INSTANCE'): Rule {
   return ({ rights, fields }) =>

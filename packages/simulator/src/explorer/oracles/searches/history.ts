@@ -17,7 +17,7 @@ export class History {
     return (this.#byType.get(valueType) ?? []) as readonly RecordOf<Type>[];
   }
 
-  /** The command of a client that has led to the event. Undefined if the engine has acted by itself. */
+  /** Returns the client command that caused the event, or undefined if the event did not come from a client command. */
   requestOf({ partitionId, sourceRecordPosition }: AnyRecord): AnyRecord | undefined {
     return this.records.find(
       (each) =>
