@@ -54,8 +54,8 @@ export function csvField(cell: Cell, dialect: CsvDialect): string {
 }
 
 /**
- * Formats a string as a CSV field, with a leading apostrophe if a spreadsheet would evaluate or convert it. A string that already
- * begins with one gets another, so that a reader can always remove the first.
+ * Formats a string as a CSV field. It adds a leading apostrophe if a spreadsheet would otherwise evaluate or convert the string.
+ * A string that already begins with an apostrophe gets a second one, so that a reader can always remove the first.
  */
 function stringField(text: string, dialect: CsvDialect): string {
   if (dialect === 'raw') return quoted(text);

@@ -33,7 +33,7 @@ export function problemsOfJobType(
   return failed > 0 ? [{ kind: 'incidents', count: failed }, ...listed] : listed;
 }
 
-/** The problem that keeps a waiting job or an open user task from being done. */
+/** Returns the problem that blocks a waiting job or an open user task, if there is one. */
 export function problemOfWaitState(
   problems: readonly ListedProblem[],
   { elementId, reason }: WaitState,

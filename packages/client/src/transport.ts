@@ -43,7 +43,10 @@ export interface Transport {
     name: N,
     request: ServerStreamingCalls[N]['request'],
   ): (attempt: Attempt) => AsyncGenerator<ServerStreamingCalls[N]['response'], void, undefined>;
-  /** Makes one attempt of a call that gRPC lacks. Without this member, such calls go to the REST API. */
+  /**
+   * Makes one attempt of a call that the gRPC API does not offer. If a transport lacks this function, the client sends such calls
+   * to the REST API.
+   */
   readonly restCall?:
     | (<N extends RestCallName>(name: N, request: RestCalls[N], attempt: Attempt) => Promise<object>)
     | undefined;

@@ -14,8 +14,8 @@ export const MIN_SECRET_LENGTH = 16;
 export const SECRET_FILE_PERIOD_MS = 5000;
 
 /**
- * How often a process with a new secret checks its routes and announces its state. An announcement is valid for
- * `ROTATION_ANNOUNCEMENT_MS`.
+ * During a rotation of the cluster secret, how often a process checks its NATS routes and announces its progress to the other
+ * processes. An announcement is valid for `ROTATION_ANNOUNCEMENT_MS`.
  */
 export const ROTATION_ROUND_MS = 1000;
 export const ROTATION_ANNOUNCEMENT_MS = 10_000;
@@ -397,8 +397,8 @@ export const VOTER_CHECK_PERIOD_MS = 3000;
 export const LEADERLESS_CHECKS_UNTIL_RESCUE = 4;
 
 /**
- * A broker regularly checks for JetStream voters that do not belong to the cluster. After this many checks in a row have found
- * none, and no connection has changed, the interval is multiplied by the same number.
+ * A broker regularly checks for JetStream voters that do not belong to the cluster. It checks less often once this many checks in
+ * a row have found no such voter and no connection has changed. This number is also the factor by which the interval then grows.
  */
 export const CALM_VOTER_CHECKS = 10;
 

@@ -94,9 +94,9 @@ function newerSetting(given: readonly GivenSetting[], profiles: ReadonlySet<stri
 }
 
 /**
- * Whether `server.port` means the management port, as in Zeebe 8.3, although other settings suggest a newer version. This is
- * never so if `management.server.port` is given. Otherwise it is so if `server.port` equals the default management port, or if
- * `grevy.rest.port` is given.
+ * Whether `server.port` means the management port, as in Zeebe 8.3, although other settings suggest a newer version. This
+ * requires that `management.server.port` is not given. In addition, either `server.port` must equal the default management port,
+ * or `grevy.rest.port` must be given.
  */
 function isServerPortForManagement(configuration: Configuration): boolean {
   const management = SETTINGS['management.server.port'];

@@ -1,4 +1,4 @@
-/** Every bound of the configuration, in one place. */
+/** All limits of the configuration. */
 
 /** Largest configuration file, in bytes. */
 export const MAX_FILE_BYTES = 1024 * 1024;

@@ -20,8 +20,8 @@ export function rewritingLog(log: Log, rewrite: (message: string) => string): Lo
 }
 
 /**
- * Wraps a log so that similar warnings and errors are only counted after the first few. A service that is down fails every job in
- * the same way.
+ * Wraps a log so that, after the first few, similar warnings and errors are counted instead of printed. Otherwise a service that
+ * is down would cause the same line for every job.
  */
 export function rateLimited(log: Log, stopped: AbortSignal): Log {
   const lines = new SimilarLines(SYSTEM_RUNTIME);

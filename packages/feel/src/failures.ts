@@ -23,7 +23,7 @@ export class FatalFailure extends Error {
   override readonly name = 'FatalFailure';
 }
 
-/** A bound of limits.ts or of the caller's budget was reached. */
+/** The error for an evaluation that has reached a limit in limits.ts, or has used up the caller's budget. */
 export class LimitExceeded extends Error {
   override readonly name = 'LimitExceeded';
 }

@@ -82,7 +82,7 @@ export function metered<Result>(budget: Budget, work: () => Result): Result {
   }
 }
 
-/** Calls `cleanup` when the current meter ends. */
+/** Calls `cleanup` when the running FEEL evaluation ends. */
 export function afterEvaluation(cleanup: () => void): void {
   if (current !== undefined) (current.cleanups ??= []).push(cleanup);
 }
@@ -128,7 +128,7 @@ export function hold(bytes: number): void {
     );
 }
 
-/** Works like `hold`, but for memory that is never released during the evaluation. */
+/** Charges memory to the evaluation's budget for cached values, which are not released until the evaluation ends. */
 export function holdCached(bytes: number): void {
   if (current !== undefined) current.cachedBytes += bytes;
   hold(0);
@@ -146,8 +146,8 @@ export function meterReading(): ParsingCost {
 }
 
 /**
- * Charges a cached result as if it were parsed again. If that would exceed a limit, nothing is charged and the result is false:
- * the caller then parses, and so fails exactly as it would without a cache.
+ * Charges the cost of parsing for a result that comes from a cache. If that would exceed a limit, it charges nothing and returns
+ * false. The caller then parses the value again, so the evaluation fails exactly as it would without the cache.
  */
 export function chargeCached({ steps, bytes }: ParsingCost): boolean {
   if (current === undefined) return false;

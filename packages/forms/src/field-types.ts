@@ -158,9 +158,9 @@ export function textOf(value: FeelValue): string {
 }
 
 /**
- * Returns the initial value of a choice field, which is the part of the variable that is among its options. Computed options
- * change while the form is filled in. For those, the variable is returned unchanged, and `OpenedForm.untouchedValue` filters it
- * later.
+ * Returns the initial value of a choice field: the variable's value, without anything that is not among the field's options. If
+ * an expression computes the options, they can change while the form is filled in. The variable's value is then returned
+ * unchanged, and `OpenedForm.untouchedValue` filters it later.
  */
 function shownChoice(variable: FeelValue, type: FieldType, context: FieldContext): FeelValue {
   if (hasComputedOptions(context.field)) return variable;

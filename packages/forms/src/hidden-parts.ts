@@ -17,8 +17,8 @@ export function isShownAs(
   maskedValues: readonly string[] | undefined,
   budget: FormBudget,
 ): boolean {
-  // A short string is normally shown as it is, but it is masked if it lies inside a modified copy of a masked object. So the
-  // placeholder may stand for any short string.
+  // The placeholder "(hidden)" may stand for any short string. Short strings are normally shown, but they are masked inside a
+  // modified copy of a masked object.
   if (shown === PLACEHOLDER && stored.length < MIN_HIDDEN_PART_LENGTH) return true;
   const [first = '', ...others] = shown.split(PLACEHOLDER);
   if (!stored.startsWith(first)) return false;
@@ -40,10 +40,9 @@ export function isShownAs(
 }
 
 /**
- * Returns whether this part of a stored string may have been shown as a placeholder, although it equals none of the masked
- * values. It could be the beginning of a masked value, or a former value of a masked variable.
- * A former value is assumed only for a single word. Otherwise, text that the user deleted next to the placeholder could be
- * mistaken for hidden text.
+ * Returns whether a part of a stored string may have been shown as "(hidden)", although the part equals no masked value. It may
+ * be the beginning of a masked value. If it is a single word, it may also be a former value of a masked variable. Several words
+ * do not count, because they may include visible text that the user has deleted.
  */
 function mayBeHidden(part: string, next: string, maskedValues: readonly string[]): boolean {
   const isCut = next.startsWith('…') || part.length >= MIN_HIDDEN_BEGINNING_LENGTH;

@@ -125,5 +125,5 @@ export const DEFAULT_TENANT_ID = '<default>';
 /** Element id of an `ERROR_THROWN` job, and of its incident, when no catch event matches the code. */
 export const NO_CATCH_EVENT_FOUND = 'NO_CATCH_EVENT_FOUND';
 
-/** The JSON of the default tenant, which is shown for the values in which Zeebe 8.3 stores no tenant. */
+/** The default tenant's ID as JSON. It is shown as the tenant of those record values for which Zeebe 8.3 stores no tenant. */
 export const DEFAULT_TENANT_JSON = `"${DEFAULT_TENANT_ID}"`;

@@ -90,7 +90,10 @@ export type Grants = {
 export interface TaskListLimit {
   /** The caller's grants that may be used only for operations of the task list. */
   readonly grants: Grants;
-  /** The names of the variables that were hidden from the sender when the form was opened. It is only set in commands. */
+  /**
+   * The names of the variables that were masked for the command's sender when the sender opened the form. The field is only set
+   * in commands.
+   */
   readonly maskedVariables?: readonly string[];
   /** The groups of the new assignee. It is only set in a command that assigns a task. */
   readonly groupsOfAssignee?: readonly string[];

@@ -1,6 +1,6 @@
 /**
- * Divides the waiting jobs of each type by the reason for which they wait. Limits span all partitions, so this runs after the
- * results of the shards are merged.
+ * Groups the waiting jobs of each type by the reason why they wait. A job policy's limit applies to all partitions together, so
+ * this runs after the results of all shards have been merged.
  */
 import type { JobBacklog, JobType } from '@grevy/api';
 import { type Access, governingJobPolicies } from '@grevy/protocol';

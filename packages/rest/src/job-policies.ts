@@ -11,8 +11,8 @@ export async function visibleJobPolicies(call: Call): Promise<readonly JobPolicy
     isPermitted(access.permissions, 'PROCESS_DEFINITION.READ_PROCESS_INSTANCE') ||
     isPermitted(access.permissions, 'PROCESS_DEFINITION.SUSPEND_PROCESS_INSTANCE');
   if (hasAllProcesses || policies.every(isNarrowed)) return policies;
-  // Show a policy for a whole job type only if the caller can see jobs of that type, or it would disclose the job types of other
-  // people's processes.
+  // A policy that is not limited to a process is shown only if the caller can see jobs of its type. Otherwise the policy would
+  // disclose a job type of processes that the caller may not read.
   const ownTypes = new Set((await readModel.ask('job-types', {}, access)).map(({ type }) => type));
   return policies.filter((policy) => isNarrowed(policy) || ownTypes.has(policy.jobType));
 }

@@ -1,4 +1,4 @@
-/** Every limit of the XML reader, with the message that is reported when it is reached. */
+/** Defines the limits of the XML reader, and the error message for each limit. */
 
 export const XML_LIMITS = {
   /** The largest document, in bytes. The protocol's message size limit is much lower. */

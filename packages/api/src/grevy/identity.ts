@@ -1,4 +1,7 @@
-/** What the admin page and the command line need besides the identity operations of 8.9. */
+/**
+ * The schemas of Grevy's own identity operations. The admin page and the command line need them in addition to those of Camunda
+ * 8.9.
+ */
 import { READY_ROLE_IDS } from '@grevy/identity';
 import { CONTAINER_TYPES, OWNER_TYPES, ROLE_SCOPE_KINDS } from '@grevy/protocol';
 import { authorizationResource } from '../resources/identities.js';

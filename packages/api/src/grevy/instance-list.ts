@@ -39,7 +39,7 @@ export interface ValueMatch {
 /** The result of a substring search in the values of instances. */
 export const valueSearch = object({
   searchedInstances: integer,
-  /** The matching values of the instances on this page. */
+  /** The values that contain the search text, for the process instances on this page of results. */
   matches: listOf(object({ processInstanceKey: key, name: text, text })),
 });
 

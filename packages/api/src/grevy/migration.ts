@@ -54,7 +54,7 @@ const instanceFields = {
   processInstanceKeys: listOf(key),
 };
 
-/** The instances that the engine would reject for one reason. */
+/** A group of instances whose migration the engine would reject for the same reason. */
 const migrationRejection = object({ reason: text, ...instanceFields });
 
 /** The instances in which a mapped catch event keeps a subscription that differs from the target model. */
@@ -188,7 +188,7 @@ export const migrationDryRun = object({
   ...reportFields,
   missingVariables: listOf(missingVariable),
   keptModels: listOf(keptModel),
-  /** The number of migratable instances that were not checked for `missingVariables` and `keptModels`. */
+  /** The number of migratable instances for which the checks behind `missingVariables` and `keptModels` were skipped. */
   instancesWithUncheckedVariables: integer,
   uncheckedVariableReasons: listOf(text),
   conflicts: listOf(conflict),
@@ -218,7 +218,7 @@ export type MigrationVariables = Pick<
 
 const MAX_EXAMPLES = 5;
 
-/** One entry for each reason, the most frequent first. */
+/** Groups the rejections of a migration by reason, with the most frequent reason first. */
 export function groupedByReason(rejections: readonly MigrationRejection[]): readonly MigrationRejection[] {
   return grouped(rejections, ({ reason }) => reason);
 }
@@ -272,8 +272,9 @@ export function groupedByChange(results: readonly Partial<MigrationResult>[]): M
 }
 
 /**
- * Returns the kept properties of a result. A server of version 1.4 does not report them, so they are derived from its changed
- * events and jobs. The remedy then names the changed element itself, because such a server does not say which element to restart.
+ * Returns the model properties for which migrated instances keep their old values. A server of version 1.4 does not report this
+ * list, so it is derived from the result's changed events and jobs. Such a server also does not say which element to restart to
+ * get the new value, so the changed element itself is used.
  */
 function keptPropertiesOf({
   keptProperties,

@@ -5,7 +5,7 @@ import type { Result } from '../schema/result.js';
 import { choice, date, flag, integer, key, searchText, text } from '../schema/scalars.js';
 import { nullable, optional, type Read } from '../schema/schema.js';
 
-/** The latest version of a process that has a none start event. */
+/** A process that can be started, because it has a none start event. The fields describe its latest version. */
 export const startableProcess = object({
   processDefinitionKey: key,
   processDefinitionId: text,
@@ -43,9 +43,7 @@ const requestStep = object({
   /** Candidates are listed only while the task has no assignee. */
   candidateUsers: listOf(text),
   candidateGroups: listOf(text),
-  /**
-   * The key of the step's user task. A signed-in caller gets it only if the task is assigned to them, and gets null otherwise.
-   */
+  /** The key of the step's user task. For a signed-in caller, it is null unless the task is assigned to that caller. */
   userTaskKey: nullable(key),
 });
 
@@ -91,7 +89,7 @@ const requestHistory = object({
   /** The key of the process definition, whose start form provides the labels of the submitted variables. */
   processDefinitionKey: key,
   hasStartForm: flag,
-  /** The variables with which the caller has created the instance, with their JSON text of that time. */
+  /** The variables that the caller passed when creating the instance. Each has its original value, as JSON text. */
   submitted: listOf(object({ name: text, value: text, isTruncated: flag })),
   /** The ended steps, oldest first. */
   timeline: listOf(pastStep),

@@ -35,7 +35,7 @@ interface SchemaNames {
 
 export interface Resource<F extends ResourceFields = ResourceFields> {
   readonly fields: F;
-  /** The fields of `filter` without `$or`. */
+  /** The fields that a search filter accepts, except `$or`. */
   readonly filterFields: Fields;
   readonly filter: Schema<Filter>;
   readonly sortFields: readonly string[];

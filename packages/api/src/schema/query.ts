@@ -53,7 +53,9 @@ export interface ValueFilter {
   /** Whether a filter without a path also matches values that are nested in objects and lists. */
   readonly isDeep?: boolean | undefined;
   readonly comparison: ValueComparison;
-  /** A regular expression for the names of masked variables. Neither they nor copies of their values match. */
+  /**
+   * A regular expression for the names of masked variables. A search matches neither these variables nor copies of their values.
+   */
   readonly maskedNames?: string;
 }
 

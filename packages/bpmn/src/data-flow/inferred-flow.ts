@@ -1,4 +1,7 @@
-/** The data flow without a contract. Programs may write anything, so a variable has the union of all shapes that the models write to it. */
+/**
+ * Infers the data flow of models that have no contract for their variables. Workers and clients may then write anything, so a
+ * variable's type is inferred from the models alone: it is the union of all types that they write to the variable.
+ */
 import type { ProcessElement } from '../model/elements.js';
 import { Budget } from './budget.js';
 import { DataFlow } from './data-flow.js';

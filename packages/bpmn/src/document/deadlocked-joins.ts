@@ -1,8 +1,8 @@
 /**
- * Finds the joins of one scope that can never fire. Every condition is assumed to be true and every event to occur, so a join that
- * is not reached even then is deadlocked for certain. The list of problems and the check of a migration share this rule.
- *
- * Invariant: a further active element never adds a deadlock.
+ * Finds the joins of one scope that can never fire. The analysis assumes that every condition is true and every event occurs, so
+ * a join that cannot fire even then is certainly deadlocked. Both the server's list of problems and the check of a migration use
+ * it.
+ * Invariant: adding an active element never adds a deadlock.
  */
 
 /** A node in the graph of one scope. Sequence flows are nodes too. */

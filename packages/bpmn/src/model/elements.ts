@@ -60,7 +60,7 @@ interface ActivityBase<Type extends BpmnElementType> extends FlowNodeBase<Type> 
 
 /** The properties that a process and a sub-process share as containers of flow nodes. */
 interface FlowContainer {
-  /** All start events that are direct children, in reverse document order. */
+  /** All start events that are direct children of this container, in reverse document order. */
   readonly startEvents: readonly StartEvent[];
   readonly noneStartEvent: StartEvent | undefined;
   readonly eventSubProcesses: readonly EventSubProcess[];
@@ -166,7 +166,9 @@ export interface InclusiveGateway extends FlowNodeBase<'INCLUSIVE_GATEWAY'> {
 }
 
 export interface InclusiveJoin {
-  /** The incoming flows that a token at this node can reach without passing through the gateway. */
+  /**
+   * Returns those incoming flows of the inclusive gateway that a token at `node` can reach without passing through the gateway.
+   */
   flowsReachableFrom(node: FlowNode): readonly SequenceFlow[];
 }
 
@@ -255,7 +257,7 @@ export interface SubProcess extends ActivityBase<'SUB_PROCESS'>, FlowContainer {
 }
 
 export interface EventSubProcess extends FlowNodeBase<'EVENT_SUB_PROCESS'>, FlowContainer {
-  /** The only start event. */
+  /** The event sub-process's only start event. */
   readonly startEvent: StartEvent;
   /** Message, timer, signal and conditional start events of nested event sub-processes. */
   readonly catchEvents: readonly CatchEvent[];

@@ -35,7 +35,10 @@ export interface MappedTarget {
 export interface MappedRead {
   /** The variable name and its fields as they are written, up to the first filter. */
   readonly path: readonly string[];
-  /** The innermost earlier target that the path leads to. Undefined if the name is a variable of the surrounding scopes. */
+  /**
+   * The target of an earlier mapping that this path reads; the innermost one if targets are nested. Undefined if the path reads a
+   * variable of the surrounding scopes instead.
+   */
   readonly target: MappedTarget | undefined;
   /** The rest of the path after `target`, or the whole path if there is no target. */
   readonly rest: readonly string[];

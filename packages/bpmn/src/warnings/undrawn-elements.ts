@@ -1,4 +1,4 @@
-/** Finds the elements that were added to the text of a drawn process, but not to its diagram. */
+/** Finds the BPMN elements that were added to the XML of a process but have no shape in its diagram. */
 import { descendantsOf, type XmlElement } from '@grevy/xml';
 import { FLOW_NODES } from '../document/element-kinds.js';
 import { BPMN_LIMITS } from '../limits.js';

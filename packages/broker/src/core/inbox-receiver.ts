@@ -1,6 +1,6 @@
 /**
- * Takes the commands of one other partition once each and in the order in which they were sent (ADR 106). Duplicates never
- * reach the log, so the engine and the exporters see what they would see on a network without faults.
+ * Receives the commands of one other partition exactly once, and in the order in which they were sent (ADR 106). Duplicates never
+ * reach the log, so the engine and the exporters never see the effects of network faults.
  */
 import type { CommandSequence } from '@grevy/protocol';
 import { ACKNOWLEDGEMENT_DELAY_MS, DELIVERY_WINDOW_COMMANDS } from '../limits.js';

@@ -8,7 +8,10 @@ import { Fifo } from './command-queue.js';
 
 export class PostponedCommands {
   readonly #byPosition = new Map<number, AnyRecord>();
-  /** The positions in log order. Removed positions may remain in this queue, but its first position is never a removed one. */
+  /**
+   * The log positions of the postponed commands, in order. The position of a removed command may remain in this queue, but never
+   * at its head.
+   */
   readonly #positions = new Fifo<number>();
 
   get size(): number {

@@ -77,8 +77,8 @@ export class TermCommands {
       if (featureLevel > writableLevel) return true;
       const command = find(engine);
       if (command !== undefined) outlet.write([command].flat());
-      // Keep checking for a command that is not needed yet, as long as the partition is below that command's feature level. Until
-      // then, the partition can still create state in the old form, which would make the command necessary.
+      // If no command is needed yet, check again later, until the partition has reached the command's feature level. Below that
+      // level, the partition can still create state in the old form, and such state would make the command necessary.
       return command === undefined && featureLevel > engine.state.featureLevel.current;
     });
     if (this.#levelChecks?.isOver(at) === true && this.#waitsForLevel.length === 0)

@@ -91,7 +91,10 @@ export class PositionKeeper {
     });
   }
 
-  /** Stores without waiting for the interval. A failure shows in `failure`. */
+  /**
+   * Stores the exporters' positions now, without waiting for the interval. A failure is not thrown, but reported through the
+   * property `failure`.
+   */
   storeNow(): Promise<void> {
     return this.#store();
   }

@@ -16,8 +16,9 @@ export class RecordTally {
   #countedPosition: number;
 
   /**
+   * Creates a tally of exported and skipped records.
    * @param selection the records that at least one exporter wants
-   * @param from the position after which counting begins
+   * @param from the log position after which counting begins
    */
   constructor(selection: RecordSelection, from: number) {
     this.#selection = selection;

@@ -89,9 +89,9 @@ export class WholeLists {
       if (intent === 'ELEMENT_COMPLETED' || intent === 'ELEMENT_TERMINATED') this.#close(key, position);
     }
     if (exported.valueType === 'COMPACTION_POINT' && exported.record.intent === 'MARKED') {
-      // After a compaction point, no list update refers to an earlier record, so the spans of the log that are kept for such
-      // records end here. A span that was restored after a restart belongs to no known list, so this is the only way in which it
-      // ends.
+      // Parts of the log (spans) are kept because later list updates refer to their records. No list update after a compaction
+      // point refers to a record before it, so all earlier spans end here. A span that was restored after a restart belongs to no
+      // known list, so only a compaction point can end it.
       for (const span of this.#spans) {
         if (span.basePosition < exported.position)
           span.endPosition = Math.min(span.endPosition, exported.position);

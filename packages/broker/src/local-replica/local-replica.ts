@@ -1,4 +1,7 @@
-/** The only replica of a partition, which always leads: its log and its checkpoints are on this disk, or in memory. */
+/**
+ * The only replica of a partition, which is therefore always the leader. Its log and its checkpoints are on the local disk, or in
+ * memory.
+ */
 import { type LogBatch, SegmentLog, syncDirectory, VolatileLog } from '@grevy/log';
 import { CheckpointStore, MemoryCheckpoints, type Checkpoints } from '@grevy/store';
 import type { ScrubbedStore } from '../disk/scrubber.js';
@@ -44,7 +47,7 @@ async function openLocalReplica(environment: ReplicaEnvironment): Promise<Replic
     await replica.lead();
     return replica;
   } catch (error) {
-    // Anything that stayed open would keep the process alive, and the data directory locked.
+    // Close everything that was opened, because an open part would keep the process alive and the data directory locked.
     for (const part of opened.reverse()) await part.close();
     throw error;
   }

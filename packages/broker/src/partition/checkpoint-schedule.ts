@@ -61,8 +61,8 @@ export class CheckpointSchedule {
   #begunPosition: number;
   #appendedBytes = 0;
   /**
-   * The position of the last compaction point, a record that says that the log before it is to be deleted. The leader can delete
-   * it only once every replica has a later checkpoint, so this replica takes one soon.
+   * The position of the last compaction point, a record that requests the deletion of the log before it. The leader can delete
+   * that part only once every replica has a checkpoint after this position, so this replica takes a checkpoint soon.
    */
   #compactionPoint = 0;
   /** The lowest memory usage of the state's entities since the last checkpoint began, in bytes. */

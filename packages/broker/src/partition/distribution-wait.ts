@@ -79,7 +79,7 @@ export class DistributionWait {
     this.#releaseAcknowledged([key]);
   }
 
-  /** Sends the responses whose wait these committed commands have ended. */
+  /** Sends the delayed responses that no longer have to wait for other partitions, now that these commands are committed. */
   commandsProcessed(commands: readonly AnyRecord[]): void {
     if (this.#delayed.size === 0) return;
     for (const { valueType, key, value } of commands) {

@@ -180,7 +180,8 @@ export function addMonitoringCommands(program: Command): void {
     waitCommand(program),
   ]) {
     addServerFlags(command);
-    // `resolve` has a zbctl subcommand, and the options that follow a subcommand must belong to that subcommand.
+    // Options that follow a subcommand must be parsed by that subcommand. This matters for `resolve`, which has a subcommand from
+    // zbctl.
     command.enablePositionalOptions();
   }
 }

@@ -1,6 +1,6 @@
 /**
- * Completion scripts for shells. Each asks the program itself (`__complete`) for candidates, and completes files where
- * there are none.
+ * Generates completion scripts for shells. A script gets its candidates from the program's command `__complete`, and completes
+ * file names if there are no candidates.
  */
 
 export const SHELLS = ['bash', 'fish', 'powershell', 'zsh'] as const;

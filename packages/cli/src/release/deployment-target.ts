@@ -24,8 +24,8 @@ export function knowsRestAddress(flags: FlagValues, { address }: ClientSettings)
 }
 
 /**
- * Returns warnings about what a deployment would break in running instances. It never fails, because deploying must also work
- * without the REST API or the permission to read instances.
+ * Returns warnings about what a deployment would break in running instances. It never throws, because deploying must also work
+ * without the REST API, and without the permission to read instances.
  */
 export async function releaseWarnings(
   files: readonly LocalFile[],

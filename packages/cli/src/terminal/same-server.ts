@@ -19,8 +19,8 @@ type Identity = Pick<TopologyResponse, 'brokers' | 'clusterId' | 'installationId
 const UNCHANGED = 'Nothing was changed.';
 
 /**
- * Checks that the gRPC and REST addresses lead to the same server, if the flags give only the address of the protocol that the
- * command does not use.
+ * Guards against changing the wrong server. The flags may give only the REST address although the command uses gRPC, or the
+ * reverse. In that case, this checks that both addresses lead to the same server.
  * @throws UsageFailure unless the two topologies match
  */
 export async function checkSameServer(
@@ -60,7 +60,10 @@ export async function checkSameServer(
   );
 }
 
-/** As in zbctl, the client prefers `ZEEBE_HOST` and `ZEEBE_PORT` to an address. */
+/**
+ * Throws if `ZEEBE_HOST` or `ZEEBE_PORT` leads to another server than `--address`. As in zbctl, these variables take precedence
+ * over that flag.
+ */
 async function checkNotOverridden({ address, host, port }: AddressFlags, resolved: string): Promise<void> {
   if (!address || host || port || !(process.env['ZEEBE_HOST'] || process.env['ZEEBE_PORT'])) return;
   const ofFlag = new GrevyClient({ address, environment: {} });

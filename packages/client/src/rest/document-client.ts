@@ -1,4 +1,6 @@
-/** `client.documents`: files that are stored beside the engine, of which variables hold only a reference. */
+/**
+ * Implements `client.documents`. A document is a file that is stored outside the engine; a variable holds only a reference to it.
+ */
 import type { DocumentCall } from '@grevy/protocol';
 import type { Int64Input } from '@grevy/protocol/gateway-messages/client';
 import type { CallOptions } from '../gateway-channel.js';

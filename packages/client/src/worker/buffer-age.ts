@@ -10,8 +10,8 @@ import { BUFFER_CHECK_MS } from '../limits.js';
 export class BufferAge {
   #deadline = 0;
   /**
-   * The largest difference so far between a job's deadline and the local monotonic time at which the job was read. A job with
-   * this difference is assumed not to have waited in a buffer.
+   * The most time that any job so far had left when it was read: its deadline minus the local monotonic time. The job with the
+   * most time left is assumed not to have waited in a buffer, and is the baseline for the other jobs.
    */
   #freshLeadMs = Number.NEGATIVE_INFINITY;
   #emptyAtMs = Number.NEGATIVE_INFINITY;
@@ -21,9 +21,9 @@ export class BufferAge {
   #timer: Timer | undefined;
 
   /**
-   * Creates the estimator for one stream.
-   * @param stopped ends the periodic checks when it aborts. They would otherwise keep the process alive if the handlers of a
-   * closed worker hang.
+   * Creates the estimator of how long the jobs of one stream have waited in buffers.
+   * @param stopped a signal that ends the periodic checks. Without it, their timer would keep the process alive if a closed
+   * worker's handlers hang.
    */
   constructor(
     private readonly runtime: Runtime,

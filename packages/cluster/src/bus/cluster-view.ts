@@ -157,9 +157,9 @@ export class ClusterView {
 }
 
 /**
- * Returns the newest cluster configuration among `known` and the heartbeats, or undefined if the initial one still applies.
- * `known` is discarded if the cluster was restored from a backup while this process kept running. That is the case if all brokers
- * announce a different restore ID, or the initial configuration again.
+ * Returns the newest cluster configuration among `known` and those in the heartbeats, or undefined if the initial configuration
+ * still applies. `known` is ignored if the cluster has been restored from a backup in the meantime. A restore is detected when
+ * all brokers announce another restore ID, or announce the initial configuration again.
  */
 function newestChange(
   known: AnnouncedCluster | undefined,

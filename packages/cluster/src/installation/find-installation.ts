@@ -21,9 +21,9 @@ interface Installation {
 }
 
 /**
- * Determines the installation (the original cluster or a restored copy) from the restore IDs that NATS servers announce on
- * connect. The brokers' servers decide. If none of them responds, other servers count too, because they may have learned the ID
- * from a broker.
+ * Determines which installation (the original cluster or a restored copy) the contact points belong to. Each NATS server
+ * announces a restore ID when a client connects. The IDs from the brokers' own servers take precedence. Other servers count only
+ * if no broker's server responds; they may have learned the ID from a broker.
  * @returns undefined if the announcements are inconclusive
  * @throws {ClusterError} SETTINGS if the brokers belong to different installations
  */

@@ -1,6 +1,7 @@
 /**
- * Lists the files that a `nats-server` has left at a clean shutdown. Checksums alone cannot show that a file is missing, nor tell
- * a file that was cut short from a torn tail.
+ * Writes and reads a manifest of the files that a `nats-server` has left at a clean shutdown. The checksums inside the files
+ * cannot show that a whole file is missing. Nor can they tell a truncated file from one whose last write was interrupted by a
+ * crash.
  */
 import { createHash } from 'node:crypto';
 import { existsSync } from 'node:fs';
@@ -12,7 +13,10 @@ import { filesOf, listReplicas, type ReplicaFiles } from './replica-files.js';
 const MANIFEST = 'shutdown-manifest';
 
 export interface ListedReplica extends ReplicaFiles {
-  /** The size of each block and the hash of each other file, by path. Undefined if there is no manifest. */
+  /**
+   * The replica's files by path, with the size of each message block file and the hash of every other file. Undefined if there is
+   * no shutdown manifest.
+   */
   readonly manifest?: Readonly<Record<string, number | string>>;
 }
 
@@ -61,9 +65,9 @@ async function fingerprintOf(path: string): Promise<number | string> {
 }
 
 /**
- * Computes the manifest's checksum, which also covers the time of the `nats-server`'s last start. A manifest thus becomes invalid
- * when the server starts again. That is needed after a rollback to Grevy 1.0.0, which starts the server without removing the
- * manifest.
+ * Computes the manifest's checksum, which also covers the time of the `nats-server`'s last start. The manifest thus becomes
+ * invalid when the server starts again. Normally the manifest is removed before a start, but Grevy 1.0.0 does not do that, and an
+ * operator may roll back to that version.
  */
 async function checksumOf(directory: string, text: string): Promise<string> {
   const pidFile = await stat(join(directory, 'server.pid')).catch(() => undefined);

@@ -13,7 +13,10 @@ export interface LostLogOptions extends WaitingOptions {
   readonly connection: NatsConnection;
   readonly stream: string;
   readonly partitionId: number;
-  /** The position up to which this broker has the state, or `existing` if the broker only knows that a log has existed. */
+  /**
+   * The log position that this broker's copy of the partition's state has reached. It is `existing` if the broker only knows that
+   * a log has existed.
+   */
   readonly statePosition: number | 'existing';
   /** How long the stream may be missing before it counts as lost; 30 s by default. */
   readonly lostAfterMs?: number | undefined;

@@ -1,4 +1,7 @@
-/** A subscription that is renewed when the server ends it, as it does while a permission forbids it. */
+/**
+ * A NATS subscription that is renewed whenever the server ends it. The server does so while its permissions forbid the
+ * subscription.
+ */
 import type { Timer } from '@grevy/protocol';
 import { SYSTEM_RUNTIME } from '@grevy/runtime';
 import type { Msg, NatsConnection, Subscription } from '@nats-io/transport-node';

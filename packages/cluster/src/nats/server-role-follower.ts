@@ -67,8 +67,8 @@ export class ServerRoleFollower {
     }
     await server.dismiss();
     if (wanted === undefined) return;
-    // The `nats-server` may change its name only while this broker is joining. At any other time another process might already
-    // use that name, and this is checked only when a broker starts.
+    // The `nats-server` may take a new name only while this broker is joining the cluster. At any other time, another process
+    // might already use the new name. That would go unnoticed, because duplicates are detected only when a broker starts.
     if (brokerOf(configuration, nodeId)?.state !== 'JOINING' && (await server.dataOwner()) !== wanted.name) {
       throw new Error(
         `this broker was removed, and another one was added with node id ${nodeId}. Stop this one`,

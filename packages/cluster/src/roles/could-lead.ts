@@ -1,4 +1,4 @@
-/** Whether a leader may transfer its partition to a replica without being asked to. */
+/** Decides whether a replica is fit to take over, for leadership transfers that a leader starts on its own initiative. */
 import type { PartitionHeartbeat, Pauses } from './node-heartbeat.js';
 
 /**

@@ -119,7 +119,8 @@ export class LeaderFailureDetector {
   /** Returns this replica's place in the order of candidates. */
   #turnOf(rank: number, electable: readonly number[]): number {
     if (this.#isNamed === true) return 0;
-    // The other replicas wait for the named successor, because two simultaneous candidates only delay each other.
+    // If the leader has named another replica as its successor, this replica moves back by one place, because two simultaneous
+    // candidates only delay each other.
     const turn = this.#isNamed === false ? rank + 1 : rank;
     // If the lost leader comes before this replica in the order of candidates, this replica moves up by one place.
     return electable.slice(0, rank).some((nodeId) => nodeId === this.leaderId) ? turn - 1 : turn;

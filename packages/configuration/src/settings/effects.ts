@@ -13,7 +13,10 @@ export const NO_BACKUP_STORES = none('backups go to a directory or to S3');
 export const START_SCRIPT = none('the start script of the image reads it');
 export const NO_COMPRESSION = none('backups are not compressed');
 
-/** Configured interceptors stop the start, because one of them may be what enforces access control. */
+/**
+ * The server refuses to start if gateway interceptors are configured. Grevy cannot run them, and one of them may be meant to
+ * enforce access control.
+ */
 export const NO_INTERCEPTORS = {
   kind: 'refused',
   reason: 'this server has none, and calls would not be intercepted',

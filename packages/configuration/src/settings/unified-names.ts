@@ -41,7 +41,7 @@ const NAMES: Readonly<Record<string, Path>> = {
   'camunda.identity.base-url': `${IDENTITY}.baseUrl`,
 };
 
-/** The renamed sections whose settings have kept their own names. */
+/** The configuration sections that Camunda 8.6 and later have renamed. The settings inside them have kept their names. */
 export const UNIFIED_SECTIONS: Readonly<Record<string, string>> = {
   'camunda.cluster.network.command-api': `${BROKER}.network.commandApi`,
   'camunda.cluster.network.internal-api': `${BROKER}.network.internalApi`,

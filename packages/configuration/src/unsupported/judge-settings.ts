@@ -55,7 +55,10 @@ export class SettingsJudge {
   /** The final value of each name, whether or not it is supported. */
   readonly #values: ReadonlyMap<string, string>;
 
-  /** @param given the settings of all sources, later ones win */
+  /**
+   * Creates the judge of unsupported settings.
+   * @param given the settings of all sources; a later setting overrides an earlier one with the same name
+   */
   constructor(
     private readonly configuration: Configuration,
     given: readonly GivenSetting[],
@@ -142,7 +145,10 @@ export class SettingsJudge {
     return this.#asksForNothingMore(flatName(given.path), valueOf(given));
   }
 
-  /** Whether the given value equals that of the supported setting, or requests no protection at all. */
+  /**
+   * Whether an unsupported setting is harmless, given its supported equivalent `setting`. That is so if both have the same value,
+   * or if the unsupported one requests no protection, such as `false` or the address `0.0.0.0`.
+   */
   #holds(given: GivenSetting, setting: AnySetting): boolean {
     if (isTreeSetting(setting)) return false;
     const actual = this.configuration.value(setting);

@@ -1,4 +1,7 @@
-/** The messages of a conversation, in a form that is the same for all providers, and the part of them that a model is sent. */
+/**
+ * Defines the messages of an agent's conversation, in a form that is the same for all providers. It also selects which of these
+ * messages are sent to the language model.
+ */
 import type { JsonObject, JsonValue } from '@grevy/client';
 import { type Input, input } from '../input.js';
 
@@ -83,8 +86,9 @@ export function openToolCalls(messages: readonly Message[]): readonly ToolCall[]
 }
 
 /**
- * Returns the system prompt and the newest messages, `size` in all. A tool call and its result are dropped together, because
- * providers reject a result alone. The first and the latest user prompt, and all unseen messages, are kept even beyond `size`.
+ * Returns the system prompt and the newest messages, `size` messages in all. A tool call and its result are dropped together,
+ * because providers reject a result without its call. The first and the latest user prompt, and all messages that the language
+ * model has not seen yet, are kept even beyond `size`.
  */
 export function contextWindow(messages: readonly Message[], size: number): readonly Message[] {
   const system = messages.filter(({ role }) => role === 'system');

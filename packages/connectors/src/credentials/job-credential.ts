@@ -96,8 +96,9 @@ export async function credentialOfJob(
 }
 
 /**
- * Returns the copy of the credential that the input mapping made when the task began, or undefined if that copy is unusable. The
- * caller then reads the credential from the server, so that a retry succeeds once the credential has been created or corrected.
+ * Returns the copy of the credential that the input mapping made when the task began. Returns undefined if that copy is missing
+ * or invalid, and the caller then reads the credential from the server. A retry can thus succeed once somebody has created or
+ * corrected the credential.
  */
 function usableCopy(
   copy: JsonValue,

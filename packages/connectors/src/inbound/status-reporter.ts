@@ -1,4 +1,4 @@
-/** Reports the state of the listeners to the gateway, from where the monitor reads it (ADR 160). */
+/** Reports the state of the inbound connectors' listeners to the gateway, where the monitor reads it (ADR 160). */
 import { randomUUID } from 'node:crypto';
 import { hostname } from 'node:os';
 import { setTimeout as pause } from 'node:timers/promises';

@@ -1,4 +1,4 @@
-/** Requests and responses of the guarded HTTP client. */
+/** Defines the requests and responses of the HTTP client that connectors use. */
 import { retryAfterMsOf } from '@grevy/runtime/outgoing';
 import { asWindows1252 } from '@grevy/xml';
 import { MAX_RETRY_AFTER_MS } from '../limits.js';

@@ -11,7 +11,7 @@ import { inEither, inField, inItems, type Scope, type SecretPlace, secretPlacesO
 interface Definition {
   readonly mappings: readonly InputMapping[];
   readonly seenFrom: XmlElement | undefined;
-  /** The element in which the variables exist, if they are local. */
+  /** If the mappings create local variables, the BPMN element whose scope has these variables. */
   readonly localTo?: XmlElement;
   /** Whether the variable gets one item of the mapping's value, rather than the whole value. */
   readonly isItem?: boolean;
@@ -32,7 +32,7 @@ export function scopeAround(element: XmlElement): Scope {
   const placesOf = (definition: Definition): readonly SecretPlace[] => {
     const known = traced.get(definition);
     if (known !== undefined) return known;
-    // This placeholder ends cycles, such as a mapping from `token` to `token`.
+    // This temporary empty result stops the recursion in a cycle, such as a mapping from `token` to `token`.
     traced.set(definition, []);
     const places = secretPlacesOf(definition.mappings, scopeIn(definition.seenFrom, definition.localTo));
     traced.set(definition, places);

@@ -76,8 +76,8 @@ export class ChainLoops {
   }
 
   /**
-   * Merges the loop counters that a command from another partition carries into this chain's own. The counts only grow, so the
-   * higher count is the newer one.
+   * Merges the loop counters of a command from another partition into the counters of this chain of commands. Counters only grow,
+   * so the higher value is the newer one.
    */
   arrived({ finiteSteps, repeatedSteps, starts = [] }: StartsTrace): void {
     const budget = this.#budgetOfStarts;

@@ -24,7 +24,9 @@ export interface FailedStep {
   readonly scopes: readonly ElementContext[];
   /** The scopes from the outermost calling process down to the call activity. */
   readonly callers: readonly ElementContext[];
-  /** Whether resolving the incident computes the loop item and the input mappings again. */
+  /**
+   * Whether resolving the incident evaluates the input mappings again, and also the input element of a multi-instance activity.
+   */
   readonly repeatsActivation: boolean;
   /** The variables with which the step was completed. A retry merges them again. */
   readonly result: ReadonlyMap<string, JsonText>;

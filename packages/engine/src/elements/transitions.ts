@@ -107,7 +107,7 @@ export function writeActivated(context: ElementContext): void {
   context.processing.event('PROCESS_INSTANCE', 'ELEMENT_ACTIVATED', context.key, context.value);
 }
 
-/** Asks for the completion of an element instance as a follow-up command. */
+/** Writes a follow-up command that completes the element instance. */
 export function requestCompletion(context: ElementContext): void {
   context.processing.followUp('PROCESS_INSTANCE', 'COMPLETE_ELEMENT', context.key, context.value);
 }
@@ -122,7 +122,7 @@ export function activateChild(scope: ElementContext, child: ExecutableElement): 
   scope.processing.followUp('PROCESS_INSTANCE', 'ACTIVATE_ELEMENT', NO_KEY, value);
 }
 
-/** Takes a flow: its target will be activated with a key that is reserved here. */
+/** Takes a sequence flow. This reserves the key with which the flow's target element will be activated. */
 export function takeSequenceFlow(context: ElementContext, flow: SequenceFlow): void {
   const { processing, value } = context;
   const taken = VALUE_TYPES.PROCESS_INSTANCE.value.with(value, {

@@ -5,8 +5,8 @@ import type { EngineState } from '../state/engine-state.js';
 import type { Applier } from './applier.js';
 
 /**
- * Remembers that a resource was deleted, so that a duplicate of the distributed command is recognized. The partition on which the
- * deletion began does not need that.
+ * Remembers that a resource was deleted, so that this partition recognizes a duplicate of the distributed command. This is
+ * skipped on the partition that distributes the deletion.
  */
 export const resourceDeleted: Applier<'RESOURCE_DELETION'> = (
   state,
@@ -30,8 +30,9 @@ function forgetSettled({ deletedResources }: EngineState, key: Key, oldestPendin
   for (const [, row] of deletedResources.entries())
     if (rows.push(row) === MAX_CHECKED_DELETED_RESOURCES) break;
   for (const { resourceKey, distributionKey } of rows) {
-    // A deletion that was stored before feature level 6 has no distribution key. It gets the key of the current deletion, which
-    // is at least as high as its real key, so that it is never forgotten too early.
+    // A stored deletion is dropped once its distribution key is below that of every pending distribution. A deletion from before
+    // feature level 6 has no such key, so it gets the key of the current deletion. That key is at least as high as the real one,
+    // so the deletion is never dropped too early.
     if (distributionKey === NO_KEY) deletedResources.put(resourceKey, { resourceKey, distributionKey: key });
     else if (distributionKey < oldestPendingKey) deletedResources.delete(resourceKey);
   }

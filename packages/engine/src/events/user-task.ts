@@ -52,8 +52,9 @@ export const changingTaskMigrated: Applier<'USER_TASK'> = (state, key, value) =>
 };
 
 /**
- * Returns the count of started task listeners after a migration. The model's listeners run between two groups of global
- * listeners, and their number may differ in the target. The count is adjusted so that no global listener is skipped or repeated.
+ * Returns how many of a task's listeners count as started after a migration. Listeners run in three groups: global ones, those of
+ * the model, and further global ones. The target model may have a different number of listeners, so the count is adjusted in
+ * order not to skip or repeat a global listener.
  */
 function startedListenersIn(state: EngineState, task: UserTask, migrated: UserTaskValue): number {
   const { globalListeners, startedListeners } = task.change;

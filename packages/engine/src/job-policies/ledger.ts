@@ -36,9 +36,9 @@ export function withReport(
 }
 
 /**
- * Removes one job activation from the count of the rate limit. The ledger stores activations under the time at which they were
- * reported, so it decrements the first report at or after `activationMs`. An activation that is older than the rate period no
- * longer counts, and is ignored.
+ * Removes one job activation from the count of the rate limit. The ledger counts activations by the time at which a partition
+ * reported them, so the first report at or after `activationMs` is decremented. An activation from before the current rate period
+ * no longer counts, and is ignored.
  */
 export function withRefund(
   ledger: PermitLedger,

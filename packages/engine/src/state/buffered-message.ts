@@ -1,6 +1,6 @@
 /**
- * A published message that waits for its time to live to end, and what it must have in common with a subscription
- * (spec 12 §12.2).
+ * Defines a published message that is buffered until its time to live ends, and the fields by which a message and a subscription
+ * are matched (spec 12 §12.2).
  */
 import { VALUE_TYPES, type ValueOf } from '@grevy/protocol';
 import { object, type Infer } from '@grevy/protocol/schema';

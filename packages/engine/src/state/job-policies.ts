@@ -1,4 +1,7 @@
-/** The job policies, which every partition has, and this partition's queues and permits (spec 38 §1). */
+/**
+ * Stores the job policies, of which every partition has a copy. It also stores this partition's own job queues, and its permits
+ * to activate jobs under a policy (spec 38 §1).
+ */
 import {
   governingJobPolicies,
   isKey,
@@ -187,7 +190,7 @@ export class JobPolicies {
 
   /** Deletes and returns the policy with this scope. */
   delete(changeKey: Key, scope: JobPolicyScope): JobPolicyValue | undefined {
-    // The key of the last change is only ever raised. Changes can arrive out of order, because a partition that is being added
+    // The stored key of the last change must never decrease. Changes can arrive out of order, because a newly added partition
     // receives copies of old policies in between newer changes.
     if (!this.hasApplied(changeKey)) this.#lastChange.put(ONLY_ROW, { key: changeKey });
     const key = this.#keyOf(scope);

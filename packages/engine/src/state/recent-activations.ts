@@ -1,6 +1,6 @@
 /**
- * Remembers, in memory only, the latest job activations that rate limits have counted, so that they can be refunded if they reach
- * no worker (spec 38 §4).
+ * Remembers, in memory only, the latest job activations that were counted against a rate limit. If such a job then reaches no
+ * worker, its activation is subtracted from the count again (spec 38 §4).
  */
 import type { JobPolicyValue, Key } from '@grevy/protocol';
 import { MAX_REFUNDABLE_ACTIVATIONS } from '../limits.js';

@@ -4,7 +4,7 @@ import type { Arguments, CallNode, ChainNode, ContextNode, Node } from '../ast.j
 interface Options {
   /** Whether a loop's iterator can read the variables of the earlier iterators, as it can in forms. */
   readonly nestsIterators?: boolean;
-  /** Called for each node. */
+  /** A callback that is called for each node of the syntax tree. */
   readonly onNode?: (node: Node) => void;
 }
 

@@ -1,4 +1,7 @@
-/** Values: literals, names, calls, lists, contexts, functions and parentheses, with paths and filters behind them. */
+/**
+ * Parses FEEL values: literals, names, calls, lists, contexts, functions and parentheses. It also parses the paths and filters
+ * that follow a value.
+ */
 import type { ChainStep, ContextNode, Node } from '../ast.js';
 import { parseFunctionDefinition, parseInvocation } from './invocation.js';
 import { parseNumber, parseString, parseTemporal } from './literals.js';

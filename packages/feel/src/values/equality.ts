@@ -98,8 +98,8 @@ function sameContexts(left: FeelContext, right: FeelContext, work: Work, depth: 
 }
 
 /**
- * Returns a key that is the same for values with equal content, as `distinct values`, `index of` and `union` compare them.
- * Returns undefined if the value contains a function, a range or an error.
+ * Returns a string that is the same for values with equal content. The FEEL functions `distinct values`, `index of` and `union`
+ * compare values by this key. Returns undefined if the value contains a function, a range or an error.
  */
 export function contentKey(value: FeelValue, depth = 0): string | undefined {
   spend(isTemporal(value) ? 2 * STEPS.temporal : STEPS.convertedValue);

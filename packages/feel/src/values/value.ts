@@ -64,7 +64,7 @@ export abstract class FeelContext {
     for (const key of this.keys()) yield [key, this.get(key) ?? null];
   }
 
-  /** The entries in the order in which texts and messages list them. */
+  /** Yields the context's entries in the order in which they are printed, such as in an error message. */
   *listedEntries(): Iterable<readonly [string, FeelValue]> {
     for (const key of listingOrder(this.keys())) yield [key, this.get(key) ?? null];
   }

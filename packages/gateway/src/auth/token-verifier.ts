@@ -85,8 +85,8 @@ export class TokenVerifier {
       isUndecided ||= verdict === 'no keys' || (verdict === 'unknown key' && issuerKeys.isUnreachable);
     }
     if (isUndecided) return undefined;
-    // The error quotes the claim `iss` as a hint. A token from the wrong realm or tenant fails here, at the signature, so the
-    // more helpful error about a wrong issuer is never reached.
+    // The error quotes the claim `iss` as a hint. A token from the wrong realm or tenant already fails this signature check, so
+    // it never reaches the issuer check, whose error would be more helpful.
     const iss = textInClaim(claimsOf(token), 'iss')?.slice(0, MAX_LOGGED_CLAIM_LENGTH);
     throw new Error(
       `no key of the issuer verifies the signature of a token whose 'iss' is ${JSON.stringify(iss)}`,

@@ -11,7 +11,8 @@ import { MAX_CALLS_PER_CONNECTION, MAX_STREAM_RESETS, STREAM_RESETS_PER_SECOND }
 const RESETS_EVERY_STREAM = /\bgrpc-node-js\/1\.\d\./;
 
 /**
- * The highest possible stream id. Sent in the GOAWAY, it keeps serving calls that the client made before it received the GOAWAY.
+ * The highest possible stream id. A GOAWAY with this id tells the client that all calls which it has already sent will still be
+ * served.
  */
 const ANY_STREAM = 2 ** 31 - 1;
 

@@ -1,6 +1,6 @@
 /**
- * Finds the fields of a request that the decoder drops although they have a value. Empty and default values pass, because
- * newer clients send them with every call.
+ * Finds the fields of a request that the decoder drops although they have a value. Fields with an empty or default value are not
+ * reported, because newer clients send such fields with every call.
  */
 import protobuf from 'protobufjs';
 import { MAX_REPORTED_FIELDS } from '../limits.js';

@@ -44,7 +44,8 @@ export class JobLocations {
   }
 
   /**
-   * Claims a partition, and returns whether it may have jobs. If so, the caller must send an activation and report its outcome.
+   * Returns whether a partition may have jobs, and claims those jobs for the caller. If it returns true, the caller must send a
+   * job activation to the partition, and report the outcome to `activated`.
    */
   claim(partitionId: number, takesLastAttempts: boolean): boolean {
     return this.#supplies.get(partitionId)?.claim(takesLastAttempts) ?? false;
@@ -54,8 +55,9 @@ export class JobLocations {
     const supply = this.#supplyOf(partitionId);
     if (mayHaveMore) supply.activated('full');
     else supply.activated(hasJobs ? 'partial' : 'empty');
-    // The activation has skipped jobs that are on their last attempt, so the gateway must remember that they exist. The partition
-    // does not announce them again, because each announcement would cause another empty activation.
+    // The activation has skipped jobs that are on their last attempt, so the gateway must remember that these jobs exist. The
+    // partition will not notify the gateway of them again, because each notification would cause another activation that returns
+    // nothing.
     if (skipsLastAttempts && !hasJobs) supply.skippedLastAttempts();
     // This partition no longer had the jobs that it announced. The announcements of the other partitions are probably outdated
     // too, so all are verified in one round trip.

@@ -1,7 +1,7 @@
 /**
- * Remembers which workers have recently polled for which job types. Waiting polls are not on the log, so only this can
- * distinguish a job type without workers from one whose workers are busy.
- * Invariant: at most `MAX_SEEN_WORKERS` are kept, and the one that has been silent longest is forgotten first.
+ * Remembers which workers have recently polled for which job types. The log does not record waiting polls, so it cannot show
+ * whether a job type has no workers or only busy ones.
+ * Invariant: at most `MAX_SEEN_WORKERS` workers are kept, and the one that has been silent longest is forgotten first.
  */
 import { type Access, hasAccessToTenant } from '@grevy/protocol';
 import { BoundedMap } from '@grevy/runtime';

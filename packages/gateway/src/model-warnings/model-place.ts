@@ -36,7 +36,10 @@ export function drawnElementOf(element: XmlElement): XmlElement {
 export class ModelPlaces {
   readonly #elements = new Map<string, XmlElement>();
 
-  /** @param document the parsed file, or undefined if it is not XML */
+  /**
+   * Indexes the elements of a model file by their ids.
+   * @param document the parsed file, or undefined if it is not XML
+   */
   constructor(document: XmlDocument | undefined) {
     if (document === undefined) return;
     for (const element of descendantsOf(document.root)) {

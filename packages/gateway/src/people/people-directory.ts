@@ -109,7 +109,7 @@ export class PeopleDirectory {
   } {
     const { authentication, multiTenancyEnabled } = this.settings;
     const user: Holder = ['USER', username];
-    // The tenants of a user who has never signed in are unknown, because a token could grant any.
+    // The tenants of a user who has never signed in are unknown, because the user's first token could grant any tenant.
     const isStranger =
       !this.isComplete &&
       (areGroupsClaimed(authentication) || this.data.mappingRules.length > 0) &&

@@ -61,9 +61,9 @@ export class SourceRuns {
   }
 
   /**
-   * Returns the sequence flows on which tokens waited at the joins of a scope. Releases before 1.6 did not store them, so they
-   * are derived from the taken flows.
-   * @returns undefined if the taken flows do not determine them
+   * Returns the sequence flows on which tokens were waiting at the joins of a scope. Releases before 1.6 did not store these
+   * flows, so for their instances the result is derived from the flows that were taken.
+   * @returns undefined if the result cannot be derived unambiguously
    */
   waitingIn(canceled: CanceledElement, scope: ExecutableProcess | FlowNode): readonly string[] | undefined {
     if (canceled.sequenceFlowIds !== null) return canceled.sequenceFlowIds;

@@ -45,7 +45,8 @@ export class ReportMasks {
   ) {}
 
   /**
-   * Calls `send` with the mask for a report, synchronously unless the partition has to be asked.
+   * Calls `send` with the function that hides secrets in a worker's report about a job. The call is synchronous, unless the job's
+   * secrets must first be requested from the partition.
    * @param hasText whether the report has any text that could contain a secret
    */
   withMask<Result>(

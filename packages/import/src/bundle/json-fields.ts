@@ -1,4 +1,7 @@
-/** Reads the fields of the bundle's own JSON objects. Other programs write bundles too, so nothing is assumed. */
+/**
+ * Reads and validates the fields of the JSON objects in an import bundle. Other programs may write bundles too, so no field is
+ * trusted to be valid.
+ */
 import { type Key, keyFromText } from '@grevy/protocol';
 
 export class JsonFields {

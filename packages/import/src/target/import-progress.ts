@@ -1,4 +1,4 @@
-/** The types with which a command reports its progress. */
+/** Defines the types with which an import command reports its progress. */
 
 export type ImportStep =
   'checking' | 'shared-data' | 'documents' | 'resources' | 'instances' | 'messages' | 'verifying';

@@ -1,4 +1,7 @@
-/** `/actuator/history`: lists the periods that the history lacks, and accepts their loss, on all brokers. */
+/**
+ * The endpoint `/actuator/history`. It lists the periods that are missing from the history, and lets an operator accept their
+ * loss on all brokers.
+ */
 import { json, NOT_FOUND, NOT_STARTED, type Endpoint } from '../endpoint.js';
 
 /** A period of which a partition lacks some or all history. */

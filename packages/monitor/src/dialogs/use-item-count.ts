@@ -6,7 +6,7 @@ import { useQuery } from '../server/use-query.js';
 interface ItemCount {
   /** Undefined until the server has counted. */
   readonly items: number | undefined;
-  /** Why there is no count yet. */
+  /** The text to show while there is no count: "Counting…", or the server's rejection. */
   readonly status: string;
 }
 

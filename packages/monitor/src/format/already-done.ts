@@ -1,6 +1,6 @@
 /**
- * Readable messages for an action that fails because somebody else has already done it. The engine itself only reports that it
- * cannot find the entity.
+ * Provides readable messages for an action that fails because somebody else has already performed it. The engine itself only
+ * reports that it cannot find the entity.
  */
 const ALREADY_DONE: Readonly<Record<string, string>> = {
   process: 'This instance has already ended.',

@@ -244,7 +244,7 @@ function nothingText(
   if (last.isOutcomeUnknown) return 'The outcome is unknown, because part of the history is missing.';
   if (entries.some(({ state }) => state === 'ACTIVE')) return 'Active. Elements inside it are still running.';
   const took = last.startDate === null ? '' : ` after ${durationText(between(last.startDate, last.endDate))}`;
-  // A multi-instance body has the same element ID as its items, but does not count as an execution.
+  // A multi-instance body has the same element ID as its iterations, but only the iterations count as executions.
   const runs = entries.filter(({ type }) => type !== 'MULTI_INSTANCE_BODY').length;
   if (runs === 0) return 'Ended without processing any item.';
   const outcome = `${last.state === 'TERMINATED' ? STATE_WORDS.canceled : STATE_WORDS.completed}${took}`;

@@ -1,4 +1,6 @@
-/** One instance in a list: its case, its current element, and what it waits for. */
+/**
+ * The row of one process instance in a list. It shows the instance's display name, its current element, and what it waits for.
+ */
 import type { JobType, ListedProblem, ListedInstance, ProcessInstance, WaitState } from '@grevy/api';
 import { OUTCOME_WORDS, outcomeOf } from '../format/outcome.js';
 import { toInstance } from '../address.js';

@@ -7,7 +7,7 @@ const due = new Set<() => void>();
 let isPlanned = false;
 let lastRoundMs = -Infinity;
 
-/** Schedules `ask` for the next round, and returns a function that cancels it. */
+/** Schedules `ask` for the next round of requests to the server, and returns a function that cancels the call. */
 export function askNextRound(ask: () => void): () => void {
   due.add(ask);
   if (!isPlanned) setTimeout(begin, Math.max(0, lastRoundMs + ROUND_MS - performance.now()));

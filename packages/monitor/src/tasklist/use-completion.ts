@@ -65,8 +65,8 @@ export function useCompletion(
     else if (!hasEnded(watched)) setProblem(texts.problems.notCompleted);
   }, [watched?.state]);
   useEffect(() => {
-    // Resumes watching if the task turns out to be completing after all. A server that has just restarted may have reported an
-    // older state.
+    // A server that has just restarted may report an outdated task state, which looks like a failed completion. If the task turns
+    // out to be completing after all, watch it again.
     if (task.state !== 'COMPLETING' || problem !== texts.problems.notCompleted) return;
     setAttempt((count) => count + 1);
     setPhase('watching');

@@ -1,6 +1,6 @@
 /**
- * Merges the many incident causes of one element into one alert condition. Otherwise error messages that contain, for example, a
- * customer's name would make every incident a separate cause.
+ * Merges the many incident causes of one element into one alert condition. Causes are told apart by error message, so without
+ * merging, a message that contains a customer's name would make every incident a separate cause.
  */
 import { createHash } from 'node:crypto';
 import { ALERT_GROWTH_FACTOR, MAX_CAUSES_PER_ELEMENT } from '../limits.js';

@@ -125,9 +125,9 @@ export class Notifier {
   }
 
   /**
-   * Awaits a query of the read model. The first query after the partition's position was read must wait until the read model
-   * reaches that position, which is slow under load. So the timer for the next reading of the position restarts when that query
-   * ends. Otherwise every notification would cause a new reading and a new wait.
+   * Awaits a query of the read model. The notifier reads the partition's log position periodically, and the next query then waits
+   * until the read model has reached that position. Under load, that wait can outlast the period, so the period restarts when the
+   * query ends. Otherwise every notification would trigger another such wait.
    */
   async #query<Result>(query: Promise<Result>): Promise<Result> {
     const result = await query;
@@ -201,8 +201,8 @@ export class Notifier {
     const after = backlog.watermark.place;
     if (untilMs < after.dueMs || runtime.monotonicMs() < this.#nextQueryMs) return;
     const limit = OVERDUE_TASKS_PER_QUERY;
-    // The watermark marks the due date up to which tasks have been checked. It advances even while overdue notifications are
-    // switched off, so that switching them on does not report tasks that became overdue earlier.
+    // The watermark is the latest due date that has been checked for overdue tasks. It advances even while overdue notifications
+    // are switched off. Switching them on then does not report tasks that became overdue earlier.
     const tasks = reportsOverdue
       ? await this.#query(this.#source.dueTasks({ partitionId, position, after, untilMs, limit }))
       : [];

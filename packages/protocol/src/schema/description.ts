@@ -24,7 +24,10 @@ export type FieldKind =
   | { readonly name: 'boolean' }
   /** Binary data, which JSON shows as Base64. */
   | { readonly name: 'bytes' }
-  /** The canonical JSON text of an object, which a record's JSON embeds as an object. */
+  /**
+   * A field that holds an object as canonical JSON text. When a record is converted to JSON, the field appears as an object, not
+   * as a string.
+   */
   | { readonly name: 'document' }
   /** The canonical JSON text of any value, which a record's JSON embeds as a string. */
   | { readonly name: 'jsonText' }

@@ -104,7 +104,10 @@ export const keptProperty = object((field) => ({
   /** The ID of the element in the new definition. */
   elementId: field.identifier(''),
   property: field.enumeration(KEPT_PROPERTIES),
-  /** The name of the header, input or similar, for properties that an element can have several of. */
+  /**
+   * The name of the custom header, the input mapping or the like. It is set only for properties of which an element can have
+   * several.
+   */
   name: field.string(''),
   /**
    * `kept` and `target` are the old and the new declaration as written in the models, never a variable's value. Each is empty if
@@ -143,7 +146,10 @@ export const tokenConflict = object((field) => ({
    * joined, the element at which the second token is.
    */
   otherElementId: field.identifier(''),
-  /** If two tokens will never be joined, the first steps that both of them would reach, and that would therefore run twice. */
+  /**
+   * For a conflict of two tokens that will never be joined: the IDs of the first elements that both tokens would reach. These
+   * elements would run twice.
+   */
   repeatedIds: field.identifiers(),
   /**
    * `activateIds` and `terminateIds` describe a modification that resolves all conflicts of the instance. Both are empty if none

@@ -57,12 +57,15 @@ export const scale = object((field) => ({
   readyPartitionCount: field.int(0),
   entities: field.listOf(copiedEntity),
   /**
-   * The global state is copied to new partitions in pages, in key order. `lastKey` is the last key that this page covers, and the
-   * current round of copying stops before `endKey`.
+   * The global state is copied to new partitions in pages, in key order. `lastKey` is the last key that this page covers.
+   * `endKey` is the exclusive upper bound of the keys that are being copied.
    */
   lastKey: field.key(NO_KEY),
   endKey: field.key(NO_KEY),
-  /** In ANNOUNCE, the change ID and the key of the last purge, if there was one. */
+  /**
+   * In ANNOUNCE, these two fields identify the last purge of the cluster, if there was one: the ID of its cluster change, and its
+   * key.
+   */
   purgeId: field.long(0),
   purgeKey: field.key(NO_KEY),
   /**
@@ -72,7 +75,7 @@ export const scale = object((field) => ({
   clockKey: field.key(NO_KEY),
   isClockPinned: field.boolean(false),
   clockMs: field.long(0),
-  /** In ANNOUNCE, the counter above which all partitions issue their keys. */
+  /** In ANNOUNCE, the lower bound of the key counter: all partitions must issue their keys above it. */
   lowestKeyCounter: field.long(0, STORED_ONLY_SINCE_HARDENING),
 }));
 export type ScaleValue = Infer<typeof scale>;

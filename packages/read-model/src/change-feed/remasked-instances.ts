@@ -17,9 +17,9 @@ const NEW_VALUES = `
   WHERE v.key = ?1`;
 
 /**
- * SQL for the process and decision models that a call hierarchy has begun to use since the log position `?3`. `?1` lists the new
- * decision evaluations, and `?2` the new called instances. The result pairs each such model with every instance that the
- * hierarchy already had at `?3`.
+ * SQL that finds the process and decision models that a call hierarchy has used for the first time after the log position `?3`.
+ * `?1` lists the new decision evaluations, and `?2` lists the new called instances. Each result row pairs such a model with one
+ * of the hierarchy's instances that already existed at `?3`.
  */
 const NEW_MODELS = `
   WITH evaluated AS (
@@ -74,8 +74,9 @@ function withNewMaskedValues(database: Database, names: MaskedNames, step: FeedS
 }
 
 /**
- * Returns the instances that have begun to use a model which contains one of their masked values as a constant. Such a value is
- * not secret, so its copies are no longer hidden (ADR 149), and the instances must be exported again.
+ * Returns the instances that must be exported again because a value is no longer secret. This happens when an instance begins to
+ * use a process or decision model in which one of its masked values is a constant. Copies of that value in other variables are
+ * then no longer hidden (ADR 149).
  */
 function withNewConstants(database: Database, names: MaskedNames, step: FeedStep): readonly number[] {
   const { decisionInstances = [], processInstances = [] } = step.changed;

@@ -10,7 +10,9 @@ import { KEYS_PER_PARTITION } from '../storage/column-values.js';
 interface Referral {
   /** SQL that selects the process instance of the key `?1` as `instance`. */
   readonly owner: string;
-  /** Returns an indexed condition that is true for all rows that refer to a key of this instance. */
+  /**
+   * Returns an SQL condition that can use an index. It is true for every row that refers to an entity of this process instance.
+   */
   readonly ofInstance: (instance: number) => string;
   /**
    * Whether a referring row always has a key of the same partition as the key that it refers to. A search can then be limited to
@@ -25,7 +27,8 @@ export function ownerIn(table: string, keyColumn = 'key'): string {
 
 /**
  * Defines a search field for a column that holds another entity's key. A search for one key first looks up that entity's process
- * instance, and reads only the rows of that instance. It falls back to a scan if the entity is gone or belongs to no instance.
+ * instance, and then reads only the rows of that instance. If the entity is gone or belongs to no instance, the search scans the
+ * table.
  */
 export function referringKey(source: string, { owner, ofInstance, sharesPartition }: Referral): Field {
   const field = key(source);

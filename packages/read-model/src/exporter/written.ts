@@ -11,7 +11,10 @@ export interface Announced {
   readonly change: Change;
 }
 
-/** The message that is published after each transaction. Its `change` contains only the changes that were not announced. */
+/**
+ * The message that is published after each write transaction. Its `change` omits what earlier `Announced` messages have already
+ * reported.
+ */
 export interface Written {
   readonly kind: 'written';
   readonly progress: Progress;

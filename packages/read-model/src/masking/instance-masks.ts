@@ -27,7 +27,7 @@ export interface InstanceMask {
    */
   readonly independentTexts?: readonly string[];
   /**
-   * The message sentences in the errors of connectors. They are shown although their field has a masked name; only the parts that
+   * The error messages of connectors. They are shown even if they are stored in a field with a masked name; only the parts that
    * repeat a masked value are hidden.
    */
   readonly sentences?: readonly ShownSentence[];
@@ -69,7 +69,7 @@ const WITH_TASKS = `${TREE} SELECT key FROM tree WHERE EXISTS (SELECT 1 FROM use
 
 /**
  * Selects the terminated called instances, each with the process definition that called it. That definition is read from the call
- * activity and not from the calling instance, which may have been migrated to another definition since it caught the error.
+ * activity, because the calling instance may have been migrated to another definition since.
  */
 const TERMINATED_CALLS = `SELECT i.key, e.definition AS callingModel FROM processInstances i
   LEFT JOIN elementInstances call ON call.key = i.parentElement LEFT JOIN elements e ON e.id = call.element
@@ -175,9 +175,9 @@ export class InstanceMasks {
   }
 
   /**
-   * Takes the message sentences of connector errors out of the masked values. Such a sentence is shown even though its field has
-   * a masked name. Only the parts of it that repeat a masked value stay hidden, both there and in the incident message that
-   * quotes it.
+   * Removes the error messages of connectors from the list of masked values. Such a message is shown even if it is stored in a
+   * field with a masked name. Only the parts that repeat a masked value stay hidden, both in that field and in an incident that
+   * quotes the message.
    */
   #withoutSentences(
     chain: readonly Instance[],

@@ -76,8 +76,8 @@ export abstract class MaskingReadModel implements Pick<ReadModel, 'search' | 'fi
     const items = await assembleResult(access, (count) =>
       ENTITIES[kind].masking.maskRows(count(page.items), masking),
     );
-    // If results are sorted by value, a page cursor contains the full value of a variable. So no cursors are returned if a value
-    // on the page is masked, or if it is a truncated cluster variable, whose hidden rest the cursor would reveal.
+    // If results are sorted by value, a page cursor contains the full value of a variable. Cursors are therefore omitted if the
+    // page has a masked value or a truncated cluster variable, because they would reveal the hidden text.
     const isTelling = (row: Row, index: number) =>
       row.value !== page.items[index]?.value || (kind === 'cluster-variables' && row.isTruncated === true);
     const hasTellingCursors = query.sort.some(({ field }) => field === 'value') && items.some(isTelling);

@@ -1,4 +1,6 @@
-/** Active instances with and without incidents, by process or by version of a process. Suspended ones are not among them. */
+/**
+ * Counts the active instances with and without incidents, by process or by process version. Suspended instances are not counted.
+ */
 import type { Access } from '@grevy/protocol';
 import { IS_DRAINING } from '../entities/process-definitions/fields.js';
 import { SUSPENDED_BY_DEFINITION } from '../entities/process-instances/suspension.js';

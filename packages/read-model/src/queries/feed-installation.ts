@@ -1,6 +1,6 @@
 /**
- * Reads the id under which the target database of the export knows this Grevy installation. All partitions use the id that the
- * first partition has.
+ * Reads the ID that identifies this Grevy installation in the export's target database. The ID is stored for partition 1, and all
+ * partitions use it.
  */
 import { feedOf } from '../change-feed/feed-switch.js';
 import { hasNoValues, type QueryDefinition } from './query-definition.js';

@@ -151,7 +151,10 @@ function permissionForFile({ valueType, value }: AnyRecord): readonly (readonly 
   return valueType === 'RESOURCE' ? [['RESOURCE.READ', value.resourceId]] : [];
 }
 
-/** Adds a record for each file with which the instances ran. Each file is added once. */
+/**
+ * Adds a record for each deployed file, such as a BPMN or DMN model, that the process instances have used. Each file is added
+ * once.
+ */
 class Files {
   readonly #events = new Map<Key, ReadonlyMap<string, AwaitedEvent>>();
   readonly #included = new Set<Key>();

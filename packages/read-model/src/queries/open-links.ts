@@ -1,4 +1,7 @@
-/** The forms of the open tasks of instances, and the versions of their called instances, at any depth. */
+/**
+ * Finds the form versions and called process versions that running instances currently use, including those inside their called
+ * instances.
+ */
 import type { OpenLink } from '@grevy/api';
 import type { Access } from '@grevy/protocol';
 import type { Database } from '../storage/sqlite.js';

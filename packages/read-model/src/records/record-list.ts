@@ -45,7 +45,10 @@ export class RecordList {
     return draft;
   }
 
-  /** Returns the sorted records. Their positions are renumbered, because the positions in between belong to other instances. */
+  /**
+   * Returns the records in log order. Their positions are renumbered from 1, because the original positions have gaps where the
+   * log had records of other instances.
+   */
   records(): readonly AnyRecord[] {
     const sorted = this.#drafts
       .map((draft, index) => ({ draft, index }))

@@ -20,8 +20,8 @@ export interface Restoring<Rows> {
    */
   readonly trimOlderFile?: (older: Database, nowMs: number) => void;
   /**
-   * After a gap in the records, the end of some rows in the current database file was only guessed. This removes such a row if
-   * the older database file (attached as `older`) has its real end.
+   * After a gap in the history, the current database file has rows whose end was only guessed. This function removes such a row
+   * if the older database file (attached as `older`) knows how the row really ended.
    */
   readonly removeGuesses?: (database: Database) => void;
   /**

@@ -36,9 +36,8 @@ const REMAINING_ROWS = [
 ];
 
 /**
- * Returns the old variable values that retention is about to remove, but that are repeated elsewhere in the instance's remaining
- * history. They must be saved, because masking finds repetitions by comparing with the original value. The result is a JSON list
- * of `WrittenValue`.
+ * Returns the old variable values that must outlive retention, as a JSON list of `WrittenValue`. These are the values that also
+ * occur elsewhere in the instance's remaining history. Masking needs the original value to find and hide those copies.
  */
 export function repeatedTrimmedValues(tables: Tables, instance: number, beforeMs: number): string {
   const kept = new Map<string, string>();

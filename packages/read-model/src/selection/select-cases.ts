@@ -1,4 +1,7 @@
-/** Selects the process instances of an erasure. A case is a root instance with all that it has called (ADR 125). */
+/**
+ * Selects the process instances to erase. They are selected as whole cases; a case is a root instance together with all instances
+ * that it has called (ADR 125).
+ */
 import type { ProcessInstance, SkippedInstance } from '@grevy/api';
 import {
   type Access,

@@ -58,7 +58,10 @@ export interface PartitionRow {
   readonly recordTimeMs: number;
   readonly completeSinceMs: number | null;
   readonly isRestoring: number;
-  /** The bound on how far start times deviate from the order of keys; see `entities/process-instances/start-order.ts`. */
+  /**
+   * Keys and start times normally rise together. This bounds the exceptions: an instance started at most this long after any
+   * instance with a higher key. See `entities/process-instances/start-order.ts`.
+   */
   readonly startsBackMs: number;
   /** The id of the last cluster purge that this partition's projection has applied. */
   readonly purgeId: number;

@@ -12,7 +12,10 @@ import type { ErasureCursor } from '../storage/erasure.js';
 import { ReadModelUnavailableError } from '../storage/open-database.js';
 import { QueryThread } from './query-thread.js';
 
-/** Lets a scrub continue where an earlier one has stopped. */
+/**
+ * The progress of a scrub, which is a background check of the database file for damage. It lets a scrub continue where an earlier
+ * one has stopped.
+ */
 export interface ScrubProgress {
   /** The position at which to continue, or undefined at the beginning of a pass. */
   readonly position: string | undefined;
@@ -36,7 +39,10 @@ export class WholeFileReads {
 
   constructor(private readonly file: string) {}
 
-  /** A description of the damage that an image, a scrub or an erasure has found, with advice for the operator. */
+  /**
+   * Describes the damage in the database file, with advice for the operator. Damage is found when the whole file is read: to copy
+   * it, to verify it, or to erase data from it.
+   */
   get damage(): string | undefined {
     return this.#damage;
   }

@@ -1,4 +1,4 @@
-/** The documents of one store, over any object storage. `document-entry.ts` has the layout. */
+/** Manages the documents of one document store, on top of any object storage. `document-entry.ts` describes the stored layout. */
 import { createHash, randomBytes, randomUUID } from 'node:crypto';
 import { type Access, REPEATABLE_ID_PREFIX, type Runtime } from '@grevy/protocol';
 import { notFound, Problem } from '../problem.js';

@@ -82,7 +82,10 @@ async function readEntries(names: readonly EntryName[]): Promise<readonly (Store
   return documents;
 }
 
-/** Returns whether the caller has access to all tenants of the uploader, because the document may concern any of them. */
+/**
+ * Returns whether the caller may see a document. The caller needs access to all of the uploader's tenants, because the document
+ * may concern any of them.
+ */
 function isVisible({ tenantIds = [] }: DocumentEntry, access: Access): boolean {
   return (tenantIds.length === 0 ? [DEFAULT_TENANT_ID] : tenantIds).every((id) =>
     hasAccessToTenant(access, id),

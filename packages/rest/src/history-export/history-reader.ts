@@ -49,8 +49,8 @@ export class HistoryReader {
         newestDate = (await search('DESC', { kind: 'offset', from: 0, limit: 1 })).items[0]?.[field] ?? '';
       yield items;
       if (last === undefined || endCursor === null) return;
-      // The export ends when a page goes past `newestDate`, the newest date when the export began. An instance with an unknown
-      // start date is no evidence of that, because it is sorted first but reports a later, estimated date.
+      // The export ends when a page's last instance is newer than `newestDate`, which was the newest date when the export began.
+      // An instance with an unknown start date must not end the export: it is sorted first, but reports a later, estimated date.
       if (hasKnownStart(last) && (last[field] ?? '') > (newestDate ?? '')) return;
       page = { kind: 'after', cursor: endCursor, limit };
     }

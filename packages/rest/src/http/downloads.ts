@@ -1,4 +1,7 @@
-/** Sends a file that a user has uploaded. It shares the origin of the monitor, so a browser must never run it. */
+/**
+ * Sends a file that a user has uploaded. The file is served from the same origin as the monitor, so a browser must never run
+ * scripts in it.
+ */
 import type { IncomingMessage, ServerResponse } from 'node:http';
 import { pipeline } from 'node:stream/promises';
 import { DOWNLOAD_SILENCE_TIMEOUT_MS, MAX_DOWNLOAD_NAME_LENGTH } from '../limits.js';

@@ -82,7 +82,7 @@ export interface RestServerSettings
   readonly pagesDirectory?: string | undefined;
   /** Whether the monitor offers Play, which completes steps without asking; false by default. */
   readonly hasPlay?: boolean;
-  /** Other hosts whose images and pages forms may show. */
+  /** The other hosts from which forms may embed images and pages. */
   readonly formOrigins?: readonly string[];
   /** Whether the operations on tenants are served; true by default. */
   readonly hasTenantsApi?: boolean;
@@ -278,7 +278,7 @@ export class RestServer {
         onAccessChange: identified.onAccessChange,
         signIn,
         asked: Positions.ofHeader(request.headers[POSITION_HEADER]),
-        // A web page sends `heard`, the number of its last change notification, when it only refreshes its data. Such a request
+        // When a web page only refreshes its data, it sends the number of its last change notification in `heard`. Such a request
         // need not wait until the read model shows the client's earlier commands.
         followed: heard === undefined ? this.#recentCommands.of(peer.address) : new Positions(),
         heard,

@@ -1,4 +1,4 @@
-/** A tool is a name and a description for a language model, in front of an operation of the REST API. */
+/** Defines an MCP tool, which offers an operation of the REST API to a language model under a name and a description. */
 import type { Tool as ToolListing } from '@modelcontextprotocol/server';
 import type { Call } from '../call.js';
 import type { Operation } from '../operation.js';

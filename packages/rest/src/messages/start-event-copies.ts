@@ -16,9 +16,9 @@ const IS_NO_COPY = anyOf(
 );
 
 /**
- * Every partition has a copy of a start event's subscription. This restricts a filter to one copy if the filter comes from a
- * Camunda 8.10 client.
- * @param isAlways whether the compatibility setting demands this for all clients
+ * Every partition has a copy of a start event's subscription. This function restricts a search filter to one of the copies, if
+ * the filter comes from a Camunda 8.10 client.
+ * @param isAlways whether the compatibility setting demands this restriction for all clients
  */
 export function withoutStartEventCopies(filter: Filter, isAlways: boolean): Filter {
   return isAlways || asksForKindOfEvent(filter) ? withStartEventsOnce(filter) : filter;

@@ -1,4 +1,4 @@
-/** Encrypts and authenticates what a session cookie or a link to a document holds, as a JWE (RFC 7516, ADR 73). */
+/** Encrypts and authenticates the content of a session cookie or of a document link, as a JWE (RFC 7516, ADR 73). */
 import { hkdfSync, randomBytes } from 'node:crypto';
 import { deflateRawSync, inflateRawSync } from 'node:zlib';
 

@@ -32,9 +32,9 @@ export class RequestSlots {
   }
 
   /**
-   * Takes a slot, and evicts older requests if necessary.
-   * @param evict ends this request if it is evicted, after its slot has been released
-   * @returns undefined if protected requests fill the budget
+   * Reserves memory for a request, and evicts older requests if the budget is full.
+   * @param evict is called to end this request if it is evicted later
+   * @returns undefined if the budget is full and no request can be evicted
    */
   take(bytes: number, evict: () => void): RequestSlot | undefined {
     while (!this.#budget.hold(bytes)) {

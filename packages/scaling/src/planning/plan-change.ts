@@ -1,4 +1,7 @@
-/** The planner: a pure function from a request to its steps and the configuration that they lead to, or to a refusal. */
+/**
+ * Plans a change of the cluster's configuration, as a pure function. It returns the steps and the resulting configuration for a
+ * request, or a refusal.
+ */
 import type { ChangeStep } from '../configuration/change-step.js';
 import type { ClusterConfiguration } from '../configuration/cluster-configuration.js';
 import { nextVersion, withChangeEnded } from '../configuration/edits.js';
@@ -71,9 +74,9 @@ export function changeInProgress(changeId: number): Refusal {
 }
 
 /**
- * Computes the cluster's target size after brokers are forcibly removed. The replication factor is lowered only if no partition
- * still has that many replicas. If it is kept, the next configuration change restores the replicas that the other partitions have
- * lost.
+ * Computes the cluster's target size after brokers are forcibly removed. The replication factor is kept if at least one partition
+ * still has all its replicas. The next configuration change then restores the lost replicas of the other partitions. Otherwise
+ * the factor drops to the highest number of remaining replicas.
  */
 function forcedTarget(
   { partitions, replicationFactor }: ClusterConfiguration,

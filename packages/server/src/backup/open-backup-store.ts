@@ -1,4 +1,4 @@
-/** The store that the settings name. */
+/** Opens the backup store that the settings select. */
 import { type BackupStore, FileBackupStore } from '@grevy/broker';
 import { SYSTEM_RUNTIME } from '@grevy/runtime';
 import type { BackupRetention } from './backup-retention.js';

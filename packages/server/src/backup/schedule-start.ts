@@ -1,6 +1,6 @@
 /**
- * Records since when a broker has had a schedule for backups or their retention. The time is stored, so that restarts do not
- * postpone the first run.
+ * Records when a schedule for backups, or for their retention, was first configured on a broker. The time is stored, so that
+ * restarts do not postpone the first run.
  */
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';

@@ -39,8 +39,8 @@ export function isEndpointEnabled(configuration: Configuration): (id: string) =>
     if (!isExposed && id !== 'health') return false;
     const given = single.get(`${id}.enabled`);
     if (given !== undefined) return given.toString().toLowerCase() === 'true';
-    // Local callers may change the cluster if the API needs no credentials, because they could delete everything through it
-    // anyway.
+    // If the API needs no credentials, callers on this machine may change the cluster, because they could delete everything
+    // through the API anyway.
     if (asked === CLUSTER_CHANGES_IDS.local && !requiresCredentials(configuration)) return true;
     // A controlled clock implies its endpoint, so that users need not enable both.
     return all || ALWAYS.has(asked) || (id === 'clock' && isClockControlled);

@@ -3,7 +3,7 @@ import type { DocumentLimits } from '@grevy/rest';
 import type { S3Settings } from '../backup/s3-backup-store.js';
 
 export type DocumentStoreSettings =
-  /** The data directory of a single broker, or the replicated stream of a cluster. Backups have its documents. */
+  /** The store is the data directory of a single broker, or the replicated stream of a cluster. Backups include its documents. */
   | { readonly kind: 'built-in' }
   /** A directory, which all gateways of a cluster must share. */
   | { readonly kind: 'directory'; readonly directory: string }

@@ -74,7 +74,8 @@ export class InstanceChanges {
           if (known !== undefined && known !== current[index]) wake();
       });
     } catch {
-      // The error is ignored, because each wait reads again at its timeout and reports a failure that lasts until then.
+      // The error can be ignored. Each waiting request queries the read model again at its timeout, and reports the failure if it
+      // still persists.
       this.#checkDueMs = 0;
     } finally {
       this.#isChecking = false;

@@ -1,4 +1,7 @@
-/** A broker's part in changing its cluster. It loads the coordinator only if there is a request, or a change to resume. */
+/**
+ * Handles one broker's share of the changes to the cluster's configuration. The coordinator's code is loaded only when a change
+ * is requested or has to be resumed.
+ */
 import { BoundedMap } from '@grevy/runtime';
 import { type CompletedChange, isChanging, movedPartitions } from '@grevy/scaling';
 import type { Coordinator } from '@grevy/scaling/changes';

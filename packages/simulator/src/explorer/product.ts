@@ -103,9 +103,9 @@ export interface Product {
   /** The state of the partition's leader, for reading only. */
   stateOf(partitionId: number): EngineState;
   /**
-   * Returns a separate, read-only state that is built by replaying the log. The generators of scenario steps read it instead of
-   * the leader's state, because reads there fill a cache and cause checkpoints. A rerun of the scenario, which generates nothing,
-   * would then behave differently.
+   * Returns a separate, read-only state that is built by replaying the log. The generators of scenario steps must use it, because
+   * reading the leader's state fills a cache and causes checkpoints. A rerun of the scenario generates no steps, so it would lack
+   * those side effects and behave differently.
    */
   replayedStateOf(partitionId: number): EngineState;
   environmentOf(partitionId: number): EngineEnvironment;

@@ -25,12 +25,12 @@ interface Outcome {
 const HARMS = ['incidents', 'second runs', 'unfinished instances', 'rejected starts'] as const;
 
 /**
- * Runs a workload with its safeguard and, if that shows any harm, also without. Throws a `Violation` if the safeguard makes it
- * worse.
+ * Runs a workload with a safeguard switched on. If that run shows any harm, the workload is run again without the safeguard.
+ * Throws a `Violation` if the run with the safeguard is worse.
  */
 export async function checkHealthyWork(safeguard: Safeguard, kind: WorkerKind, seed: number): Promise<void> {
   const guarded = await outcomeOf(safeguard, kind, seed, true);
-  // If the guarded run was flawless, the run without the safeguard cannot be better and is skipped.
+  // If the run with the safeguard was flawless, the run without it cannot be better, and is skipped.
   if (HARMS.every((harm) => guarded.harm[harm] === 0) && guarded.longestIdleMs <= MAX_IDLE_MS) return;
   const plain = await outcomeOf(safeguard, kind, seed, false);
   for (const harm of HARMS) {

@@ -55,7 +55,7 @@ export class StandIns {
     }
   }
 
-  /** The first failure of a mock worker since the last call. */
+  /** Returns and clears the first error that a mock worker has thrown since this method was last called. */
   takeFailure(): Error | undefined {
     const failure = this.#failure;
     this.#failure = undefined;

@@ -58,7 +58,10 @@ export class ScenarioEngine {
   readonly partition: MemoryPartition;
   readonly #clock: VirtualClock;
 
-  /** @param origin an engine whose deployments are copied into this engine */
+  /**
+   * Creates an engine with a virtual clock.
+   * @param origin an engine whose deployments are copied into this engine
+   */
   constructor(
     private readonly options: ScenarioOptions,
     origin?: ScenarioEngine,

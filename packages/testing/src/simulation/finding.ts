@@ -46,7 +46,10 @@ export interface NotReached {
   readonly conditions: readonly string[];
 }
 
-/** Conditions of an exclusive gateway that can both be true if unrelated variables coincide, or that could not all be compared. */
+/**
+ * A warning that two conditions of an exclusive gateway may both be true. Either they test unrelated variables, or not all of the
+ * conditions could be compared.
+ */
 export interface PossibleOverlap {
   readonly processId: string;
   /** The ID of the gateway. */

@@ -1,6 +1,6 @@
 /**
- * Chooses which of several dangling references to report. Xerces reports the first entry of a Java hash set, and only a
- * document's first error is shown, so this module reproduces the order of strings in such a set.
+ * Chooses which of several dangling references to report. Only a document's first error is shown, and it should match that of the
+ * Java parser Xerces. Xerces reports the first entry of a Java hash set, so this module reproduces the order of such a set.
  */
 
 /** Returns the first name in hash set order: by bucket, and within a bucket by insertion order. */

@@ -41,7 +41,10 @@ const TIME_STEP = '@"PT1H"';
 
 /** The sample values to try for one variable. Each list begins with the simplest values. */
 export interface Candidates {
-  /** The sample values of those types that the variable is compared with in conditions. */
+  /**
+   * The sample values of the expected types. A type is expected if a condition compares the variable with a constant of that
+   * type.
+   */
   readonly usual: readonly Candidate[];
   /** The `usual` values, plus null and an object. The object represents all other types. */
   readonly all: readonly Candidate[];

@@ -1,6 +1,6 @@
 /**
- * Checks whether two conditions such as `count(items[late]) > 3` can both be true. The usual search for overlapping conditions
- * tries sample values of variables, and so cannot produce the computed value that such a condition tests.
+ * Checks whether two conditions such as `count(items[late]) > 3` can both be true. The general check for overlapping conditions
+ * only tries sample values of variables. It cannot choose them so that a computed value, such as this count, reaches a threshold.
  */
 import { isNumber, textOf, type FeelValue } from '@grevy/feel';
 import type { Node } from '@grevy/feel/syntax';

@@ -19,8 +19,8 @@ export function* lostPartners({ release, after }: Comparison, wasServed: WasServ
     const { by, section, name, job } = exchange;
     if (name === undefined || section === 'processes' || section === 'userTasks') continue;
     const hits = (outlook: Outlook): boolean => outlook.awaits(exchange);
-    // A message or signal does not depend on the application if one of the models throws it and another element catches it, or if
-    // it belongs to an element that a job worker implements.
+    // A message or signal is internal if it needs no sender or receiver in the application's code. That is so if one model
+    // element throws it and another catches it, or if a job worker implements its element.
     const isInternal =
       !job &&
       (by.job !== undefined ||
@@ -34,8 +34,8 @@ export function* lostPartners({ release, after }: Comparison, wasServed: WasServ
     if (!isInternal && wasServed(exchange))
       for (const lost of unserved(by, section, name, release)) yield { ...lost, hits };
     for (const [code, payload] of (job && contract.jobs.get(name)?.throws) ?? []) {
-      // A worker's BPMN error that the running version does not catch is reported only if the new version catches it. If neither
-      // version does, a calling process may catch the error, or the resulting incident may be intended.
+      // A worker may throw a BPMN error that the running process version does not catch. This is reported only if the new version
+      // catches the error. If neither version does, a calling process may catch it, or the resulting incident may be intended.
       const isCaughtInRelease = release.models.elements.some(
         ({ process, element, texts }) =>
           process.id === after.process.id &&

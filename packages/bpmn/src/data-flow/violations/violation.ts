@@ -1,6 +1,6 @@
 /**
- * A violation of the project's contract, which declares the variables of processes, jobs and messages, and helpers for its
- * message.
+ * Defines a violation of the project's contract, and helpers that word its error message. The contract declares the variables of
+ * processes, jobs and messages.
  */
 import { DATA_FLOW_LIMITS } from '../../limits.js';
 import type { Section } from '../exchanges.js';
@@ -20,7 +20,8 @@ export const NOUNS: ReadonlyMap<Section, string> = new Map([
 export interface Violation extends Pick<Mistake, 'kind' | 'place' | 'message' | 'isUnproven'> {
   readonly position?: Position | undefined;
   /**
-   * A variable that is missing. The example path that is reported with the violation must not pass any element that writes it.
+   * The name of the missing variable. The violation is reported with an example path through the process, and that path must
+   * avoid every element that writes this variable.
    */
   readonly without?: string | undefined;
   /** The name of the variable that has the wrong value, if the violation concerns a single variable. */

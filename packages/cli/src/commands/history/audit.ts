@@ -39,8 +39,8 @@ export function audit(rest: RestClient, options: AuditOptions): Promise<void> {
     rest,
     {
       path: '/audit-logs/search',
-      // A search without limits may read the whole audit log. Only `--json` searches that way, because programs rely on complete
-      // results.
+      // The search is limited, because it might otherwise read the whole audit log. With `--json` it has no limits, because
+      // programs rely on complete results.
       ...(options.json !== true && { bounds: `maxTotal=${Math.max(MAX_COUNTED_ENTRIES, limit)}${depth}` }),
       filter,
       sort: [{ field: 'timestamp', order: 'DESC' }],

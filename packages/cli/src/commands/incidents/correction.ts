@@ -172,8 +172,8 @@ export class Correction {
           : `"localVariables":[{"scopeKey":"${scopeKey}","variables":${variables}}]`,
       );
     if (scope !== undefined && scopeKey === undefined) members.push(`"scopeId":${JSON.stringify(scope)}`);
-    // If the variables contain the placeholder "(hidden)", a gateway of version 1.3 would store it as the real value. To prevent
-    // that, send the field `refresh` even if it is empty. That version does not know the field, and rejects the request.
+    // A gateway of version 1.3 would store the placeholder "(hidden)" as if it were the real value. So if the variables may
+    // contain it, the field `refresh` is sent even when empty. Such a gateway does not know that field, and rejects the request.
     if (refresh.length > 0 || mayHaveHiddenPart(variables ?? ''))
       members.push(`"refresh":${JSON.stringify(refresh)}`);
     if (refreshCopies === true) members.push('"refreshCopies":true');

@@ -38,8 +38,9 @@ const VERBS: Readonly<Record<CorrectedVariable['kind'], readonly [done: string, 
 const REFRESH_ADVICE = 'Add --refresh-copies to give these copies the new value.';
 
 /**
- * The advice that is shown if a variable has already been edited without `--refresh-copies`. Its local copies then differ from
- * it, so the engine would take them for values that a worker has changed, and would not refresh them.
+ * The advice for a user who has already edited a variable without `--refresh-copies`. Repeating the edit with that flag would not
+ * help: the local copies now differ from the variable, so the engine would assume that a worker has changed them, and would keep
+ * them.
  */
 const LATE_REFRESH_ADVICE =
   'To refresh these copies, set the old value again, and then the new one with --refresh-copies. ' +

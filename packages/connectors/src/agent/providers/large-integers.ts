@@ -6,8 +6,8 @@ import { randomUUID } from 'node:crypto';
 
 const MARK = `integer-${randomUUID()}:`;
 /**
- * Matches a marked integer in JSON. Its quotes are escaped if the JSON is nested in a JSON string, as the arguments of a tool
- * call are.
+ * Matches a large integer that was encoded in JSON as a string with the prefix `MARK`. Its quotes are escaped if the JSON is
+ * nested in a JSON string, as the arguments of a tool call are.
  */
 const MARKED = new RegExp(String.raw`\\?"${MARK}(-?\d+)\\?"`, 'g');
 

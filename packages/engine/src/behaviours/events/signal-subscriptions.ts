@@ -23,8 +23,8 @@ export function openSignalSubscription(
   { processing, key, value }: ElementContext,
   awaited: AwaitedSignal,
 ): void {
-  // An element has one subscription per signal name. Write DELETED for a replaced one, or the read model and exporters would keep
-  // it.
+  // An element has only one subscription per signal name, so the new one may replace an existing one. Write DELETED for the old
+  // subscription, or the read model and the exporters would still show it.
   const replaced = processing.state.signalSubscriptions.find(key, awaited.signalName);
   if (replaced !== undefined)
     processing.event('SIGNAL_SUBSCRIPTION', 'DELETED', replaced.key, replaced.value);

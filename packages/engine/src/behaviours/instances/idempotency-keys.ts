@@ -1,7 +1,6 @@
 /**
- * Makes the start of an instance idempotent (spec 30 §7.5, ADR 120). The hashes are opaque here, so any starting command can
- * supply them.
- *
+ * Makes the start of an instance idempotent (spec 30 §7.5, ADR 120). This module does not interpret the hashes of the idempotency
+ * key and the request, so any command that starts an instance can supply them.
  * Invariant: a key is stored in the batch that creates its instance, so a rejected start stores no key.
  */
 import { type IdempotencyKeyValue, type Key, repetitionReason, VALUE_TYPES } from '@grevy/protocol';
@@ -15,7 +14,9 @@ export type StartedInstance = Pick<
   'tenantId' | 'bpmnProcessId' | 'processDefinitionKey' | 'version' | 'processInstanceKey'
 >;
 
-/** Identifies a requested start. It names the process by its ID, or else by the key of any of its versions. */
+/**
+ * Identifies a request to start a process instance. The process is given by its ID, or else by the key of any of its versions.
+ */
 type RequestedStart = Pick<
   IdempotencyKeyValue,
   'idempotencyHash' | 'tenantId' | 'bpmnProcessId' | 'processDefinitionKey'

@@ -23,9 +23,9 @@ export function publisherOf(processing: Processing, { inbound }: MessageValue): 
 }
 
 /**
- * Returns the actor who completes a user task, which is normally the command's sender. If the command has no sender, the assignee
- * is used in two cases. One is that the process calls `completed by()`. The other is that an earlier completion is stored for the
- * instance, and would otherwise seem to be the latest.
+ * Returns the actor who completes a user task, which is normally the command's sender. If the command has no sender, the task's
+ * assignee is used instead, but only in two cases: the process calls `completed by()`, or the instance has a stored earlier
+ * completion, which would otherwise be mistaken for the latest.
  */
 export function completerOf({ processing, process, value }: ElementContext, assignee: string): Actor {
   const { state, command } = processing;

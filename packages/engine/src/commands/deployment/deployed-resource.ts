@@ -84,7 +84,7 @@ export interface ReadContext {
   /** The options for evaluating the expressions of start events. */
   readonly evaluation: ReadBpmnOptions;
   readonly meter: ReadMeter;
-  /** The resources of this deployment that were accepted before. */
+  /** The files of this deployment that have already been accepted, before the current file. */
   readonly earlier: readonly DeployedResource[];
   /** Whether processes that would run in circles without ever waiting are accepted (spec 10 §7.6). */
   readonly allowsStraightThroughLoops: boolean;

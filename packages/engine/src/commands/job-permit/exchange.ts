@@ -1,6 +1,6 @@
 /**
- * Handles JOB_PERMIT REPORT and GRANT, with which partitions ask a coordinating partition for permits to activate jobs, and get
- * them (spec 38 §4). The coordinator handles its own reports and grants directly, without these commands.
+ * Handles JOB_PERMIT REPORT and GRANT (spec 38 §4). With REPORT, a partition asks the coordinating partition for permits to
+ * activate jobs. With GRANT, it receives them. The coordinating partition needs neither command for its own permits.
  */
 import {
   EMPTY_PERMIT_LEDGER,

@@ -45,7 +45,10 @@ export const endDraining: CommandHandler<'PROCESS_DRAINING'> = {
   },
 };
 
-/** Sends a draining report to all other partitions. The outbox delivers each report once, and in order (ADR 106). */
+/**
+ * Reports to all other partitions that the draining of a process definition has started or ended on this partition. Each report
+ * is delivered once, and in order (ADR 106).
+ */
 export function reportDraining(
   processing: Processing,
   intent: 'START' | 'END',

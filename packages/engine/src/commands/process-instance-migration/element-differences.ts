@@ -47,8 +47,8 @@ const HOLDERS = {
 } as const satisfies Readonly<Record<KeptPropertyName, string>>;
 
 /**
- * How a migration can update each part of an element instance that `HOLDERS` names. A part has no entry if it has not been
- * created yet, or is no longer used.
+ * For each part of an element instance, such as its variables or its subscription, how a migration can update that part. A part
+ * has no entry if it has not been created yet, or is no longer used.
  */
 type Remedies = Partial<Record<(typeof HOLDERS)[KeptPropertyName], MigrationRemedy | undefined>>;
 
@@ -102,9 +102,9 @@ function remediesAtStage(
     case 'ELEMENT_ACTIVATED':
       return { variables: restart, activation: restart, ...remediesOfWork(mapped, context, job) };
     case 'ELEMENT_COMPLETING':
-      // A completing element has already done its work, so the migration cannot apply changes to that work. Only the result of a
-      // script or a decision can safely be computed again. If an end listener's job is running, the output mappings have been
-      // applied too, and cannot be changed either.
+      // A completing element has already done its work, so a migration can no longer change that work. Only the result of a
+      // script or a decision can safely be computed again. If an end listener's job is running, the output mappings have already
+      // been applied, so the migration cannot change them either.
       return { variables: 'NONE', work: 'NONE', activation: 'NONE', result: restart, outputs: job && 'NONE' };
     case 'ELEMENT_TERMINATING':
       return {};

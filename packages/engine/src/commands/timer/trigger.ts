@@ -24,7 +24,7 @@ export const triggerTimer: CommandHandler<'TIMER'> = {
         `Expected to trigger timer with key '${keyToText(key)}', but no such timer was found`,
       );
     } else if (isPausedStartTimer(timer)) {
-      // The command was on its way when the schedule was paused.
+      // The schedule of this timer start event was paused after the command had been written.
       processing.reject(
         'INVALID_STATE',
         `Expected to trigger timer with key '${keyToText(key)}', but its schedule is paused`,

@@ -37,8 +37,8 @@ export function findOverwrittenMask(plan: ChangePlan): CorrectionReason | undefi
 }
 
 /**
- * Whether a correction changes only those items of a multi-instance activity that have already finished. The failed items would
- * then be retried with the same inputs as before.
+ * Whether a correction of a multi-instance activity's input collection edits only the items of finished iterations. The failed
+ * iterations would then be retried with the same inputs as before.
  */
 export function missesFailedItems(plan: ChangePlan, { body, editedRows, finished }: ChangedLoop): boolean {
   const { list, position = 0 } = editedRows[0]?.before ?? {};
@@ -58,8 +58,8 @@ export function missesFailedItems(plan: ChangePlan, { body, editedRows, finished
     ({ previous, value, parts }) => value !== previous || parts.some(({ overwritesMask }) => overwritesMask),
   );
   if (inside.length === 0 || changesInput) return false;
-  // A collection that an expression computes cannot be traced back to a path in a variable. If the request changes just one
-  // variable, that change is taken to be the edit of the items. With several variables, this is unknown.
+  // If an expression computes the input collection, it is unknown which part of which variable holds the items. A request that
+  // changes just one variable is assumed to edit the items. No such assumption is made if it changes several variables.
   if (list === undefined) return plan.request.given.length === 1;
   const [origin] = originsOf(scopesAround(body.processing, body.key), [...list, position]);
   const ofList = typeof origin?.path.at(-1) === 'number' ? origin.path.slice(0, -1) : (origin?.path ?? list);

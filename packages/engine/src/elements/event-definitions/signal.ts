@@ -1,4 +1,4 @@
-/** Throwing a signal: it is broadcast, and the event goes on (spec 11 §11.15, spec 12 §12.13.4). */
+/** Implements signal throw events: the signal is broadcast, and the token moves on (spec 11 §11.15, spec 12 §12.13.4). */
 import type { SignalEventDefinition } from '@grevy/bpmn';
 import { NO_KEY, utf8Size, VALUE_TYPES } from '@grevy/protocol';
 import { evaluateString } from '../../behaviours/variables/expressions.js';

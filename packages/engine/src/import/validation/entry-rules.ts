@@ -124,8 +124,8 @@ const RULES: Rules = {
     const node = elementOfEntity(hierarchy, 'The message subscription', entry, isInState);
     if (node === undefined) return;
     subscribe(hierarchy, node, 'MESSAGE', value.elementId);
-    // Reject a very long message name or correlation key now. When the import is released, each subscription must be opened, and
-    // may be written twice into one record batch.
+    // Reject a very long message name or correlation key now. When the import is finished, the engine must open each
+    // subscription, and two copies of the subscription may then have to fit into one record batch.
     const { maxBatchBytes } = hierarchy.environment.limits;
     if (utf8Size(value.messageName + value.correlationKey) > maxBatchBytes * IMPORT_PAGE_BATCH_SHARE)
       hierarchy.findings.add(
@@ -218,7 +218,7 @@ function ownerOfEntity(
     : undefined;
 }
 
-/** Calls `ownerOfEntity` with the element instance that the entity's own value names. */
+/** Validates an imported entity, such as a job, and returns the element instance that its `elementInstanceKey` refers to. */
 function elementOfEntity(
   hierarchy: Hierarchy,
   subject: string,

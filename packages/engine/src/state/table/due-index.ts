@@ -4,7 +4,7 @@ import { NO_TUPLE, SortedTuples, type TuplePosition } from './sorted-tuples.js';
 import type { TableIndex } from './table-index.js';
 import type { Entity } from './table-codec.js';
 
-/** What an index sorts by: one to three numbers, compared from the first on; the key decides ties. */
+/** The sort key of an index: one to three numbers, which are compared in order. The entity's key breaks ties. */
 export type DueOrder = readonly [number] | readonly [number, number] | readonly [number, number, number];
 
 /** An index of primary keys, sorted by when their entities are due. An entity for which `order` returns undefined is left out. */

@@ -1,4 +1,4 @@
-/** Changes JSON text as little as necessary for `jsonb` to take it. */
+/** Changes JSON text as little as necessary so that PostgreSQL's type `jsonb` accepts it. */
 import { MAX_FRACTION_DIGITS, MAX_INTEGER_DIGITS, MAX_JSON_CHARACTERS, MAX_JSON_DEPTH } from '../limits.js';
 
 const HIGH_SURROGATE = String.raw`\\ud[89ab][0-9a-f]{2}`;

@@ -40,7 +40,7 @@ export class ExportLoop {
     this.#running = Promise.resolve().then(() => this.#run());
   }
 
-  /** Resolves when everything that the read model has is exported, or has failed. */
+  /** Resolves when everything in the read model has been exported, or when its export has failed. */
   async drain(): Promise<void> {
     this.#draining.abort();
     await this.#running;

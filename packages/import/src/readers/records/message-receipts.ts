@@ -78,8 +78,9 @@ export function migrateStartReceipts(
 }
 
 /**
- * Reports each buffered message that the import assumes a migrated instance has received, because the exported records do not
- * show whether it has. The finding is attached to the instance if that still runs.
+ * The exported records do not show whether a migrated instance has already received a buffered message, so the import assumes
+ * that it has. This function reports each such assumption as a finding. The finding is attached to the instance if the instance
+ * is still running.
  * @returns the findings for instances that have ended
  */
 export function reportDerivedReceipts({ instances, global }: FoldedState): readonly Finding[] {

@@ -58,7 +58,8 @@ function jobEntry(
   const incident = incidents.find(({ jobKey }) => jobKey === job.jobKey);
   const deadline = job.deadline ? Date.parse(job.deadline) : -1;
   const hasFailed = job.state === 'FAILED' || job.state === 'ERROR_THROWN';
-  // In doubt, a job counts as activated. It then only waits for its deadline, whereas the opposite mistake would run it twice.
+  // If it is unclear whether a job is activated, it is imported as activated. At worst it then waits until its deadline, whereas
+  // the opposite mistake would run the job twice.
   const isActivated = !hasFailed && deadline > (job.lastUpdateTime ? Date.parse(job.lastUpdateTime) : 0);
   const blocked = incident?.errorType === 'UNHANDLED_ERROR_EVENT' ? 'ERROR_THROWN' : 'FAILED';
   // A job in an UPDATED or MIGRATED state may also be in a retry backoff. Those states replace FAILED in the search result, and

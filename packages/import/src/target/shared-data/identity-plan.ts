@@ -234,8 +234,8 @@ function formatGrant(value: AuthorizationValue, permissions: readonly string[]):
 }
 
 /**
- * Builds the requests that grant ready roles. Each request covers one owner and role, with either everything or all chosen
- * scopes.
+ * Builds the requests that grant ready roles (predefined sets of permissions). A request grants one role to one owner, either on
+ * all resources or on a list of processes, decisions and messages.
  */
 function grantsOf(assignments: readonly RoleAssignment[]): readonly Addition[] {
   const requests = groupBy(assignments, (each) =>

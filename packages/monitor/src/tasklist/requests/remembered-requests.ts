@@ -9,8 +9,8 @@ import type { Person } from '../person.js';
 const MAX_REMEMBERED = 1_000;
 
 /**
- * Returns the keys of the instances that were started in this browser under the person's name, which is simply typed in on a
- * server without a sign-in. Returns undefined for a signed-in user.
+ * Returns the keys of the instances that this person has started in this browser. They are remembered only on a server without
+ * sign-in, where people simply type in their names. Returns undefined for a signed-in user.
  */
 export function rememberedRequests({ username, canLogout }: Person): readonly string[] | undefined {
   return canLogout ? undefined : (readStored<readonly string[]>(`${REQUESTS_PREFIX}${username}`) ?? []);

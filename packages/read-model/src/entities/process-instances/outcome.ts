@@ -18,8 +18,8 @@ const lastChildren = (instance: string, scope: string) => `
   WHERE instance = ${instance} AND scope IS ${scope} ORDER BY key DESC LIMIT ${MAX_ELEMENTS_AFTER_OUTCOME}`;
 
 /**
- * Returns SQL for the key of the end event that is an instance's outcome: the last one reached at the top level of the process.
- * An end event inside an event sub-process is ordered by the start of that sub-process. So it is the outcome if the sub-process
+ * Returns SQL for the key of an instance's outcome, which is the last end event that it reached at the top level of the process.
+ * The end event of an event sub-process counts as reached when that sub-process started. So it is the outcome if the sub-process
  * interrupted the main flow, but not if the main flow ended later.
  */
 export const outcomeElement = (instance: string): string => `(

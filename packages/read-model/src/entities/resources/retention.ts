@@ -1,4 +1,7 @@
-/** Deployed resources stay. A file is removed by a deletion with history (ADR 125), or by the retention of deleted resources. */
+/**
+ * The retention rules for deployed resources, which never expire. A resource is removed only after a user has deleted it: either
+ * at once with its history (ADR 125), or later by the retention of deleted resources.
+ */
 import { deletableResource, DEPLOYED, type TableRules } from '../../retention/table-rule.js';
 import type { ResourceTables } from './row.js';
 

@@ -7,7 +7,7 @@ export interface DueSpan {
   readonly partitionId: number;
   /** The start of the span. Tasks that are due exactly at `dueMs` are included only if their key is higher than `taskKey`. */
   readonly after: { readonly dueMs: number; readonly taskKey?: string | undefined };
-  /** The end of the span, inclusive. */
+  /** The latest due date that the query includes. */
   readonly untilMs: number;
   readonly limit: number;
 }

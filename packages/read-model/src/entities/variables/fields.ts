@@ -56,8 +56,9 @@ const nameCondition: LookUp = (database, comparison, filters) =>
     : undefined;
 
 /**
- * Plans a search of variables by value. If the filter names process instances, only their variables are read. If the index cannot
- * narrow the value down, the variables with the given name are scanned in the order of the file. Otherwise it returns undefined.
+ * Returns the SQL condition for a search of variables by value, in two special cases. If the filter lists process instances, only
+ * their variables are read. If the comparison is too broad for the value index, the variables with the requested name are
+ * scanned. In all other cases, it returns undefined.
  */
 const valueInFileOrder: LookUp = (database, comparison, filters) => {
   if (isWithinInstances(filters)) return valueCondition(comparison);
@@ -97,8 +98,8 @@ function visibleFrom(elementInstanceKey: Json): Condition {
 }
 
 /**
- * Returns the condition for the variables that are visible from an element instance and not shadowed by an inner scope. The SQL
- * recognizes the inner of two nested scopes by its higher key.
+ * Returns the SQL condition that selects the variables that an element instance sees. If nested scopes have variables of the same
+ * name, only the innermost variable is selected. An inner scope is recognized by its higher key.
  */
 export function effectiveIn(elementInstanceKey: Json, nearerExists = 'true'): Condition {
   const hiding = `SELECT 1 FROM variables nearer INDEXED BY variablesByInstance

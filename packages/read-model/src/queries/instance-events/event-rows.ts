@@ -142,9 +142,9 @@ const OWN_EVENTS = Object.entries(SELECTIONS)
   .join(' UNION ALL ');
 
 /**
- * SQL that lists the messages which the instance has missed among the instance's events. Events are sorted by log position, but a
- * message may be in another partition's log. Each message therefore gets the position of the instance's last event before the
- * message was published.
+ * SQL that adds the messages that an instance has missed to its list of events. The list is sorted by log position, but a message
+ * may be in another partition's log. So each message borrows a position: that of the instance's last event before the message's
+ * publication.
  */
 const MISSES = `SELECT ${EVENT_SOURCES.indexOf('miss')}, (SELECT max(position) FROM own WHERE ms <= value ->> 'publishedMs'),
   value ->> 'id', value ->> 'instance', value ->> 'publishedMs', 0 FROM json_each(?)`;

@@ -19,7 +19,7 @@ export interface RetriedJob {
   readonly causeHash: string | null;
 }
 
-/** The jobs of one element that are being retried. `oldestMs` is the time of the first failure in the sample. */
+/** The jobs of one element that are being retried. `oldestMs` is the time of the earliest failure among the sampled jobs. */
 export interface RetriedJobs extends JobGroup {
   readonly backingOff: number;
   readonly sample: readonly RetriedJob[];
@@ -51,8 +51,8 @@ export const RETRIED_JOBS = problemGroupsQuery<RetriedJobs>((database, { limit }
        iif(state = ${JOB_STATES.indexOf('TIMED_OUT')}, NULL, substr(coalesce(errorMessage, ''), 1, ${MAX_FAILURE_MESSAGE_LENGTH})) AS message
      FROM jobs j LEFT JOIN jobTimeouts t ON t.job = j.key WHERE key IN (${keysAtEnd('ASC')} UNION ${keysAtEnd('DESC')})`,
   );
-  // The hashes are cached by message, because the jobs of an outage share their message, and deriving its cause costs more than
-  // reading them.
+  // The hashes of the failure causes are cached by error message. During an outage many jobs have the same message, and deriving
+  // a cause from it costs more than reading a job.
   const hashes = new Map<string, string>();
   const causeHashOf = (message: string) => {
     const hash = hashes.get(message) ?? causeIdOf(causeOf(message));

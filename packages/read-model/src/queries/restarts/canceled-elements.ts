@@ -116,8 +116,8 @@ const SUBSCRIPTIONS = `
   FROM messageSubscriptions INDEXED BY messageSubscriptionsByInstance WHERE instance = ?1 AND elementInstance IN ${LISTED} ORDER BY key`;
 
 /**
- * Selects who has completed the user tasks in each scope. As in the engine, the username is empty for a client application, and
- * is the task's assignee if authentication is off.
+ * Selects who has completed the user tasks in each scope. The username follows the engine's rules: it is empty if a client
+ * application completed the task, and it is the task's assignee if authentication is off.
  */
 const COMPLETIONS = `
   WITH RECURSIVE around (task, owner) AS (

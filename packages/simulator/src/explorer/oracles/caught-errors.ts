@@ -5,7 +5,7 @@ import { type Oracle, Violation } from '../oracle.js';
 import type { Product } from '../product.js';
 
 interface Thrown {
-  /** The error code. It is absent for an error end event, whose code is in no record. */
+  /** The error code. It is absent for an error end event, because no log record contains that event's code. */
   readonly code?: string;
   readonly message: string;
   readonly elementId: string;
@@ -24,7 +24,10 @@ export function caughtErrorsOracle(product: Product): Oracle {
 export function checkCaughtErrors(records: readonly AnyRecord[]): void {
   const events = records.filter(({ recordType }) => recordType === 'EVENT');
   const errorsOfInstances = new Map<Key, readonly Thrown[]>();
-  /** The instances that were migrated or modified, in which an error event can be activated without an error. */
+  /**
+   * The instances that were migrated or modified. In such an instance, an error event can be activated although no error was
+   * thrown.
+   */
   const repaired = new Set<Key>();
   let element: RecordOf<'PROCESS_INSTANCE'> | undefined;
   for (const [index, event] of events.entries()) {

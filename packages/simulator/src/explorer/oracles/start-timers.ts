@@ -35,7 +35,10 @@ export function startTimersOracle(product: Product): Oracle {
   };
 }
 
-/** The start timers of each latest version, by its tenant, process and checksum. */
+/**
+ * Returns the start timers of the latest version of each process. The map's keys consist of the tenant, the process ID and the
+ * model's checksum.
+ */
 function schedulesOf(product: Product) {
   const state = product.stateOf(1);
   return new Map(

@@ -8,7 +8,7 @@ import type { Situation } from './situation.js';
 
 type JsonObject = Readonly<Record<string, Json>>;
 
-/** How often an optional field is present, if the seed enables the field. */
+/** The probability that a generated request includes an optional field, provided that the random seed enables that field. */
 const SHARE_OF_OPTIONAL_FIELDS = 0.3;
 /**
  * An object with more properties than this is assumed to be a search filter. It gets fewer optional fields, because a filter with

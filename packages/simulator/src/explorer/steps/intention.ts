@@ -22,7 +22,7 @@ export interface Intention {
    * the request when one of its operations was picked at random.
    */
   readonly weight: number;
-  /** Whether every seed enables the intention, because instances would otherwise make no progress. */
+  /** Whether this kind of step is enabled for every random seed, because process instances would make no progress without it. */
   readonly isEssential?: true;
   /** Generates the fields of a request, or returns undefined if the current state offers no target. */
   draw(situation: Situation): Fields | undefined;

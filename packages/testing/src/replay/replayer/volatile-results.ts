@@ -28,7 +28,10 @@ export interface VolatileResult {
 /** The replay's nondeterministic results, keyed by the recorded event. */
 export type VolatileResults = ReadonlyMap<AnyRecord, VolatileResult>;
 
-/** How far a probe shifts the clock. It is not a whole number of seconds, so that the milliseconds change too. */
+/**
+ * How far the clock is shifted in the extra replays that find clock-dependent results. The shift is not a whole number of
+ * seconds, so that the milliseconds change too.
+ */
 const CLOCK_SHIFT_MS = DUE_DATE_TOLERANCE_MS - 623;
 const CLOCK_PROBES: readonly Probe[] = [{ clockShiftMs: -CLOCK_SHIFT_MS }, { clockShiftMs: CLOCK_SHIFT_MS }];
 const RANDOM_PROBES: readonly Probe[] = [0, 1 - Number.EPSILON, 0.25, 0.5, 0.75].map((random) => ({
@@ -136,9 +139,8 @@ const DATE_TIME =
   /(\d{4}-\d\d-\d\dT\d\d:\d\d(?::\d\d(?:\.\d+)?)?)(Z|[+-]\d\d:\d\d)?(?:\[[\w/+-]+\]|@[\w/+-]+)?/g;
 
 /**
- * Compares a recorded field that depends on the clock. `early` and `late` are its values in two more replays, with the clock
- * shifted back and forward. The original engine read its clock at a time between these two, so the recorded value must lie
- * between them.
+ * Compares a recorded field whose value depends on the clock. The field was replayed twice more: `early` is its value with the
+ * clock shifted back, and `late` with the clock shifted forward. The recorded value must lie between these two values.
  */
 function verdictByClock({ recorded, own }: Field, early: string, late: string): FieldVerdict {
   if (isSameJson(recorded, early) || isSameJson(recorded, late)) return 'same';

@@ -39,5 +39,5 @@ export function forkedFlowsOf({ element: { elementType }, next }: TokenNode): re
   return next.filter(({ element }) => element.elementType === 'SEQUENCE_FLOW');
 }
 
-/** Counts the entries that the analysis of a process creates. Returns false once they are too many. */
+/** Charges newly created entries to the size limit of the token conflict analysis. Returns false once the limit is exceeded. */
 export type Spend = (entries: number) => boolean;

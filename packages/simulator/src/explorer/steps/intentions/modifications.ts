@@ -9,7 +9,7 @@ export const MODIFICATION_INTENTIONS: readonly Intention[] = [
   { operations: /\/process-instances\/modification/, weight: 2, draw: moveInBatch },
 ];
 
-/** An instance, one of its active elements, and an element at which a token can be put. */
+/** A token move: a process instance, one of its active elements as the source, and a target element. */
 interface Move {
   readonly instance: ElementInstance;
   readonly source: ElementInstance;
